@@ -8,8 +8,8 @@ import (
 	"headwater/ingest/sql"
 )
 
-// readers are the columns that are computed from a column, by its key, and the tables whose rows depend on it. In both maps, the
-// column "" stands for the rows of a table.
+// readers are the columns that are computed from a column, by its key, and the tables whose rows depend on it. The
+// column "" is that of the rows of a table.
 type readers map[string][]Reader
 
 // readers returns who reads which column.

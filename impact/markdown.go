@@ -51,6 +51,7 @@ func (r *Report) WriteMarkdown(w io.Writer, link string) error {
 		fold := &markdown{link: m.link}
 		fold.table("| Change | Affects |\n|---|---|\n", minor, func(c *Change) string { return effect(c) })
 		m.fold(plural(len(minor), "addition or change through a macro or SELECT *", "additions and changes through macros or SELECT *"), fold.String())
+		m.cut = m.cut || fold.cut
 	}
 	m.problems(r)
 	if m.cut {
@@ -78,7 +79,7 @@ func (m *markdown) fold(title, text string) {
 func (r *Report) verdict() string {
 	first, rest := r.summary()
 	if owners := r.concerned(); len(owners) > 0 {
-		first += ": ask " + listed(owners, 4)
+		first += ": ask " + Listed(owners, 4)
 	}
 	if rest != "" {
 		rest = capital(rest) + ".\n\n"
@@ -86,8 +87,8 @@ func (r *Report) verdict() string {
 	return "### " + first + "\n\n" + rest
 }
 
-// listed returns the first parts of a list.
-func listed(list []string, limit int) string {
+// Listed returns the first parts of a list as text, and how many more there are.
+func Listed(list []string, limit int) string {
 	text := strings.Join(list[:min(len(list), limit)], ", ")
 	if more := len(list) - limit; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
@@ -208,17 +209,11 @@ func effect(c *Change) string {
 	}
 	list := outsideTexts(c, 5)
 	if len(c.Affected) > 0 {
-		names := ""
-		for i, a := range c.Affected {
-			if i == 3 {
-				names += fmt.Sprintf(" and %d more", len(c.Affected)-i)
-				break
-			}
-			if i > 0 {
-				names += ", "
-			}
-			names += code(a.Table)
+		var tables []string
+		for _, a := range c.Affected {
+			tables = append(tables, code(a.Table))
 		}
+		names := Listed(tables, 3)
 		if columns > 0 {
 			names = plural(columns, "column", "columns") + " of " + names
 		} else {

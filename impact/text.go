@@ -257,14 +257,6 @@ func (r *Report) otherProblems() int {
 	return len(files)
 }
 
-// String returns the column, or the table if its rows depend on what is read.
-func (r Reader) String() string {
-	if r.Column == "" {
-		return r.Table
-	}
-	return r.Table + "." + r.Column
-}
-
 // String returns the kind, the name and where it is.
 func (o Outside) String() string {
 	text := strings.ToLower(o.Kind) + " " + o.Namespace + " " + o.Name

@@ -11,7 +11,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/graph/view"
 	"headwater/region/bus"
 	"headwater/region/log"
 )
@@ -47,17 +46,6 @@ func (n *Node) Run(ctx context.Context) error {
 		return err
 	}
 	return n.trim(true)
-}
-
-// prepareOverview reads the names that overviews need, so that the first client need not wait for it. An error is left to
-// that client's query.
-func (n *Node) prepareOverview(ctx context.Context) {
-	v, err := n.store.View(ctx, view.At{})
-	if err != nil {
-		return
-	}
-	_, _ = v.Overview(ctx)
-	_ = v.Close()
 }
 
 // apply is Run without trimming the log. It plans one batch while the one before is being written.

@@ -87,3 +87,14 @@ func (g viewWithGaps) Overview(ctx context.Context) (*view.Overview, error) {
 	behind.Gaps = slices.Concat(o.Gaps, g.gaps)
 	return &behind, nil
 }
+
+// prepareOverview reads the names that overviews need, so that the first client need not wait for it. An error is left to
+// that client's query.
+func (n *Node) prepareOverview(ctx context.Context) {
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return
+	}
+	_, _ = v.Overview(ctx)
+	_ = v.Close()
+}

@@ -100,7 +100,7 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		}
 	}
 	if len(unknown) > 0 {
-		r.Gaps = append(r.Gaps, fmt.Sprintf("the server does not know %s in %s, or has several tables of that name", listed(unknown, 10), g.namespace))
+		r.Gaps = append(r.Gaps, fmt.Sprintf("the server does not know %s in %s, or has several tables of that name", impact.Listed(unknown, 10), g.namespace))
 	}
 	for batch := range slices.Chunk(known, batchSize) {
 		list, err := g.downstream(ctx, batch, ids)
@@ -123,15 +123,6 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 	}
 	r.Sort()
 	return nil
-}
-
-// listed returns the first names of a list.
-func listed(names []string, limit int) string {
-	text := strings.Join(names[:min(len(names), limit)], ", ")
-	if more := len(names) - limit; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return text
 }
 
 // find returns the IDs of the nodes that the questions are about, if the server knows them.

@@ -47,12 +47,9 @@ func (q *query) Overview(ctx context.Context, by GroupBy, open []string, limit i
 		return nil, fmt.Errorf("overview: %w", err)
 	}
 	grouped := o.graph()
-	answer := &Overview{Groups: grouped.Groups, Flows: grouped.Flows, DataStores: []*dataStore{}, Gaps: []*view.Gap{}}
+	answer := &Overview{Groups: grouped.Groups, Flows: grouped.Flows, DataStores: []*dataStore{}, Gaps: s.gapPointers(v.gaps, o.gaps, more)}
 	for _, id := range stores {
 		answer.DataStores = append(answer.DataStores, &dataStore{list.get(id, nil)})
-	}
-	for _, g := range s.allGaps(v.gaps, o.gaps, more) {
-		answer.Gaps = append(answer.Gaps, &g)
 	}
 	answer.Complete = len(answer.Gaps) == 0
 	return answer, nil

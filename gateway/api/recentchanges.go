@@ -39,12 +39,9 @@ func (q *query) RecentChanges(ctx context.Context, first int) (*RecentChanges, e
 	if err != nil {
 		return nil, fmt.Errorf("recent changes: %w", err)
 	}
-	answer := &RecentChanges{Changes: []*recentChange{}, Gaps: []*view.Gap{}}
+	answer := &RecentChanges{Changes: []*recentChange{}, Gaps: s.gapPointers(v.gaps, gaps, more)}
 	for _, c := range changes {
 		answer.Changes = append(answer.Changes, &recentChange{Node: list.typed(c.Node), Time: Time(c.Time), Kind: changeKind(c.Kind)})
-	}
-	for _, g := range s.allGaps(v.gaps, gaps, more) {
-		answer.Gaps = append(answer.Gaps, &g)
 	}
 	answer.Complete = len(answer.Gaps) == 0
 	return answer, nil

@@ -104,10 +104,7 @@ func (q *query) ServiceMap(ctx context.Context, of, from, to *string) (*ServiceM
 	for _, id := range stores {
 		result.DataStores = append(result.DataStores, &dataStore{list.get(id, nil)})
 	}
-	result.Gaps = []*view.Gap{}
-	for _, g := range s.allGaps(v.gaps, gaps, more) {
-		result.Gaps = append(result.Gaps, &g)
-	}
+	result.Gaps = s.gapPointers(v.gaps, gaps, more)
 	result.Complete = len(result.Gaps) == 0
 	return result, nil
 }

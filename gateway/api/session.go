@@ -200,6 +200,15 @@ func formatRevisions(marks map[string]graph.Mark) string {
 	return strings.Join(parts, ",")
 }
 
+// gapPointers returns all gaps of an answer as its GraphQL type has them.
+func (s *session) gapPointers(lists ...[]view.Gap) []*view.Gap {
+	pointers := []*view.Gap{}
+	for _, g := range s.allGaps(lists...) {
+		pointers = append(pointers, &g)
+	}
+	return pointers
+}
+
 // allGaps is mergeGaps for the gaps of an answer, which it also counts.
 func (s *session) allGaps(lists ...[]view.Gap) []view.Gap {
 	gaps := mergeGaps(lists...)

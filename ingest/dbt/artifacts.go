@@ -34,7 +34,6 @@ type Manifest struct {
 	Sources   map[string]Node     `json:"sources"`
 	Exposures map[string]Exposure `json:"exposures"`
 	Groups    map[string]Group    `json:"groups"`
-	Macros    map[string]Macro    `json:"macros"`
 	// Latest and Problems are set by Compile: the table of the latest version of each model that has versions, and files that could
 	// not be read.
 	Latest   map[string]string `json:"-"`
@@ -43,13 +42,6 @@ type Manifest struct {
 
 // A Problem is a file that could not be read.
 type Problem struct{ Path, Reason string }
-
-// A Macro is a macro of the project or of a package.
-type Macro struct {
-	PackageName      string `json:"package_name"`
-	OriginalFilePath string `json:"original_file_path"`
-	SQL              string `json:"macro_sql"`
-}
 
 // A Group is a group of models with one owner.
 type Group struct {

@@ -2,6 +2,7 @@ package dbt
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
@@ -28,7 +29,7 @@ func TestCompile_public(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		m, err := Compile(sourceOf(a, strings.TrimPrefix(filepath.Base(filepath.Dir(folder)), "fivetran_dbt_")), os.LookupEnv)
+		m, err := Compile(sourceOf(a, readMacros(t, folder), strings.TrimPrefix(filepath.Base(filepath.Dir(folder)), "fivetran_dbt_")), os.LookupEnv)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -52,16 +53,36 @@ func TestCompile_public(t *testing.T) {
 	}
 }
 
+// A macroSource is a macro in a manifest.
+type macroSource struct {
+	PackageName      string `json:"package_name"`
+	OriginalFilePath string `json:"original_file_path"`
+	SQL              string `json:"macro_sql"`
+}
+
+// readMacros returns the macros in a manifest.
+func readMacros(t *testing.T, folder string) map[string]macroSource {
+	b, err := os.ReadFile(filepath.Join(folder, "manifest.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var manifest struct{ Macros map[string]macroSource }
+	if err := json.Unmarshal(b, &manifest); err != nil {
+		t.Fatal(err)
+	}
+	return manifest.Macros
+}
+
 // sourceOf returns the files of a package and of those that it uses.
-func sourceOf(a *Artifacts, project string) map[string]string {
+func sourceOf(a *Artifacts, macros map[string]macroSource, project string) map[string]string {
 	files := map[string]string{ProjectFile: "name: " + project}
 	for _, n := range a.Manifest.Nodes {
 		if n.PackageName == project && n.ResourceType == "model" {
 			files[n.OriginalFilePath] = n.RawCode
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(a.Manifest.Macros)) {
-		switch m := a.Manifest.Macros[id]; m.PackageName {
+	for _, id := range slices.Sorted(maps.Keys(macros)) {
+		switch m := macros[id]; m.PackageName {
 		case project:
 			files[m.OriginalFilePath] += m.SQL + "\n"
 		case "dbt", "dbt_postgres":

@@ -50,7 +50,7 @@ type rendered struct {
 // A missing value is one that could not be known.
 type missing struct {
 	what string
-	list *exec.ValuesList // the empty list that stands for it, or nil
+	list *exec.ValuesList // the empty list that the template got instead, or nil
 }
 
 // target is the connection to the database that templates see.

@@ -62,11 +62,7 @@ func externalFiles(x *syntax.CreateTable) *syntax.Copy {
 	c := &syntax.Copy{Span: x.Span, IntoTable: true, Table: x.Name}
 	if stage, ok := strings.CutPrefix(x.Location, "@"); ok {
 		stage, _, _ = strings.Cut(stage, "/")
-		n := syntax.Name{Span: x.Span}
-		for _, p := range strings.Split(stage, ".") {
-			n.Parts = append(n.Parts, syntax.Ident{Span: x.Span, Text: p})
-		}
-		c.Stages = append(c.Stages, n)
+		c.Stages = append(c.Stages, nameInString(stage, x.Span))
 	}
 	for _, o := range x.Options {
 		if strings.EqualFold(o.Key, "uris") {

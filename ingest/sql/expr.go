@@ -81,7 +81,7 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 	}
 }
 
-// tableMembership returns the subquery that ClickHouse's x IN t stands for, where t is a table, or nil.
+// tableMembership returns ClickHouse's x IN t as x IN (SELECT * FROM t) if t is a table, and otherwise nil.
 func (r *resolver) tableMembership(x *syntax.Op, s *scope) *syntax.Subquery {
 	if x.Op != "IN" || len(x.Args) != 2 || r.rules.name != "clickhouse" {
 		return nil

@@ -221,7 +221,7 @@ func (r *resolver) hasStar(rel *relation) bool {
 	return false
 }
 
-// unknownColumns returns the column that stands for those of a table with an unknown schema, or -1.
+// unknownColumns returns the column with which the analysis replaces those of a table with an unknown schema, or -1.
 func (r *resolver) unknownColumns(rel *relation) int32 {
 	for _, c := range rel.cols {
 		if c >= 0 && r.columns[c].flags&isStar != 0 {

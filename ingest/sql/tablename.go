@@ -6,6 +6,15 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
+// nameInString returns the name in a string, which has a span.
+func nameInString(text string, at syntax.Span) syntax.Name {
+	n := syntax.Name{Span: at}
+	for _, p := range strings.Split(text, ".") {
+		n.Parts = append(n.Parts, syntax.Ident{Span: at, Text: p})
+	}
+	return n
+}
+
 // tableNamedBy returns the table that an argument of a function names, which may be a name or a string, or nil.
 func tableNamedBy(e syntax.Expr) *syntax.Table {
 	t := &syntax.Table{}
@@ -16,10 +25,7 @@ func tableNamedBy(e syntax.Expr) *syntax.Table {
 		if x.Kind != "STRING" || x.Value == "" {
 			return nil
 		}
-		t.Span, t.Name.Span = x.Span, x.Span
-		for _, p := range strings.Split(x.Value, ".") {
-			t.Name.Parts = append(t.Name.Parts, syntax.Ident{Span: x.Span, Text: p})
-		}
+		t.Span, t.Name = x.Span, nameInString(x.Value, x.Span)
 	}
 	if len(t.Name.Parts) == 0 {
 		return nil

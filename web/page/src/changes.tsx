@@ -1,7 +1,7 @@
 import {useApi} from './api/client'
 import {RecentChangesDocument, type RecentChangesQuery} from './api/generated'
-import {KindIcon} from './lineage/card'
-import {kindOf, splitName} from './lineage/graph'
+import {KindIcon, ShortName} from './lineage/card'
+import {kindOf} from './lineage/graph'
 import {language, t} from './messages'
 import {showChange, showLineage} from './view'
 
@@ -34,14 +34,13 @@ export function Changes() {
 }
 
 function Row({change: {node, time, kind}}: {change: Change}) {
-  const [path, last] = splitName(node.name)
   // A second earlier the change had not happened.
   const before = new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z'
   return (
-    <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)} title={`${node.namespace} ${node.name}`}>
+    <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
       <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hour12: false})}</time>
       <KindIcon kind={kindOf(node)} size={14} />
-      <span>{last} <small>{path.replace(/[./]$/, '') || node.namespace.replace(/^[a-z0-9+-]+:\/\//i, '')}</small></span>
+      <ShortName name={node.name} namespace={node.namespace} />
       <em className={kind.toLowerCase()}>{t(kind)}</em>
     </button>
   )

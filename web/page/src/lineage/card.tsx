@@ -4,6 +4,7 @@ import {
 import {memo} from 'react'
 import {language, t} from '../messages'
 import {fitText, textWidth} from './fittext'
+import {shortNamespace, splitName} from './graph'
 import {cardWidth, type Card, type Row} from './picture'
 
 const icons: Record<string, LucideIcon> = {
@@ -14,6 +15,12 @@ const icons: Record<string, LucideIcon> = {
 export function KindIcon({kind, size = 15}: {kind: string; size?: number}) {
   const Icon = icons[kind] ?? (kind in icons ? Database : Settings)
   return <Icon size={size} strokeWidth={1.75} aria-hidden="true" />
+}
+
+/** The last part of a name, and if there is room, what comes before it, or else the namespace. */
+export function ShortName({name, namespace = ''}: {name: string; namespace?: string}) {
+  const [path, last] = splitName(name)
+  return <span className="short" title={`${namespace} ${name}`.trim()}>{last}<small>{path.replace(/[./]$/, '') || shortNamespace(namespace)}</small></span>
 }
 
 export interface CardActions {

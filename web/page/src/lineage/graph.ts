@@ -57,6 +57,9 @@ export function graphOfPaths(answers: PathsQuery['paths'][], root: string): Grap
 
 export const isColumn = (id: string) => id.length > 22
 
+/** A namespace without its scheme. */
+export const shortNamespace = (name: string) => name.replace(/^[a-z0-9+-]+:\/\//i, '')
+
 /** Returns the nodes within a number of hops of some nodes, in one direction, nearest first. */
 export function reach(next: Map<string, Set<string>>, from: Iterable<string>, hops = Infinity): Map<string, number> {
   const distance = new Map(Array.from(from, id => [id, 0]))

@@ -5,7 +5,7 @@ import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocumen
 import {formatTime, t} from '../messages'
 import {Failure, Loading} from '../state'
 import {show, showLineage, useView} from '../view'
-import {KindIcon} from './card'
+import {KindIcon, ShortName} from './card'
 import {isSensitive, kindOf, splitName} from './graph'
 import {expressionOf} from './picture'
 
@@ -119,12 +119,6 @@ function ProcessSql({id, sql, dialect}: {id: string; sql: string | null; dialect
       <Suspense fallback={<Loading />}><Sql text={sql} {...(changed && {earlier})} /></Suspense>
     </section>
   )
-}
-
-/** The last part of a name, and what comes before it if there is room. */
-function ShortName({name}: {name: string}) {
-  const [path, last] = splitName(name)
-  return <span className="short" title={name}>{last}<small>{path.replace(/[./]$/, '')}</small></span>
 }
 
 function Processes({title, list, open}: {title: string; list: readonly {id: string; name: string; processKind: string}[]; open: (id: string) => void}) {

@@ -1,7 +1,7 @@
 import type {ColumnLineageQuery, NodeSummaryFragment, OverviewQuery} from '../api/generated'
 import {t} from '../messages'
 import type {View} from '../view'
-import {edgeKey, isSensitive, kindOf, reach, splitName, type Graph} from './graph'
+import {edgeKey, isSensitive, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import type {LayoutEdge, LayoutNode} from './layout'
 
 /** How something relates to what is selected: it feeds it, is fed by it, or neither. */
@@ -347,5 +347,3 @@ export function drawOverview(o: OverviewQuery['overview']): Picture {
   }
   return {cards: [...cards.values()], lines: [...lines.values()]}
 }
-
-const shortNamespace = (name: string) => name.replace(/^[a-z0-9+-]+:\/\//i, '')
