@@ -1,18 +1,18 @@
 package sql
 
 import (
+	"strings"
+
 	"headwater/ingest/sql/syntax"
 )
 
 // walkExpr adds to the accumulator what e depends on if its value is used in a role, where in is
 // the clause that e is part of.
 func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause, to *accumulator) {
-	if r.depth++; r.depth > maxDepth {
-		r.depth--
-		r.reportTooDeep(e)
+	if !r.enter(e) {
 		return
 	}
-	defer func() { r.depth-- }()
+	defer r.leave(e, r.resolvedBytes)
 	for {
 		switch x := e.(type) {
 		case nil:
@@ -73,6 +73,9 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 			}
 			r.walkExpr(x.Body, inner, transformedRole(role), in, to)
 		case *syntax.Star:
+			if in == inItems && r.rules.name == "duckdb" && strings.HasPrefix(lower(x.In(r.text)), "columns") {
+				r.addUnresolved(Unresolved{Span: x.Span, Name: "COLUMNS", Reason: "the expression makes a column for each match; they are shown as one"})
+			}
 			r.walkStar(x, s, role, to)
 		case *syntax.Variable:
 			r.walkVariable(x, role, to)

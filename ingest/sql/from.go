@@ -53,12 +53,10 @@ func (f *fromBuilder) bindAll(refs []syntax.TableRef) {
 // bindRef binds a reference of any kind.
 func (f *fromBuilder) bindRef(ref syntax.TableRef) int32 {
 	r := f.r
-	if r.depth++; r.depth > maxDepth {
-		r.depth--
-		r.reportTooDeep(ref)
+	if !r.enter(ref) {
 		return f.node
 	}
-	defer func() { r.depth-- }()
+	defer r.leave(ref, r.resolvedBytes)
 	switch x := ref.(type) {
 	case *syntax.Table:
 		return f.bindTable(x)

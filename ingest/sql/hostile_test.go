@@ -96,6 +96,11 @@ func hostileScripts() map[string]string {
 		"lambdas in lambdas": "SELECT " + nested("transform(a, x -> ", "x", ")", 300) + " FROM t",
 		"aliases of aliases": aliasChain(2000),
 		"scalar subqueries":  "SELECT " + nested("(SELECT max(b) + ", "1", " FROM t)", 800),
+		"structs of structs": nested("SELECT struct((", "SELECT 1", ") AS a).*", 40),
+		"structs of unions":  nested("SELECT struct((", "SELECT 1", ") AS a).*"+strings.Repeat(" UNION SELECT *", 100), 40),
+		"choices of choices": nested("SELECT coalesce((", "SELECT 1", "), b).*", 40),
+		"windows of windows": nested("SELECT sum(1) OVER w, sum(2) OVER w WINDOW w AS (ORDER BY (", "SELECT 1", "))", 40),
+		"REPLACE in REPLACE": nested("SELECT * REPLACE ((", "SELECT 1", ") AS a) FROM (SELECT 1 a, 2 a)", 40),
 		"lateral views":      "SELECT a FROM t" + strings.Repeat(" LATERAL VIEW explode(a) x AS b", 1000),
 		"stars of stars":     "SELECT * FROM " + nested("(SELECT *, a AS z FROM ", "t", ") x", 300),
 		"recursion": "WITH RECURSIVE r AS (SELECT a, b FROM t UNION ALL SELECT b, a FROM r" +
@@ -139,6 +144,8 @@ func TestLimitsAreReported(t *testing.T) {
 	for name, reason := range map[string]string{
 		"many unknown columns of many tables": "too many tables and names",
 		"temporary tables of each other":      "too many temporary or renamed tables",
+		"structs of structs":                  "too many expressions",
+		"windows of windows":                  "too many expressions",
 		"wide temporary tables":               "too many temporary or renamed tables",
 		"many renamed tables":                 "too many temporary or renamed tables",
 	} {

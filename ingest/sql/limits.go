@@ -10,6 +10,9 @@ const (
 	maxUnresolved = 10_000
 	// maxDepth limits the nesting of expressions and queries.
 	maxDepth = 4000
+	// maxResolvedBytes limits how much text is resolved, plus 8 for each byte of the text. Some parts are resolved once for
+	// each use, such as named windows and fields of structs, so that nesting them doubles the work at each level.
+	maxResolvedBytes = 300_000
 	// maxTableLookups limits how many tables are searched for names, plus 20 for each byte of the
 	// text.
 	maxTableLookups = 500_000
@@ -26,9 +29,28 @@ const (
 	maxContraction = 10_000_000
 )
 
-// reportTooDeep reports that the nesting limit was exceeded.
-func (r *resolver) reportTooDeep(at syntax.Node) {
-	r.reportLimit(at, "nested too deeply")
+// enter reports whether a part of the tree may be resolved. If so, the caller must call leave.
+func (r *resolver) enter(at syntax.Node) bool {
+	switch {
+	case r.depth >= maxDepth:
+		r.reportLimit(at, "nested too deeply")
+	case r.resolvedBytes > maxResolvedBytes+8*len(r.text):
+		r.reportLimit(at, "too many expressions")
+	default:
+		r.depth++
+		return true
+	}
+	return false
+}
+
+// leave counts the text of a part that has been resolved, as far as the parts within it have not done so. Before is
+// r.resolvedBytes from when it was entered.
+func (r *resolver) leave(at syntax.Node, before int) {
+	r.depth--
+	if at != nil {
+		span := at.Range()
+		r.resolvedBytes = max(r.resolvedBytes, before+int(span.End-span.Start))
+	}
 }
 
 // allowLookups reports whether n more tables may be searched for a name.

@@ -314,7 +314,11 @@ func (r *resolver) resolveMergeAction(
 	a *syntax.MergeAction, target *relation, all, rows *scope, f *fromBuilder, w *tableWrite,
 ) {
 	if a.Condition != nil {
+		if a.Verb == "INSERT" {
+			f.scope = &scope{parent: all, tables: rows.tables}
+		}
 		f.addCondition(a.Condition, Filter, inWhere, f.node, 0, 0)
+		f.scope = all
 	}
 	if a.Where != nil {
 		f.addCondition(a.Where, Filter, inWhere, f.node, 0, 0)

@@ -70,7 +70,7 @@ func (f *fromBuilder) bindPivot(x *syntax.Pivot) int32 {
 		}
 	}
 	if x.Any || len(x.In) == 0 {
-		// Only the data has the names of the columns.
+		r.addUnresolved(Unresolved{Span: x.Span, Name: "*", Reason: "the columns of PIVOT are named after values in the data"})
 		for _, v := range values {
 			star := r.columns[v]
 			star.flags |= isStar

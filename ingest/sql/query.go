@@ -13,12 +13,10 @@ func (r *resolver) resolveQuery(q *syntax.Query, outer *scope) *relation {
 	if q == nil {
 		return r.emptyRelation(nil)
 	}
-	if r.depth++; r.depth > maxDepth {
-		r.depth--
-		r.reportTooDeep(q)
+	if !r.enter(q) {
 		return r.emptyRelation(q)
 	}
-	defer func() { r.depth-- }()
+	defer r.leave(q, r.resolvedBytes)
 	s := r.resolveWith(q.With, outer)
 	var rel *relation
 	var named []binding // the tables that pipes can refer to

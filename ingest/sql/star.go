@@ -154,11 +154,7 @@ func (r *resolver) expandQualifiedStar(x *syntax.Star, s *scope, list []outputCo
 // expandFieldStar appends the fields of (expression).*.
 func (r *resolver) expandFieldStar(x *syntax.Field, s *selectList, item syntax.Node, list []outputColumn) []outputColumn {
 	start := len(list)
-	c := s.exprColumn(r, x.X, item)
-	if _, ok := x.X.(*syntax.Index); ok {
-		r.columns[c].flags |= isElement
-	}
-	list = r.expandFields(c, item, list)
+	list = append(list, s.fieldsOf(r, x.X, item)...)
 	if x.Modifiers == nil {
 		return list
 	}
@@ -186,6 +182,7 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 		}
 	}
 	if len(list) == n {
+		r.addUnresolved(Unresolved{Span: at.Range(), Name: "*", Reason: "the fields of the struct are not known"})
 		col := r.columns[c]
 		col.inputs, col.flags = r.ints.store([]int32{c}), col.flags|isStar
 		list = append(list, outputColumn{"*", r.newColumn(col), false})
@@ -214,6 +211,9 @@ func (r *resolver) applyStarModifiers(x *syntax.Star, s *scope, list []outputCol
 			}
 		}
 		kept = append(kept, o)
+	}
+	if len(kept) == start {
+		r.addUnresolved(Unresolved{Span: x.Span, Name: "*", Reason: "it selects no column"})
 	}
 	if !unlisted {
 		return kept

@@ -11,8 +11,12 @@ import (
 // named_struct('x', a, 'y', b), {'x': a}. A path into it depends on the expression of that field
 // only. It may also be a whole row, which the alias of a table refers to.
 type structValue struct {
-	row    *relation // the row, or nil
-	role   Kind      // what the expression does with the struct: AGGREGATION for ANY_VALUE(t)
+	row    *relation     // the row, or nil
+	from   int32         // column ID + 1 of the structs that this is one of, as in a[0] or ANY_VALUE(s), or 0
+	hops   int           // the length of the chain of from
+	keys   []syntax.Expr // what chooses the struct among others, such as the ORDER BY of ARRAY_AGG
+	keyCol int32         // column ID + 1 for keys, or 0 if not computed yet
+	role   Kind          // what the expression does with the struct: AGGREGATION for ANY_VALUE(t)
 	names  []string
 	values []syntax.Expr // the expressions of the fields
 	cols   []int32       // column ID + 1 of each field, or 0 if not computed yet
@@ -21,21 +25,25 @@ type structValue struct {
 
 // recordStruct records the fields of column c if its expression builds a struct.
 func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
-	m := structValue{role: Identity}
+	m, whole := structValue{role: Identity}, e
 	for {
 		if x, ok := e.(*syntax.Index); ok {
 			e = x.X
 			continue
 		}
 		if x, ok := e.(*syntax.Call); ok && len(x.Args) > 0 && pickingFunctions[strings.ToUpper(x.Func)] {
-			e, m.role = x.Args[0], Aggregation
+			rest := *x
+			rest.Args = x.Args[1:]
+			e, m.role, m.keys = x.Args[0], Aggregation, append(m.keys, &rest)
 			continue
 		}
 		break
 	}
 	switch x := e.(type) {
 	case *syntax.Ref:
-		m.row = r.rowIn(c, x)
+		if m.row = r.rowIn(c, x); m.row == nil && e != whole {
+			m.chooseFrom(r, x, s)
+		}
 	case *syntax.List:
 		for i := range x.Items {
 			m.add(x.Items[i].Alias.Text, x.Items[i].Expr)
@@ -61,7 +69,7 @@ func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
 			}
 		}
 	}
-	if len(m.names) == 0 && m.row == nil {
+	if len(m.names) == 0 && m.row == nil && m.from == 0 {
 		return
 	}
 	m.scope = s
@@ -85,6 +93,37 @@ func (r *resolver) rowIn(c int32, e syntax.Expr) *relation {
 	return nil
 }
 
+// maxStructHops is through how many columns a struct is followed.
+const maxStructHops = 64
+
+// chooseFrom records that m is one of the structs in a column, if the script builds them.
+func (m *structValue) chooseFrom(r *resolver, x *syntax.Ref, s *scope) {
+	if r.structs == nil {
+		return
+	}
+	ref := r.resolveRef(x, s, inItems)
+	if !ref.ok || ref.col < 0 || ref.parts < len(x.Parts) {
+		return
+	}
+	if of, _ := r.structOf(ref.col); of != nil && of.hops < maxStructHops {
+		m.from, m.hops = ref.col+1, of.hops+1
+	}
+}
+
+// addKeys adds what chooses the struct in column in. Each field depends on that.
+func (m *structValue) addKeys(r *resolver, in int32, to *accumulator) {
+	if len(m.keys) == 0 {
+		return
+	}
+	if m.keyCol == 0 {
+		acc := r.acquire()
+		r.walkAll(m.keys, m.scope, Identity, inItems, acc)
+		m.keyCol = r.computedColumn(acc, column{node: r.columns[in].node, item: r.columns[in].item}) + 1
+		r.release(acc)
+	}
+	r.addColumn(m.keyCol-1, Identity, to)
+}
+
 // recordRow records that column c is a whole row of rel.
 func (r *resolver) recordRow(c int32, rel *relation) int32 {
 	if r.structs == nil {
@@ -96,6 +135,9 @@ func (r *resolver) recordRow(c int32, rel *relation) int32 {
 
 // fieldNames returns the names of all fields. The last is * if a row may have others.
 func (m *structValue) fieldNames(r *resolver, at syntax.Node) []string {
+	for m.from > 0 {
+		m, _ = r.structOf(m.from - 1)
+	}
 	if m.row == nil {
 		return m.names
 	}
@@ -134,7 +176,7 @@ func (r *resolver) structOf(c int32) (*structValue, int32) {
 	if r.structs == nil {
 		return nil, -1
 	}
-	for range 64 {
+	for range maxStructHops {
 		if m := r.structs[c]; m != nil {
 			return m, c
 		}
@@ -149,14 +191,20 @@ func (r *resolver) structOf(c int32) (*structValue, int32) {
 
 // field returns the column for a field of the struct, or -1. In is the column that has the struct.
 func (m *structValue) field(r *resolver, in int32, name string) int32 {
-	if m.row != nil {
-		from := r.columnOf(m.row, name, r.columns[in].item)
+	if m.row != nil || m.from > 0 {
+		var from int32
+		if m.row != nil {
+			from = r.columnOf(m.row, name, r.columns[in].item)
+		} else {
+			from = r.structField(m.from-1, name)
+		}
 		if from < 0 {
 			return -1
 		}
 		acc := r.acquire()
 		defer r.release(acc)
 		r.addColumn(from, m.role, acc)
+		m.addKeys(r, in, acc)
 		return r.computedColumn(acc, column{
 			node: r.columns[in].node, item: r.columns[in].item, masked: acc.masked, flags: acc.flags,
 		})
@@ -168,6 +216,7 @@ func (m *structValue) field(r *resolver, in int32, name string) int32 {
 		if m.cols[i] == 0 {
 			acc := r.acquire()
 			r.walkExpr(m.values[i], m.scope, m.role, inItems, acc)
+			m.addKeys(r, in, acc)
 			acc.inputs = append(acc.inputs, in)
 			c := r.computedColumn(acc, column{
 				node: r.columns[in].node, item: m.values[i],
@@ -180,4 +229,63 @@ func (m *structValue) field(r *resolver, in int32, name string) int32 {
 		return m.cols[i] - 1
 	}
 	return -1
+}
+
+// fieldsOf returns the fields of the struct that an expression results in. If it chooses between several structs, they
+// are matched by position, and the first one has the names.
+func (s *selectList) fieldsOf(r *resolver, e syntax.Expr, item syntax.Node) []outputColumn {
+	values, conditions := alternatives(e)
+	var structs [][]outputColumn
+	for _, v := range values {
+		if _, null := v.(*syntax.Literal); null || v == nil {
+			continue
+		}
+		c := s.exprColumn(r, v, item)
+		if _, ok := v.(*syntax.Index); ok {
+			r.columns[c].flags |= isElement
+		}
+		structs = append(structs, r.expandFields(c, item, nil))
+	}
+	if len(structs) == 0 || slices.ContainsFunc(structs, func(f []outputColumn) bool { return len(f) != len(structs[0]) }) {
+		return r.expandFields(s.exprColumn(r, e, item), item, nil)
+	}
+	fields := structs[0]
+	if len(conditions) == 0 {
+		return fields
+	}
+	condition := s.exprColumn(r, &syntax.Op{Span: e.Range(), Op: "AND", Args: conditions}, item)
+	for i := range fields {
+		acc := r.acquire()
+		r.addColumn(condition, Conditional, acc)
+		for _, other := range structs {
+			r.addColumn(other[i].col, Transformation, acc)
+		}
+		fields[i].col = r.computedColumn(acc, column{node: -1, item: item, masked: acc.masked, flags: acc.flags & isStar})
+		s.created = append(s.created, fields[i].col)
+		r.release(acc)
+	}
+	return fields
+}
+
+// alternatives returns the values that IF, COALESCE or CASE choose from, and what the choice depends on. Any other
+// expression is its own only value.
+func alternatives(e syntax.Expr) (values, conditions []syntax.Expr) {
+	switch x := e.(type) {
+	case *syntax.Call:
+		switch name := strings.ToUpper(x.Func); {
+		case name == "IF" && len(x.Args) > 1:
+			return x.Args[1:], x.Args[:1]
+		case name == "COALESCE" || name == "IFNULL":
+			return x.Args, x.Args
+		}
+	case *syntax.Case:
+		if x.Operand != nil {
+			conditions = append(conditions, x.Operand)
+		}
+		for _, w := range x.Whens {
+			values, conditions = append(values, w.Then), append(conditions, w.Cond)
+		}
+		return append(values, x.Else), conditions
+	}
+	return []syntax.Expr{e}, nil
 }

@@ -23,7 +23,17 @@ func (p *parser) applyChanges(start int32) Body {
 	}
 	at := p.pos()
 	a := MergeAction{Verb: "INSERT", Star: true}
+	var choosing []Expr // what decides which rows of the feed count
+	choose := func() { choosing = append(choosing, p.expr()) }
 	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) {
+		if p.take("KEYS") {
+			p.inParens(func() { p.list(choose) })
+			continue
+		}
+		if p.take("SEQUENCE", "BY") || p.takeOne("WHEN", "WHERE") {
+			choose()
+			continue
+		}
 		if !p.take("COLUMNS") {
 			p.skip()
 			continue
@@ -44,6 +54,9 @@ func (p *parser) applyChanges(start int32) Body {
 		}
 	}
 	a.Span = p.spanFrom(at)
+	if len(choosing) > 0 {
+		a.Condition = &Op{Span: a.Span, Op: "AND", Args: choosing}
+	}
 	m.Actions = []MergeAction{a}
 	m.Span = p.spanFrom(start)
 	return m

@@ -1,5 +1,10 @@
 package syntax
 
+import (
+	"regexp"
+	"strings"
+)
+
 // postfix parses what binds tightest to the expression x: fields, elements,
 // casts and paths after it.
 func (p *parser) postfix(start int32, x Expr) Expr {
@@ -144,6 +149,9 @@ func (p *parser) sliceBound() Expr {
 	return x
 }
 
+// likeWildcards turns a pattern of LIKE, after regexp.QuoteMeta, into a regular expression.
+var likeWildcards = strings.NewReplacer(`\\_`, "_", `\\%`, "%", "%", ".*", "_", ".")
+
 // star parses the modifiers after * or t.*: EXCEPT, EXCLUDE, REPLACE, RENAME.
 func (p *parser) star(start int32, of []Ident) *Star {
 	s := &Star{Qualifier: of}
@@ -179,7 +187,7 @@ func (p *parser) star(start int32, of []Ident) *Star {
 			}
 		case p.is("ILIKE") || p.is("LIKE") && p.ahead(1).kind == tString:
 			p.next()
-			s.Pattern = p.stringLiteral().Value
+			s.Pattern = "^" + likeWildcards.Replace(regexp.QuoteMeta(p.stringLiteral().Value)) + "$"
 		case p.is("APPLY") && (p.atAhead(1, '(') || p.identAhead(1)):
 			p.next()
 			p.skip()

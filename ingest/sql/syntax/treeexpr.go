@@ -19,7 +19,7 @@ type (
 		Except    []Ident
 		Replace   []SelectItem
 		Rename    [][2]Ident
-		Pattern   string // COLUMNS('…'), Hive's regular expression
+		Pattern   string // a regular expression for the names: COLUMNS('…'), * ILIKE '…'
 	}
 
 	// A Literal is a constant. Kind is STRING, NUMBER, NULL, BOOL, DATE,
