@@ -18,7 +18,7 @@ func columnLineageMember(r *reader, l *graph.Lineage) {
 				l.Inputs = r.source(l.Inputs, false)
 			}
 		}
-		l.Inputs = mergeSources(setDefaultKinds(l.Inputs))
+		l.Inputs = mergeSources(setDefaultKinds(dropDirectKinds(l.Inputs)))
 	default:
 		r.skip()
 	}
@@ -201,6 +201,17 @@ func parseKind(kind, subtype string) (k graph.Kinds, detail string) {
 }
 
 const indirectKinds = graph.RowKinds | graph.Window | graph.Conditional
+
+// dropDirectKinds removes the direct kinds from columns that a whole dataset depends on. Spark reports a join key or a
+// filtered column as DIRECT if it was read over JDBC or computed on the way, but no value of the output comes from it.
+func dropDirectKinds(list []graph.Source) []graph.Source {
+	for i := range list {
+		if s := &list[i]; s.Name.Column != "" {
+			s.Kinds &^= graph.DirectKinds
+		}
+	}
+	return list
+}
 
 // setDefaultKinds sets the kind of the sources of a whole data store that have none: Other for a column, which affects
 // the rows in an unknown way, and Transformation for a data store.

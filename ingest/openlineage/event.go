@@ -246,6 +246,9 @@ func (e *event) jobDeltas() []graph.Delta {
 			deltas = append(deltas, delta)
 		}
 	}
+	if query, ok := e.dbtModelQuery(); ok {
+		deltas = append(deltas, query)
+	}
 	deltas[0].Observed = e.observations(d.Subject, &e.inputs, &e.outputs)
 	return deltas
 }
