@@ -4623,13 +4623,15 @@ enum GroupBy {
   OWNER
   "The tags. Only for lineage."
   TAG
+  "The application of services and their endpoints. Only for lineage."
+  APPLICATION
 }
 
 "A group of data stores, columns or processes."
 type NodeGroup {
   "Identifies the group in ` + "`" + `open` + "`" + ` and in flows. It stays the same as long as the names do."
   id: ID!
-  "What the members have in common, for example the name of a database. It is empty for nodes without owners or tags."
+  "What the members have in common, for example the name of a database. It is empty for nodes without owners, tags or application."
   name: String!
   "The region of the members, or null if they are grouped by something else."
   region: String

@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/application"
 )
 
 // A groupPath leads to a node through nested groups, from the outermost one: region, platform, namespace, database and
@@ -17,7 +18,12 @@ type groupPath []string
 
 // groupDepths has the number of parts of the path that groups have in common.
 var groupDepths = map[GroupBy]int{GroupByRegion: 1, GroupByPlatform: 2, GroupByNamespace: 3, GroupByDatabase: 4, GroupBySchema: 5,
-	GroupByOwner: 1, GroupByTag: 1}
+	GroupByOwner: 1, GroupByTag: 1, GroupByApplication: 1}
+
+// byContainer reports whether groups are those of a groupPath from the region on.
+func byContainer(by GroupBy) bool {
+	return by != GroupByOwner && by != GroupByTag && by != GroupByApplication
+}
 
 func containerGroups(c *view.Container) groupPath {
 	return append(groupPath{c.Region, view.DefaultPlatform(c.Namespace), c.Namespace}, c.Path...)
@@ -28,6 +34,8 @@ func nodeGroups(by GroupBy, n *view.Node) groupPath {
 	switch by {
 	case GroupByOwner:
 		return groupPath{strings.Join(n.Facts.Owners, ", ")}
+	case GroupByApplication:
+		return groupPath{application.Of(n.Name)}
 	case GroupByTag:
 		var tags []string
 		for _, t := range n.Facts.Tags {
@@ -111,7 +119,7 @@ func (t *groupTree) count(p groupPath, nodes int, open bool) {
 	g := t.groups[id]
 	if g == nil {
 		g = &NodeGroup{ID: id, Name: p[len(p)-1], Path: []string{}, Open: open}
-		if t.by != GroupByOwner && t.by != GroupByTag {
+		if byContainer(t.by) {
 			g.Region = optional(p[0])
 			if len(p) > 1 {
 				g.Platform = optional(p[1])

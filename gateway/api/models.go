@@ -131,7 +131,7 @@ type LineageFilter struct {
 type NodeGroup struct {
 	// Identifies the group in `open` and in flows. It stays the same as long as the names do.
 	ID string `json:"id"`
-	// What the members have in common, for example the name of a database. It is empty for nodes without owners or tags.
+	// What the members have in common, for example the name of a database. It is empty for nodes without owners, tags or application.
 	Name string `json:"name"`
 	// The region of the members, or null if they are grouped by something else.
 	Region *string `json:"region"`
@@ -569,6 +569,8 @@ const (
 	GroupByOwner GroupBy = "OWNER"
 	// The tags. Only for lineage.
 	GroupByTag GroupBy = "TAG"
+	// The application of services and their endpoints. Only for lineage.
+	GroupByApplication GroupBy = "APPLICATION"
 )
 
 var AllGroupBy = []GroupBy{
@@ -579,11 +581,12 @@ var AllGroupBy = []GroupBy{
 	GroupBySchema,
 	GroupByOwner,
 	GroupByTag,
+	GroupByApplication,
 }
 
 func (e GroupBy) IsValid() bool {
 	switch e {
-	case GroupByRegion, GroupByPlatform, GroupByNamespace, GroupByDatabase, GroupBySchema, GroupByOwner, GroupByTag:
+	case GroupByRegion, GroupByPlatform, GroupByNamespace, GroupByDatabase, GroupBySchema, GroupByOwner, GroupByTag, GroupByApplication:
 		return true
 	}
 	return false

@@ -20,7 +20,7 @@ type overview struct {
 
 // Overview implements the GraphQL field Query.overview.
 func (q *query) Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error) {
-	if by == GroupByOwner || by == GroupByTag {
+	if !byContainer(by) {
 		return nil, badInput("by: the overview can't be grouped by %s; the groups of a lineage can", by)
 	}
 	if _, err := checkFirst(&limit, 0); err != nil {

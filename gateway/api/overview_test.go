@@ -91,6 +91,17 @@ func TestLineageGroups(t *testing.T) {
 	}
 }
 
+func TestLineageGroups_application(t *testing.T) {
+	s := serveStore(t, graph.Delta{Subject: job("serve"), Origin: "openlineage", State: graph.Completed, Run: "1", Time: day1, Content: graph.Content{
+		Reads: []graph.Dataset{{Name: orders}},
+		Writes: []graph.Dataset{{Name: table("service://shop/orders", "GET /")}, {Name: table("service://shop/cart", "GET /")},
+			{Name: table("service://office/reports", "GET /")}, {Name: table("service://default/alone", "GET /")}},
+	}})
+	r := s.ask(`query($of: NodeRef!) { lineage(of: $of) { groups(by: APPLICATION) { groups { name count } } } }`, "of", ref(orders))
+	r.want(`[{"name": "", "count": 2}, {"name": "office", "count": 1}, {"name": "shop", "count": 2}]`, "lineage", "groups", "groups")
+	s.wantError("BAD_INPUT", `{ overview(by: APPLICATION) { complete } }`)
+}
+
 // A dropped staging table does not count, but its flows do.
 func TestOverviewOfDeletedDataStores(t *testing.T) {
 	staging := table(hive, "tmp.orders")

@@ -56,6 +56,15 @@ func (s Service) Endpoint(operation string) graph.Name {
 	return graph.Name{Kind: graph.DataStoreKind, Region: s.Region, Namespace: graph.ServiceScheme + cmp.Or(s.Application, noApplication) + "/" + s.Name, Name: operation}
 }
 
+// Of returns the application of a service or an endpoint. It returns "" for other nodes, and for services without one.
+func Of(n graph.Name) string {
+	rest, ok := strings.CutPrefix(n.Namespace, graph.ServiceScheme)
+	if name, _, _ := strings.Cut(rest, "/"); ok && name != noApplication {
+		return name
+	}
+	return ""
+}
+
 // HTTPOperation returns the name of an HTTP operation within its service. The method may be empty.
 func HTTPOperation(method, route string) string {
 	if method == "" {
