@@ -36,7 +36,7 @@ var dist embed.FS
 // else. Scripts are files; styles need 'unsafe-inline' for the style elements
 // that dialogs and editors add.
 const policy = "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; " +
-	"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+	"font-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // Page serves the page on which people look at lineage. Mount it at / and
 // /assets/, beside the GraphQL handler at /graphql.

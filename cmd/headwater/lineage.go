@@ -61,6 +61,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		processes := f.Bool("processes", false, "by process instead of by data store")
 		kinds := f.String("dependencies", "", "only these `kinds` of dependency, separated by commas: IDENTITY,JOIN,…")
 		only := f.String("only", "", "show only data stores of these `kinds`, separated by commas: PAGE,DASHBOARD,…")
+		region := f.String("region", "", "`region` of the node, if several have one with this name")
 		asOf := f.String("as-of", "", "query the graph as it was at this `time` (RFC 3339)")
 		atLeast := f.String("at-least", "", "wait until the event with this `receipt` can be queried")
 		asJSON := f.Bool("json", false, "print JSON")
@@ -68,7 +69,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			if len(args) != 2 || *up && *down || *columns && *processes {
 				return errUsage
 			}
-			of := map[string]any{"namespace": args[0], "name": args[1]}
+			of := map[string]any{"namespace": args[0], "name": args[1], "region": *region}
 			if name, column, ok := strings.Cut(args[1], "#"); ok {
 				of["name"], of["column"] = name, column
 				*columns = true

@@ -3,16 +3,18 @@ import {RecentChangesDocument, type RecentChangesQuery} from './api/generated'
 import {KindIcon, ShortName} from './lineage/card'
 import {kindOf} from './lineage/graph'
 import {language, t} from './messages'
+import {missingFrom} from './missing'
+import {Notes} from './state'
 import {showChange, showLineage} from './view'
 
 type Change = RecentChangesQuery['recentChanges']['changes'][number]
 
 /** The jobs and tables that changed last, by day. A click shows what is different since then. */
 export function Changes() {
-  const {data} = useApi(RecentChangesDocument, {}, {keep: true, refresh: 15_000})
-  if (!data) return null
+  const result = useApi(RecentChangesDocument, {}, {keep: true, refresh: 15_000})
+  const missing = missingFrom(result)
   const days = new Map<string, Change[]>()
-  for (const c of data.recentChanges.changes) {
+  for (const c of result.data?.recentChanges.changes ?? []) {
     if (kindOf(c.node) === 'DIRECTORY') continue // lists the services of all applications
     const day = new Date(c.time).toDateString()
     days.set(day, [...days.get(day) ?? [], c])
@@ -22,7 +24,8 @@ export function Changes() {
   return (
     <aside className="changes" aria-label={t('recentChanges')}>
       <h2>{t('recentChanges')}</h2>
-      {days.size === 0 && <p className="quiet">{t('noChanges')}</p>}
+      <Notes notes={missing} busy={result.isLoading} />
+      {result.data && days.size === 0 && missing.length === 0 && <p className="quiet">{t('noChanges')}</p>}
       {[...days].map(([day, changes]) => (
         <section key={day}>
           <h3>{dayName(day)}</h3>
@@ -38,7 +41,7 @@ function Row({change: {node, time, kind}}: {change: Change}) {
   const before = new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z'
   return (
     <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
-      <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hour12: false})}</time>
+      <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})}</time>
       <KindIcon kind={kindOf(node)} size={14} />
       <ShortName name={node.name} namespace={node.namespace} />
       <em className={kind.toLowerCase()}>{t(kind)}</em>

@@ -1,3 +1,4 @@
+import '@fontsource-variable/inter/wght.css'
 import {QueryClientProvider} from '@tanstack/react-query'
 import {SunMoon} from 'lucide-react'
 import {lazy, StrictMode, Suspense} from 'react'
@@ -36,6 +37,7 @@ function Page() {
   )
 }
 
-createRoot(document.getElementById('page')!).render(
+// Names are shortened by their width, which depends on the font.
+void document.fonts.load('13px "Inter Variable"').finally(() => createRoot(document.getElementById('page')!).render(
   <StrictMode><QueryClientProvider client={queries}><Page /></QueryClientProvider></StrictMode>,
-)
+))

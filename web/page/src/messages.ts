@@ -1,4 +1,5 @@
-// The texts of the page: English, Japanese, Chinese. {0}, {1} … are replaced by values.
+// The texts of the page: English, Japanese, Chinese. {0}, {1} … are replaced by values. In English, {table|tables} is the
+// singular or the plural, by the first value.
 
 const messages = {
   search: ['Search tables, columns, pages, jobs …', 'テーブル・カラム・ページ・ジョブを検索…', '搜索表、字段、页面、作业……'],
@@ -7,7 +8,7 @@ const messages = {
   recent: ['Recently viewed', '最近表示した項目', '最近查看'],
   moreResults: ['There are more. Type on to narrow them down.', 'ほかにもあります。続けて入力すると絞り込めます。', '还有更多结果，请继续输入以缩小范围。'],
   platformMap: ['The platform', 'プラットフォーム', '平台'],
-  platformHint: ['Click a group to open it, or a table to see its lineage.', 'グループをクリックすると開き、テーブルをクリックするとリネージを表示します。', '点击分组可展开，点击表可查看血缘。'],
+  platformHint: ['Click a group or a line to open it, or a table to see its lineage.', 'グループや線をクリックすると開き、テーブルをクリックするとリネージを表示します。', '点击分组或连线可展开，点击表可查看血缘。'],
   by: ['Group by', 'グループ', '分组'],
   REGION: ['region', 'リージョン', '区域'],
   PLATFORM: ['system', 'システム', '系统'],
@@ -27,9 +28,9 @@ const messages = {
   oneLess: ['One hop less', '1ホップ戻す', '收起一级'],
   all: ['All', 'すべて', '全部'],
   more: ['{0} more', 'あと{0}件', '另有 {0} 个'],
-  moreGroups: ['{0} more groups', 'ほか{0}グループ', '另有 {0} 个分组'],
+  moreGroups: ['{0} more {group|groups}', 'ほか{0}グループ', '另有 {0} 个分组'],
   columns: ['Columns', 'カラム', '字段'],
-  moreColumns: ['{0} more columns', 'ほか{0}カラム', '另有 {0} 个字段'],
+  moreColumns: ['{0} more {column|columns}', 'ほか{0}カラム', '另有 {0} 个字段'],
   producers: ['Written by', '書き込むジョブ', '写入作业'],
   consumers: ['Read by', '読み取るジョブ', '读取作业'],
   reads: ['Reads', '読み取り', '读取'],
@@ -64,6 +65,7 @@ const messages = {
   pinHint: ['Keep this in the picture while you go on', '別の項目に移っても図に残します', '切换到其他节点时仍保留在图中'],
   hide: ['Hide', '非表示', '隐藏'],
   hiddenCards: ['{0} hidden. Show', '{0}件を非表示中。表示する', '已隐藏 {0} 个。显示'],
+  openGroups: ['{0} open {group|groups}. Close', '{0}グループを展開中。閉じる', '已展开 {0} 个分组。收起'],
   direct: ['Values only', '値の流れのみ', '仅取值依赖'],
   directHint: ['Only where values come from, without filters, joins and sorting', 'フィルター・結合・並べ替えを除き、値の流れだけを表示', '只看取值来源，不含过滤、关联和排序'],
   impact: ['Who is affected', '影響範囲', '影响范围'],
@@ -71,6 +73,7 @@ const messages = {
   picture: ['Picture', '図', '图'],
   download: ['Download CSV', 'CSVをダウンロード', '下载 CSV'],
   copied: ['Copied', 'コピーしました', '已复制'],
+  copyByHand: ['Copy this text:', 'このテキストをコピーしてください:', '请复制以下文本：'],
   copyLink: ['Copy link', 'リンクをコピー', '复制链接'],
   copyCommand: ['Copy as command', 'コマンドとしてコピー', '复制为命令'],
   copyQuery: ['Copy as GraphQL', 'GraphQLとしてコピー', '复制为 GraphQL'],
@@ -81,14 +84,20 @@ const messages = {
   compare: ['Compare with now', '現在と比較', '与现在比较'],
   added: ['New since then', 'その後に追加', '此后新增'],
   gone: ['Gone since then', 'その後に削除', '此后消失'],
+  differs: ['Changed since then', 'その後に変更', '此后变更'],
+  uncertainDifference: ['What is missing at one of the two times looks new or gone.', '一方の時点で欠けている項目は、追加または削除として表示されます。', '任一时间点缺失的内容会显示为新增或消失。'],
+  failed: ['A part could not be loaded: {0} — Try again', '一部を読み込めませんでした: {0} — 再試行', '部分内容加载失败：{0} — 重试'],
+  stale: ['This may be out of date: {0} — Try again', '最新ではない可能性があります: {0} — 再試行', '内容可能已过期：{0} — 重试'],
   gap: ['Region {0} is missing: {1}', 'リージョン{0}が欠けています: {1}', '缺少区域 {0}：{1}'],
   truncated: ['There is more than could be shown ({0}).', '表示しきれない項目があります（{0}）。', '内容过多，未能全部显示（{0}）。'],
-  nearOnly: ['Only the nearest {0} hops of the path. Show all', '経路のうち近い{0}ホップのみ。すべて表示', '仅显示路径中最近的 {0} 级。显示全部'],
-  temporary: ['{0} temporary tables are folded', '一時テーブル{0}件を省略', '已折叠 {0} 个临时表'],
+  nearOnly: ['Only the nearest {0} {hop|hops} of the path. Show all', '経路のうち近い{0}ホップのみ。すべて表示', '仅显示路径中最近的 {0} 级。显示全部'],
+  temporary: ['{0} temporary {table is|tables are} folded', '一時テーブル{0}件を省略', '已折叠 {0} 个临时表'],
   coarse: ['Dashed: known by table, not by column', '破線: テーブル単位でのみ判明', '虚线：仅知表级依赖'],
   provisional: ['Dotted: from a run that has not ended', '点線: 実行中のジョブによる', '点线：来自尚未结束的运行'],
   unresolved: ['Tables in the SQL that nobody has reported', 'SQL内の未報告テーブル', 'SQL 中尚未上报的表'],
   loading: ['Loading …', '読み込み中…', '加载中……'],
+  slow: ['headwater takes longer than usual.', 'headwaterの応答に時間がかかっています。', 'headwater 响应比平时慢。'],
+  notFound: ['This is not known, or was not at that time.', 'この項目は存在しないか、その時点では存在しませんでした。', '该项不存在，或在该时间点尚不存在。'],
   retry: ['Try again', '再試行', '重试'],
   offline: ['headwater does not answer. Is it running?', 'headwaterが応答しません。起動していますか？', 'headwater 无响应，请确认其正在运行。'],
   needsToken: ['This server needs a token.', 'このサーバーにはトークンが必要です。', '此服务器需要令牌。'],
@@ -107,8 +116,22 @@ const messages = {
   sensitive: ['Sensitive', '機密', '敏感'],
   global: ['Part of a global table', 'グローバルテーブルの一部', '全局表的一部分'],
   deleted: ['Deleted', '削除済み', '已删除'],
-  dataStores: ['{0} tables and topics', 'テーブル・トピック{0}件', '{0} 个表和主题'],
+  dataStores: ['{0} {table or topic|tables and topics}', 'テーブル・トピック{0}件', '{0} 个表和主题'],
 } as const
+
+/** Values of the API in Japanese and Chinese: kinds of nodes and of dependencies, states of runs, reasons for a cut. */
+const terms: Record<string, [string, string]> = {
+  TABLE: ['テーブル', '表'], VIEW: ['ビュー', '视图'], MATERIALIZED_VIEW: ['マテリアライズドビュー', '物化视图'], COLUMN: ['カラム', '字段'],
+  TOPIC: ['トピック', '主题'], STREAM: ['ストリーム', '流'], KEY_VALUE: ['キーバリュー', '键值存储'], FILE: ['ファイル', '文件'],
+  ENDPOINT: ['エンドポイント', '接口'], PAGE: ['ページ', '页面'], EVENT: ['イベント', '事件'], DASHBOARD: ['ダッシュボード', '仪表板'],
+  METRIC: ['指標', '指标'], MODEL: ['モデル', '模型'], SERVICE: ['サービス', '服务'], APPLICATION: ['アプリケーション', '应用'],
+  SYNC: ['同期', '同步'], SCRIPT: ['スクリプト', '脚本'], QUERY: ['クエリ', '查询'], UNKNOWN: ['不明', '未知'],
+  IDENTITY: ['そのまま', '直接复制'], TRANSFORMATION: ['変換', '转换'], AGGREGATION: ['集計', '聚合'], JOIN: ['結合', '关联'],
+  FILTER: ['フィルター', '过滤'], GROUP_BY: ['グループ化', '分组'], SORT: ['並べ替え', '排序'], WINDOW: ['ウィンドウ', '窗口'],
+  CONDITIONAL: ['条件', '条件'], OTHER: ['その他', '其他'],
+  START: ['開始', '已开始'], RUNNING: ['実行中', '运行中'], COMPLETE: ['完了', '已完成'], FAIL: ['失敗', '失败'], ABORT: ['中止', '已中止'],
+  LIMIT: ['件数の上限', '数量上限'], DEADLINE: ['時間切れ', '超时'], EDGES: ['線の数の上限', '连线数量上限'],
+}
 
 export type Message = keyof typeof messages
 export const languages = {en: 'English', ja: '日本語', zh: '中文'} as const
@@ -139,17 +162,20 @@ const index = Object.keys(languages).indexOf(language)
 
 /** Returns a text in the reader's language. */
 export function t(key: Message, ...values: (string | number)[]): string {
-  return messages[key][index]!.replace(/\{(\d)\}/g, (_, n: string) => {
+  return messages[key][index]!.replace(/\{([a-z ]+)\|([a-z ]+)\}/g, values[0] === 1 ? '$1' : '$2').replace(/\{(\d)\}/g, (_, n: string) => {
     const v = values[Number(n)]
     return typeof v === 'number' ? v.toLocaleString(language) : v ?? ''
   })
 }
+
+/** Returns a value of the API, such as MATERIALIZED_VIEW, as words in the reader's language. */
+export const term = (value: string) => terms[value]?.[index - 1] ?? value.toLowerCase().replaceAll('_', ' ')
 
 export const formatTime = (time: string) =>
   new Date(time).toLocaleString(language, {dateStyle: 'medium', timeStyle: 'short'})
 
 /** Leaves out the year, if it is this one. */
 export const formatShortTime = (time: string) => new Date(time).toLocaleString(language, {
-  month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hour12: false,
+  month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23',
   ...(time.slice(0, 4) !== String(new Date().getFullYear()) && {year: 'numeric'}),
 })

@@ -7,8 +7,9 @@ import {Canvas} from './lineage/canvas'
 import type {CardActions} from './lineage/card'
 import {drawOverview} from './lineage/picture'
 import {t} from './messages'
+import {missingFrom} from './missing'
 import {Search} from './search'
-import {Failure, Loading, Notes, type Note} from './state'
+import {Failure, Loading, Notes} from './state'
 import {show, showLineage, useView} from './view'
 
 const levels = ['REGION', 'PLATFORM', 'NAMESPACE', 'DATABASE', 'SCHEMA'] as const
@@ -22,22 +23,27 @@ export function Platform() {
   const view = useView()
   const [level, setLevel] = useState(0)
   const by = view.by || firstLevels[level]!
-  const {data, error, isFetching, isPlaceholderData, refetch} = useApi(OverviewDocument, {by, open: view.open}, {keep: true, refresh: 15_000})
+  const result = useApi(OverviewDocument, {by, open: view.open}, {keep: true, refresh: 15_000})
+  const {data, error, isPlaceholderData, refetch} = result
   if (!view.by && data && !isPlaceholderData && data.overview.groups.length <= fewGroups && level < firstLevels.length - 1) setLevel(level + 1)
   const picture = useMemo(() => data && drawOverview(data.overview), [data])
   const actions = useMemo((): CardActions => ({
     select: card => card.kind === 'REST' ? undefined : card.kind === 'GROUP' ? show({open: [...view.open, card.id], selected: card.id}) : showLineage(card.id),
+    selectLine: (_, ends) => {
+      const groups = ends.filter(c => c.kind === 'GROUP').map(c => c.id)
+      if (groups.length > 0) show({open: [...view.open, ...groups]})
+      else if (ends[1].kind !== 'REST') showLineage(ends[1].id)
+    },
     grow: () => {}, showProcess: () => {}, showRows: () => {},
   }), [view])
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data || !picture) return <Loading />
-  const notes: Note[] = data.overview.gaps.map(g => ({kind: 'gap', text: t('gap', g.region, g.reason)}))
   return (
     <main className="platform">
       <section className="welcome">
         <Search large />
         <ul className="regions" aria-label={t('regions')}>
-          {data.regions.map(r => <li key={r.name} className={r.healthy ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
+          {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
         </ul>
       </section>
       <div className="columns">
@@ -52,8 +58,8 @@ export function Platform() {
             <span className="quiet hint">{t('platformHint')}</span>
           </div>
           {picture.cards.length === 0 ? <div className="empty"><p>{t('nothing')}</p><p className="quiet">{t('nothingHint')}</p></div>
-            : <Canvas picture={picture} actions={actions} anchor={view.selected} fitKey={by + view.open.join()} readableZoom={0.33} label={t('platformMap')} />}
-          <Notes notes={notes} busy={isFetching && !data} />
+            : <Canvas picture={picture} actions={actions} anchor={view.selected} fitKey={[by, view.open, isPlaceholderData].join()} readableZoom={0.33} label={t('platformMap')} />}
+          <Notes notes={missingFrom(result)} busy={isPlaceholderData} />
         </div>
         <Changes />
       </div>

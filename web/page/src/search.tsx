@@ -5,6 +5,8 @@ import {SearchDocument, type NodeSummaryFragment} from './api/generated'
 import {KindIcon} from './lineage/card'
 import {kindOf} from './lineage/graph'
 import {t} from './messages'
+import {missingFrom} from './missing'
+import {Notes} from './state'
 import {showLineage} from './view'
 
 type Result = Pick<NodeSummaryFragment, 'id' | 'namespace' | 'name' | 'region'> & {kind: string; path: string}
@@ -20,6 +22,13 @@ const recent = (): Result[] => {
 
 const toResult = (n: NodeSummaryFragment): Result =>
   ({id: n.id, namespace: n.namespace, name: n.name, region: n.region, kind: kindOf(n), path: n.__typename === 'Column' ? n.path : ''})
+
+/** Puts a node first among those that were viewed recently. */
+export function addRecent(node: NodeSummaryFragment) {
+  try {
+    localStorage.setItem(recentKey, JSON.stringify([toResult(node), ...recent().filter(r => r.id !== node.id)].slice(0, 8)))
+  } catch { /* storage is off */ }
+}
 
 /** Takes filters such as tag:pii and owner:finance out of a search text. */
 function parse(asked: string) {
@@ -39,7 +48,8 @@ export function Search({large}: {large?: boolean}) {
   const field = useRef<HTMLInputElement>(null)
   const list = useId()
   const asked = useDeferredValue(text.trim())
-  const {data, isFetching} = useApi(SearchDocument, parse(asked), {enabled: open && asked !== '', keep: true})
+  const search = useApi(SearchDocument, parse(asked), {enabled: open && asked !== '', keep: true})
+  const {data, isFetching} = search, missing = asked ? missingFrom(search) : []
   const results = asked ? data?.search.nodes.map(toResult) ?? [] : recent()
 
   useEffect(() => {
@@ -54,9 +64,6 @@ export function Search({large}: {large?: boolean}) {
 
   function choose(r: Result | undefined) {
     if (!r) return
-    try {
-      localStorage.setItem(recentKey, JSON.stringify([r, ...recent().filter(o => o.id !== r.id)].slice(0, 8)))
-    } catch { /* storage is off */ }
     setOpen(false)
     setText('')
     field.current?.blur()
@@ -92,7 +99,8 @@ export function Search({large}: {large?: boolean}) {
               </li>
             ))}
           </ul>
-          {asked && results.length === 0 && !isFetching && <p className="quiet">{t('noResults', asked)}</p>}
+          <Notes notes={missing} busy={isFetching && results.length === 0} />
+          {asked && results.length === 0 && !isFetching && missing.length === 0 && <p className="quiet">{t('noResults', asked)}</p>}
           <p className="quiet">{asked && data?.search.pageInfo.hasNextPage ? t('moreResults') : t('searchHint')}</p>
         </div>
       )}

@@ -1,9 +1,36 @@
 import {CircleAlert, LoaderCircle, TriangleAlert} from 'lucide-react'
-import {useState} from 'react'
-import {ApiError, setToken} from './api/client'
+import {useEffect, useState, type ReactNode} from 'react'
+import {ApiError, restartQueries, setToken} from './api/client'
 import {t} from './messages'
 
-export const Loading = () => <p className="empty" role="status"><LoaderCircle className="spin" size={18} aria-hidden="true" /> {t('loading')}</p>
+/** A spinner that offers to try again once it has been there for five seconds. */
+function Spinner({size}: {size: number}) {
+  const [slow, setSlow] = useState(false)
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), 5000)
+    return () => clearTimeout(timer)
+  }, [slow])
+  return (
+    <>
+      <LoaderCircle className="spin" size={size} aria-hidden="true" /> {t(slow ? 'slow' : 'loading')}
+      {slow && <button onClick={() => { setSlow(false); restartQueries() }}>{t('retry')}</button>}
+    </>
+  )
+}
+
+export const Loading = () => <p className="empty" role="status"><Spinner size={18} /></p>
+
+/** Shows the first elements of a long list, and a button for more. */
+export function Paged<T>({list, children}: {list: readonly T[]; children: (shown: T[]) => ReactNode}) {
+  const pageSize = 100
+  const [length, setLength] = useState(pageSize)
+  return (
+    <>
+      {children(list.slice(0, length))}
+      {list.length > length && <button className="action" onClick={() => setLength(length + pageSize)}>{t('more', list.length - length)}</button>}
+    </>
+  )
+}
 
 /** Shows why there is nothing to see, and what can be done. */
 export function Failure({error, retry}: {error: Error; retry: () => void}) {
@@ -21,20 +48,20 @@ export function Failure({error, retry}: {error: Error; retry: () => void}) {
   return (
     <div className="empty" role="alert">
       <CircleAlert size={22} aria-hidden="true" />
-      <p>{code === 'OFFLINE' ? t('offline') : error.message}</p>
+      <p>{error.message}</p>
       <button onClick={retry}>{t('retry')}</button>
     </div>
   )
 }
 
-export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone'; text: string; action?: () => void}
+export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed'; text: string; action?: () => void}
 
 /** Lists what is missing from a picture, and what its lines mean. */
 export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
   if (notes.length === 0 && !busy) return null
   return (
     <ul className="notes" aria-live="polite">
-      {busy && <li><LoaderCircle className="spin" size={13} aria-hidden="true" /> {t('loading')}</li>}
+      {busy && <li><Spinner size={13} /></li>}
       {notes.map(n => (
         <li key={n.text} className={n.kind}>
           {(n.kind === 'gap' || n.kind === 'cut') && <TriangleAlert size={13} aria-hidden="true" />}

@@ -6,6 +6,8 @@ export interface View {
   of: string
   /** The node or column that is selected. */
   selected: string
+  /** The process whose details are shown instead. */
+  process: string
   /** How many hops are shown on each side. */
   up: number
   down: number
@@ -34,7 +36,7 @@ export interface View {
 }
 
 const initial: View = {
-  of: '', selected: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
+  of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
 }
 
 function parse(search: string): View {

@@ -1,13 +1,14 @@
 // A tour through the page in a real browser, with the demo behind it. It needs Chromium, and the binary of headwater in
 // HEADWATER.
 import axe from 'axe-core'
-import {spawn, type ChildProcess} from 'node:child_process'
-import {existsSync} from 'node:fs'
+import {execFileSync, spawn, type ChildProcess} from 'node:child_process'
+import {existsSync, readFileSync} from 'node:fs'
 import {delimiter, join} from 'node:path'
-import {chromium, type Browser, type Page} from 'playwright-core'
+import {chromium, type Browser, type Page, type Route} from 'playwright-core'
 import {afterAll, beforeAll, expect, test} from 'vitest'
 
 const patience = 60_000
+const binary = process.env.HEADWATER ?? 'headwater'
 
 let demo: ChildProcess, browser: Browser, page: Page, url = ''
 const faults: string[] = []
@@ -28,7 +29,7 @@ async function openPage(options: Parameters<Browser['newPage']>[0] = {}) {
 }
 
 beforeAll(async () => {
-  demo = spawn(process.env.HEADWATER ?? 'headwater', ['demo', '--listen', '127.0.0.1:0'], {stdio: ['ignore', 'pipe', 'inherit']})
+  demo = spawn(binary, ['demo', '--listen', '127.0.0.1:0'], {stdio: ['ignore', 'pipe', 'inherit']})
   url = await new Promise<string>((resolve, reject) => {
     let text = ''
     demo.stdout!.on('data', (data: Buffer) => {
@@ -143,11 +144,96 @@ test('who is affected, by owner', async () => {
   await checkAccessibility('table')
 }, patience)
 
+test('what is copied can be run', async () => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await search('net revenue', 'Net revenue')
+  await card('/revenue').locator('.lit').first().waitFor()
+  const copy = async (name: string, start: string) => {
+    await page.getByRole('button', {name: 'Share'}).click()
+    await page.getByRole('menuitem', {name}).click()
+    const read = () => page.evaluate(() => navigator.clipboard.readText())
+    await expect.poll(read, {timeout: patience}).toContain(start)
+    return read()
+  }
+  const command = await copy('Copy as command', 'headwater lineage')
+  expect(execFileSync('sh', ['-c', command.replace('headwater', '"$0"'), binary], {encoding: 'utf8'})).toContain('order_revenue#net_amount')
+  const query = await copy('Copy as GraphQL', '{ lineage')
+  expect(await (await fetch(`${url}/graphql?${new URLSearchParams({query})}`)).text()).toContain('"path":"net_amount"')
+}, patience)
+
+test('a line leads to its job', async () => {
+  await search('crm.users', 'crm.users')
+  await page.getByRole('complementary').getByRole('heading', {name: 'Read by'}).waitFor()
+  await expect.poll(async () => { // the picture may still move
+    const head = await page.locator('.card.selected .head').boundingBox()
+    if (head) await page.mouse.click(head.x + head.width + 5, head.y + head.height / 2)
+    return page.url()
+  }, {timeout: patience}).toContain('process=')
+  await page.reload()
+  await page.getByRole('heading', {name: 'Writes'}).waitFor()
+}, patience)
+
+/** Runs a test while the queries that contain a text are answered in another way. */
+async function withAnswers(text: string, answer: (route: Route) => unknown, run: () => Promise<void>) {
+  await page.route('**/graphql', route => route.request().postData()?.includes(text) ? answer(route) : route.continue())
+  try {
+    await page.goto(url)
+    await run()
+  } finally {
+    await page.unrouteAll({behavior: 'ignoreErrors'})
+  }
+}
+
+const refuse = (route: Route) => route.fulfill({json: {errors: [{message: 'out of order'}]}})
+
+async function downloaded(click: () => Promise<void>) {
+  const [download] = await Promise.all([page.waitForEvent('download'), click()])
+  return readFileSync(await download.path(), 'utf8')
+}
+
+test('a side that failed is marked, also in the saved picture', async () => {
+  await withAnswers('DOWNSTREAM', refuse, async () => {
+    await search('order_revenue', 'dws.order_revenue')
+    await page.locator('.notes .gap', {hasText: 'out of order'}).waitFor()
+    await page.getByRole('button', {name: 'Share'}).click()
+    expect(await downloaded(() => page.getByRole('menuitem', {name: 'Save as SVG'}).click())).toContain('out of order')
+  })
+  await page.getByRole('button', {name: 'Try again'}).click()
+  await page.locator('.card.down').first().waitFor()
+}, patience)
+
+test('a search that failed does not say that there is nothing', () => withAnswers('query Search', refuse, async () => {
+  await page.getByRole('combobox', {name: 'Search'}).fill('orders')
+  await page.locator('.results .gap', {hasText: 'out of order'}).waitFor()
+  expect(await page.getByText('Nothing is called').count()).toBe(0)
+}), patience)
+
+test('the lineage of a column that was cut is marked, also as CSV', () => withAnswers('COLUMN',
+  route => route.continue({postData: route.request().postData()!.replace(/limit: \d+/, 'limit: 3')}), async () => {
+    await search('email', 'crm.users')
+    await page.locator('.notes .cut').waitFor()
+    await page.getByRole('radio', {name: 'Who is affected'}).click()
+    expect(await downloaded(() => page.getByRole('button', {name: 'Download CSV'}).click())).toContain('INCOMPLETE')
+  }), patience)
+
+test('a slow server can be asked again', async () => {
+  let slow = true
+  await withAnswers('query Overview', route => slow || route.continue(), async () => {
+    await page.getByText('takes longer than usual').waitFor()
+    slow = false
+    await page.getByRole('button', {name: 'Try again'}).click()
+    await card('doris').waitFor()
+  })
+}, patience)
+
 test('a stopped region is a gap', async () => {
   await fetch(`${url}/demo/regions/us/stop`, {method: 'POST'})
   try {
     await page.goto(url)
-    await page.locator('.notes .gap', {hasText: 'us'}).waitFor()
+    await page.locator('.drawing .gap', {hasText: 'Region us'}).waitFor()
+    await page.locator('.changes .gap', {hasText: 'Region us'}).waitFor()
+    await page.getByRole('combobox', {name: 'Search'}).fill('crm.users')
+    await page.locator('.results .gap').waitFor()
   } finally {
     await fetch(`${url}/demo/regions/us/start`, {method: 'POST'})
   }

@@ -1,4 +1,5 @@
 import {keepPreviousData, QueryClient, useQuery} from '@tanstack/react-query'
+import {t} from '../messages'
 import type {TypedDocumentString} from './generated'
 
 /** An error with the code that headwater gives it (see schema.graphql), or OFFLINE if there was no answer. */
@@ -20,9 +21,10 @@ export function setToken(value: string) {
   void queries.invalidateQueries()
 }
 
+/** Sends a query. If data come with an error, such as one about a region that does not respond, its message is in warning. */
 export async function request<Data, Variables>(
   document: TypedDocumentString<Data, Variables>, variables: Variables, signal?: AbortSignal,
-): Promise<Data> {
+): Promise<Data & {warning?: string}> {
   let response: Response
   try {
     response = await fetch('graphql', {
@@ -32,15 +34,14 @@ export async function request<Data, Variables>(
     })
   } catch (e) {
     if (signal?.aborted) throw e
-    throw new ApiError('OFFLINE', String(e))
+    throw new ApiError('OFFLINE', t('offline'))
   }
   const body = await response.text().then(text => JSON.parse(text.replace(timesOfIds, '$1'))).catch(() => null) as
     {data?: Data; errors?: {message: string; extensions?: {code?: string}}[]} | null
   const error = body?.errors?.[0]
-  // Data can come with an error about a region that does not respond.
-  if (body?.data && (!error || Object.values(body.data).some(v => v !== null))) return body.data
+  if (body?.data && (!error || Object.values(body.data).some(v => v !== null))) return {...body.data, ...(error && {warning: error.message})}
   if (error) throw new ApiError(error.extensions?.code ?? 'INTERNAL', error.message)
-  throw new ApiError(response.status === 401 ? 'UNAUTHENTICATED' : 'OFFLINE', `${response.status} ${response.statusText}`)
+  throw new ApiError(response.status === 401 ? 'UNAUTHENTICATED' : 'OFFLINE', `${t('offline')} (HTTP ${response.status})`)
 }
 
 /** IDs in answers of the past end with @ and the time. The page keeps both apart by the query instead. */
@@ -52,10 +53,14 @@ export const queries = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 30_000,
+      networkMode: 'always', // the server may be on this machine, and otherwise an error is better than waiting
       retry: (count, error) => count < 2 && error instanceof ApiError && passing.has(error.code),
     },
   },
 })
+
+/** Gives up on the queries in flight, and sends those of the page again. */
+export const restartQueries = () => void queries.cancelQueries().then(() => queries.invalidateQueries())
 
 /** Reads data for a component. Answers are cached by document and variables. */
 export function useApi<Data, Variables>(

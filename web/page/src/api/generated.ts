@@ -60,6 +60,8 @@ export type Granularity =
 
 /** What data stores are grouped by. */
 export type GroupBy =
+  /** The application of services and their endpoints. Only for lineage. */
+  | 'APPLICATION'
   /** The first part of the name: a database, or a folder. */
   | 'DATABASE'
   /** The namespace: one Hive metastore, database server or bucket, for example. */
@@ -140,9 +142,9 @@ export type FindQueryVariables = Exact<{
 
 
 export type FindQuery = { node:
-    | { __typename: 'Column', id: string, name: string, dataStore: { id: string } }
-    | { __typename: 'DataStore', id: string, name: string }
-    | { __typename: 'Process', id: string, name: string }
+    | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null }> }
+    | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }> }
+    | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
    | null };
 
 export type LineageQueryVariables = Exact<{
@@ -175,7 +177,7 @@ export type ColumnLineageQuery = { lineage: { complete: boolean, nodes: Array<{ 
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }> }, tags: Array<{ name: string, value: string | null }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, process: { id: string, name: string } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ provisional: boolean, expression: string | null, process: { id: string, name: string } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -210,7 +212,7 @@ export type SqlOfColumnQueryVariables = Exact<{
 }>;
 
 
-export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string } }> } };
+export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string } }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ImpactQueryVariables = Exact<{
   of: NodeRef;
@@ -220,8 +222,12 @@ export type ImpactQueryVariables = Exact<{
 }>;
 
 
-export type ImpactQuery = { lineage: { complete: boolean, nodes: Array<{ distance: number, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }> }
+export type ImpactQuery = { lineage: { complete: boolean, root:
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
+    , nodes: Array<{ distance: number, node:
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
        }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
@@ -328,9 +334,7 @@ export const SearchDocument = new TypedDocumentString(`
 export const FindDocument = new TypedDocumentString(`
     query Find($of: NodeRef!) {
   node(of: $of) {
-    __typename
-    id
-    name
+    ...NodeSummary
     ... on Column {
       dataStore {
         id
@@ -338,7 +342,30 @@ export const FindDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<FindQuery, FindQueryVariables>;
+    fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  tags {
+    name
+    value
+  }
+  deletedAt
+  ... on DataStore {
+    storeKind: kind
+    platform
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    type
+  }
+}`) as unknown as TypedDocumentString<FindQuery, FindQueryVariables>;
 export const LineageDocument = new TypedDocumentString(`
     query Lineage($of: NodeRef!, $direction: Direction!, $depth: Int!, $limit: Int!, $asOf: DateTime) {
   lineage(
@@ -455,6 +482,7 @@ export const ColumnLineageDocument = new TypedDocumentString(`
       kinds
       coarse
       sources {
+        provisional
         expression
         process {
           id
@@ -701,6 +729,10 @@ export const SqlOfColumnDocument = new TypedDocumentString(`
       distance
     }
     complete
+    gaps {
+      region
+      reason
+    }
   }
 }
     `) as unknown as TypedDocumentString<SqlOfColumnQuery, SqlOfColumnQueryVariables>;
@@ -714,10 +746,18 @@ export const ImpactDocument = new TypedDocumentString(`
     limit: 10000
     asOf: $asOf
   ) {
+    root {
+      ...NodeSummary
+    }
     nodes {
       distance
       node {
         ...NodeSummary
+        ... on Column {
+          dataStore {
+            storeKind: kind
+          }
+        }
       }
     }
     complete

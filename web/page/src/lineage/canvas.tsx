@@ -1,15 +1,16 @@
 import {Background, ReactFlow, ReactFlowProvider, useReactFlow, useStore, type Node, type NodeProps} from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
 import {Maximize, Minus, Plus} from 'lucide-react'
-import {memo, useEffect, useMemo, useRef, useState} from 'react'
+import {memo, useEffect, useMemo, useRef, useState, type MouseEvent} from 'react'
 import {t} from '../messages'
 import {Loading} from '../state'
 import {CardView, type CardActions} from './card'
-import type {Layout, Point} from './layout'
+import {laneGap, type Layout, type Point} from './layout'
 import type {Request} from './layout.worker'
-import {cardHeight, cardWidth, port, toLayout, type Card, type Line, type Picture} from './picture'
+import {cardHeight, port, toLayout, type Card, type Line, type Picture} from './picture'
 
-interface Drawn {picture: Picture; layout: Layout}
+/** A picture with its layout, its cards by ID, and the path of each line. */
+interface Drawn {picture: Picture; layout: Layout; cards: Map<string, Card>; paths: Path2D[]}
 
 /** Lays a picture out in a worker. It returns the latest one that is ready. */
 function useLayout(picture: Picture): Drawn | undefined {
@@ -27,13 +28,16 @@ function useLayout(picture: Picture): Drawn | undefined {
     const request: Request = {number: ++number.current, ...toLayout(picture, latest.current?.layout.nodes)}
     w.onmessage = (m: MessageEvent<{number: number; layout: Layout}>) => {
       if (m.data.number !== number.current) return
-      latest.current = {picture, layout: m.data.layout}
+      const {layout} = m.data, cards = new Map(picture.cards.map(c => [c.id, c]))
+      latest.current = {picture, layout, cards, paths: picture.lines.map((l, i) => new Path2D(svgPath(linePoints(l, layout, cards, i))))}
       setDrawn(latest.current)
     }
     w.postMessage(request)
   }, [picture])
   return drawn
 }
+
+const hitTest = document.createElement('canvas').getContext('2d')!
 
 type CardNode = Node<{card: Card; actions: CardActions}, 'card'>
 
@@ -64,7 +68,7 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
   const width = useStore(s => s.width), height = useStore(s => s.height), far = useStore(s => s.transform[2] < 0.6)
 
   const nodes = useMemo((): CardNode[] => (drawn?.picture.cards ?? []).map(card => ({
-    id: card.id, type: 'card', position: drawn!.layout.nodes[card.id]!, data: {card, actions}, width: cardWidth, height: cardHeight(card),
+    id: card.id, type: 'card', position: drawn!.layout.nodes[card.id]!, data: {card, actions}, width: card.width, height: cardHeight(card),
     draggable: false, selectable: false, focusable: false,
   })), [drawn, actions])
 
@@ -91,7 +95,19 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
     // The picture is centred if there is room. Otherwise it fills the window, with the anchor as near to the middle as possible.
     const place = (size: number, length: number, middle: number) => length * zoom <= size - 2 * margin ? (size - length * zoom) / 2
       : Math.min(margin, Math.max(size - margin - length * zoom, size / 2 - middle * zoom))
-    void flow.setViewport({zoom, x: label + place(width - label, layout.width, x + cardWidth / 2), y: place(height, layout.height, y + 40)}, {duration: whole ? 150 : 0})
+    void flow.setViewport({zoom, x: label + place(width - label, layout.width, x + drawn.picture.cards[0]!.width / 2), y: place(height, layout.height, y + 40)}, {duration: whole ? 150 : 0})
+  }
+
+  /** Returns the line below the pointer. */
+  function lineAt(e: MouseEvent): Line | undefined {
+    const {x, y} = flow.screenToFlowPosition({x: e.clientX, y: e.clientY})
+    hitTest.lineWidth = 8 / flow.getZoom()
+    return drawn?.picture.lines.find((_, i) => hitTest.isPointInStroke(drawn.paths[i]!, x, y))
+  }
+
+  function selectLine(e: MouseEvent) {
+    const line = lineAt(e)
+    if (line) actions.selectLine(line, [drawn!.cards.get(line.from)!, drawn!.cards.get(line.to)!])
   }
 
   return (
@@ -99,6 +115,7 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
       <ReactFlow
         nodes={nodes} edges={[]} nodeTypes={nodeTypes} minZoom={0.05} maxZoom={1.6} onlyRenderVisibleElements={nodes.length > 500}
         nodesConnectable={false} nodesDraggable={false} elementsSelectable={false} nodesFocusable={false} edgesFocusable={false}
+        onPaneClick={selectLine} onPaneMouseMove={e => { if (e.buttons === 0) (e.currentTarget as HTMLElement).style.cursor = lineAt(e) ? 'pointer' : '' }}
         panOnScroll zoomOnDoubleClick={false} proOptions={{hideAttribution: true}}
       >
         {drawn && <Lines drawn={drawn} />}
@@ -119,8 +136,7 @@ function Lines({drawn}: {drawn: Drawn}) {
   const [x, y, zoom] = useStore(s => s.transform)
   const width = useStore(s => s.width), height = useStore(s => s.height)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const cards = useMemo(() => new Map(drawn.picture.cards.map(c => [c.id, c])), [drawn])
-  const paths = useMemo(() => drawn.picture.lines.map((l, i) => linePath(l, drawn.layout, cards, i)), [drawn, cards])
+  const {cards, paths} = drawn
   const [theme, setTheme] = useState(0)
 
   useEffect(() => { // colours change with the theme
@@ -137,9 +153,10 @@ function Lines({drawn}: {drawn: Drawn}) {
     const style = getComputedStyle(c)
     const colour = (name: string) => style.getPropertyValue(`--${name}`)
     g.setTransform(ratio, 0, 0, ratio, 0, 0)
+    const margin = laneGap * drawn.picture.spacing / 2
     drawn.layout.lanes.forEach((lane, i) => {
       if (drawn.layout.lanes.length < 2) return
-      const top = y + (lane.top - 22) * zoom, bottom = y + (lane.bottom + 22) * zoom
+      const top = y + (lane.top - margin) * zoom, bottom = y + (lane.bottom + margin) * zoom
       g.fillStyle = colour(i % 2 === 0 ? 'lane-a' : 'lane-b')
       g.fillRect(0, top, width, bottom - top)
       g.fillStyle = colour('quiet')
@@ -158,7 +175,7 @@ function Lines({drawn}: {drawn: Drawn}) {
         : colour(`line-${line.tone}`)
       g.lineWidth = lineWidth(line) / Math.max(0.7, Math.min(1, zoom * 1.4))
       g.globalAlpha = crowded && line.tone === 'plain' ? 0.3 : 1
-      g.setLineDash(line.coarse || line.status === 'gone' ? [6, 5] : line.provisional ? [1, 4] : [])
+      g.setLineDash(dashes(line))
       g.stroke(path)
       if (back) drawArrow(g, end)
     }
@@ -166,6 +183,8 @@ function Lines({drawn}: {drawn: Drawn}) {
 
   return <canvas ref={canvas} className="lines" aria-hidden="true" />
 }
+
+export const dashes = (l: Line) => l.coarse || l.status === 'gone' ? [6, 5] : l.provisional ? [1, 4] : []
 
 /** Marks the end of a line that leads to the left, where nobody expects it. */
 function drawArrow(g: CanvasRenderingContext2D, {x, y}: Point) {
@@ -180,8 +199,8 @@ function drawArrow(g: CanvasRenderingContext2D, {x, y}: Point) {
 export function linePoints(l: Line, layout: Layout, cards: Map<string, Card>, i: number): Point[] {
   const from = layout.nodes[l.from]!, to = layout.nodes[l.to]!, back = layout.back[i]!
   return [
-    {x: from.x + (back ? 0 : cardWidth), y: from.y + port(cards.get(l.from)!, l.fromRow)}, ...layout.waypoints[i]!,
-    {x: to.x + (back ? cardWidth : 0), y: to.y + port(cards.get(l.to)!, l.toRow)},
+    {x: from.x + (back ? 0 : cards.get(l.from)!.width), y: from.y + port(cards.get(l.from)!, l.fromRow)}, ...layout.waypoints[i]!,
+    {x: to.x + (back ? cards.get(l.to)!.width : 0), y: to.y + port(cards.get(l.to)!, l.toRow)},
   ]
 }
 
@@ -198,5 +217,3 @@ export function svgPath(points: Point[]): string {
   }
   return d
 }
-
-const linePath = (l: Line, layout: Layout, cards: Map<string, Card>, i: number) => new Path2D(svgPath(linePoints(l, layout, cards, i)))

@@ -1,11 +1,11 @@
 import {
-  AppWindow, Boxes, Braces, ChartColumn, Columns2, Database, File, Layers, Pin, RadioTower, Settings, Sigma, Table2, View as ViewIcon, Zap, type LucideIcon,
+  AppWindow, Boxes, Braces, ChartColumn, Columns2, File, Layers, Pin, RadioTower, Settings, Sigma, Table2, View as ViewIcon, Zap, type LucideIcon,
 } from 'lucide-react'
 import {memo} from 'react'
 import {language, t} from '../messages'
 import {fitText, textWidth} from './fittext'
 import {shortNamespace, splitName} from './graph'
-import {cardWidth, type Card, type Row} from './picture'
+import {farCountSize, farGroupSize, type Card, type Line, type Row} from './picture'
 
 const icons: Record<string, LucideIcon> = {
   TABLE: Table2, VIEW: ViewIcon, MATERIALIZED_VIEW: ViewIcon, TOPIC: RadioTower, STREAM: RadioTower, KEY_VALUE: Zap, FILE: File, API: Braces,
@@ -13,7 +13,7 @@ const icons: Record<string, LucideIcon> = {
 }
 
 export function KindIcon({kind, size = 15}: {kind: string; size?: number}) {
-  const Icon = icons[kind] ?? (kind in icons ? Database : Settings)
+  const Icon = icons[kind] ?? Settings
   return <Icon size={size} strokeWidth={1.75} aria-hidden="true" />
 }
 
@@ -25,6 +25,7 @@ export function ShortName({name, namespace = ''}: {name: string; namespace?: str
 
 export interface CardActions {
   select: (card: Card, row?: string) => void
+  selectLine: (line: Line, ends: [Card, Card]) => void
   grow: (card: Card, side: '<' | '>') => void
   showProcess: (id: string) => void
   showRows: (card: Card) => void
@@ -34,13 +35,13 @@ export interface CardActions {
 const type = (r: Row) => fitText(r.type.toLowerCase().replace(/[(<].*/, ''), 70, 11)
 
 /** Shows a name, with what comes before it if there is room. From afar it is larger. */
-function Name({text, before, width, farSize}: {text: string; before: string; width: number; farSize: number}) {
+function Name({text, before, width, farWidth, farSize}: {text: string; before: string; width: number; farWidth: number; farSize: number}) {
   const fits = textWidth(before, 11) + textWidth(text, 13, 650) <= width
   return (
     <span className="name">
       {fits && <small>{before}</small>}
       <span className="near">{fitText(text, width, 13, 650)}</span>
-      <span className="distant">{fitText(text, width + 24, farSize, 650)}</span>
+      <span className="distant">{fitText(text, farWidth, farSize, 650)}</span>
     </span>
   )
 }
@@ -49,7 +50,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
   const quiet = [c.system, c.owners[0]].filter(Boolean).join(' · ')
   const parent = c.path.split(/(?<=[./])/).at(-1) ?? ''
   const count = c.kind === 'GROUP' ? c.count.toLocaleString(language) : ''
-  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (count ? textWidth(count, 12) + 14 : 0)
+  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0)
   return (
     <div className={`card ${c.tone} ${c.status}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
@@ -62,7 +63,10 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
       )}
       <button className="head" onClick={() => actions.select(c)} aria-pressed={c.tone === 'selected'}>
         <KindIcon kind={c.kind} />
-        <Name text={c.name} before={parent} width={cardWidth - 50 - marks} farSize={count ? 27 : 21} />
+        <Name
+          text={c.name} before={parent} width={c.width - 58 - marks - textWidth(count, 12)}
+          farWidth={c.width - 26 - marks - textWidth(count, farCountSize)} farSize={count ? farGroupSize : 21}
+        />
         <span className="marks">
           {c.sensitive && <i className="sensitive" title={t('sensitive')} />}
           {c.pinned && <Pin size={12} aria-label={t('pinned')} />}
@@ -82,7 +86,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
           {c.rows.map(r => (
             <li key={r.id}>
               <button className={r.lit ? 'lit' : r.status} onClick={() => actions.select(c, r.id)} title={`${r.name} ${r.type}`}>
-                <span>{fitText(r.name, cardWidth - 40 - textWidth(type(r), 11) - (r.sensitive ? 12 : 0), 12, r.lit ? 600 : 400)}</span>
+                <span>{fitText(r.name, c.width - 40 - textWidth(type(r), 11) - (r.sensitive ? 12 : 0), 12, r.lit ? 600 : 400)}</span>
                 {r.sensitive && <i className="sensitive" title={t('sensitive')} />}
                 <small>{type(r)}</small>
               </button>

@@ -4,6 +4,7 @@ const fitted = new Map<string, string>()
 
 /** Returns the width of a text in pixels. */
 export function textWidth(text: string, size: number, weight = 400): number {
+  if (text === '') return 0
   context.font = `${weight} ${size}px ${family}`
   return context.measureText(text).width
 }

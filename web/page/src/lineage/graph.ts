@@ -1,8 +1,12 @@
-import type {LineageQuery, NodeSummaryFragment, PathsQuery} from '../api/generated'
+import type {DependencyKind, LineageQuery, NodeSummaryFragment, PathsQuery} from '../api/generated'
 
 export type LineageNode = LineageQuery['lineage']['nodes'][number]['node']
 export type LineageEdge = LineageQuery['lineage']['edges'][number]
-export type Gap = {region: string; reason: string}
+
+/** The number of hops that "All" asks for. */
+export const allHops = 100
+/** The dependencies by which values flow. */
+export const valueKinds: DependencyKind[] = ['IDENTITY', 'TRANSFORMATION', 'AGGREGATION', 'CONDITIONAL']
 
 /** All that the answers for a picture have brought. */
 export interface Graph {
@@ -13,15 +17,13 @@ export interface Graph {
   after: Map<string, Set<string>>
   /** Where the picture begins: the root or, if that is a process, the data stores that it writes. */
   starts: Set<string>
-  gaps: Gap[]
-  truncated: string
   temporary: number
 }
 
 export const edgeKey = (from: string, to: string) => `${from} ${to}`
 
 export function mergeAnswers(answers: LineageQuery['lineage'][], root: string): Graph {
-  const g: Graph = {nodes: new Map(), edges: new Map(), before: new Map(), after: new Map(), starts: new Set(), gaps: [], truncated: '', temporary: 0}
+  const g: Graph = {nodes: new Map(), edges: new Map(), before: new Map(), after: new Map(), starts: new Set(), temporary: 0}
   const add = (of: Map<string, Set<string>>, id: string, other: string) => {
     const set = of.get(id)
     if (set) set.add(other)
@@ -37,8 +39,6 @@ export function mergeAnswers(answers: LineageQuery['lineage'][], root: string): 
       add(g.after, e.from, e.to)
       add(g.before, e.to, e.from)
     }
-    for (const gap of a.gaps) if (!g.gaps.some(have => have.region === gap.region)) g.gaps.push(gap)
-    g.truncated ||= a.truncated?.reason ?? ''
     g.temporary = Math.max(g.temporary, a.hidden.temporary)
   }
   return g
@@ -78,6 +78,8 @@ export function splitName(name: string): [path: string, last: string] {
 
 const sensitiveTags = /^(pii|sensitive|confidential|personal|secret|gdpr|phi|pci)/i
 export const isSensitive = (tags: readonly {name: string}[]) => tags.some(t => sensitiveTags.test(t.name))
+
+export const nameOf = (n: NodeSummaryFragment) => n.__typename === 'Column' ? `${n.name}#${n.path}` : n.name
 
 export const kindOf = (n: NodeSummaryFragment) =>
   n.__typename === 'DataStore' ? n.storeKind : n.__typename === 'Process' ? n.processKind : 'COLUMN'

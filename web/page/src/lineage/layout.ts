@@ -43,6 +43,7 @@ interface Slot {
   lane: number
   width: number
   height: number
+  gap: number // below it
   y: number
   order: number
   left: Link[] // to the layer before
@@ -54,10 +55,12 @@ interface Link {slot: Slot; own: number; other: number}
 
 const nodeGap = 18
 const waypointGap = 7
-const laneGap = 44
+export const laneGap = 44
 const sweeps = 16
+const timeLimit = 200 // milliseconds
 
-export function layout(nodes: LayoutNode[], edges: LayoutEdge[], timeLimit = 200): Layout {
+/** Lays nodes and edges out. The vertical gaps are multiplied by spacing. */
+export function layout(nodes: LayoutNode[], edges: LayoutEdge[], spacing = 1): Layout {
   const deadline = performance.now() + timeLimit
   const numbers = new Map(nodes.map((n, i) => [n.id, i]))
   const links: {edge: number; from: number; to: number; reversed: boolean}[] = []
@@ -70,7 +73,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], timeLimit = 200
   const laneNames = [...new Set(nodes.map(n => n.lane))].sort()
 
   const slots: Slot[] = nodes.map((n, i) => ({
-    node: i, layer: layerOf[i]!, lane: laneNames.indexOf(n.lane), width: n.width, height: n.height, y: n.y ?? 0, order: 0, left: [], right: [],
+    node: i, layer: layerOf[i]!, lane: laneNames.indexOf(n.lane), width: n.width, height: n.height, gap: nodeGap * spacing, y: n.y ?? 0, order: 0, left: [], right: [],
   }))
   const layers: Slot[][] = Array.from({length: Math.max(0, ...layerOf) + 1}, () => [])
   const routes: Slot[][] = edges.map(() => [])
@@ -81,7 +84,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], timeLimit = 200
     for (let layer = before.layer + 1; layer < end.layer; layer++) {
       // A waypoint stands in the lane of the nearer end.
       const near = layer - slots[l.from]!.layer <= end.layer - layer ? slots[l.from]! : end
-      const waypoint: Slot = {node: -1, layer, lane: near.lane, width: 0, height: 0, y: (before.y + end.y) / 2, order: 0, left: [], right: []}
+      const waypoint: Slot = {node: -1, layer, lane: near.lane, width: 0, height: 0, gap: waypointGap * spacing, y: (before.y + end.y) / 2, order: 0, left: [], right: []}
       slots.push(waypoint)
       routes[l.edge]!.push(waypoint)
       connect(before, waypoint, own, 0)
@@ -94,7 +97,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], timeLimit = 200
   for (const s of slots) layers[s.layer]!.push(s)
 
   orderLayers(layers, nodes.some(n => n.y !== undefined), deadline)
-  const lanes = assignHeights(layers, laneNames, deadline)
+  const lanes = assignHeights(layers, laneNames, spacing, deadline)
 
   const placed: Layout = {nodes: {}, waypoints: edges.map(() => []), back: edges.map(() => false), lanes, width: 0, height: lanes.at(-1)?.bottom ?? 0}
   const lefts: number[] = [], widths: number[] = []
@@ -277,7 +280,7 @@ export function countCrossings(layers: Slot[][]): number {
  * Assigns vertical positions: each slot stands as near as possible to where its edges are straight, given the order and
  * the gaps. The lanes are stacked afterwards.
  */
-function assignHeights(layers: Slot[][], laneNames: string[], deadline: number): Lane[] {
+function assignHeights(layers: Slot[][], laneNames: string[], spacing: number, deadline: number): Lane[] {
   const lanes: Lane[] = []
   let top = 0
   laneNames.forEach((name, lane) => {
@@ -286,7 +289,7 @@ function assignHeights(layers: Slot[][], laneNames: string[], deadline: number):
       let y = 0
       for (const s of part) {
         s.y = y
-        y += s.height + gap(s)
+        y += s.height + s.gap
       }
     }
     const tallest = Math.max(0, ...parts.map(p => bottom(p)))
@@ -311,12 +314,11 @@ function assignHeights(layers: Slot[][], laneNames: string[], deadline: number):
     for (const s of all) s.y += top - first
     const end = Math.max(...all.map(s => s.y + s.height))
     lanes.push({name, top, bottom: end})
-    top = end + laneGap
+    top = end + laneGap * spacing
   })
   return lanes
 }
 
-const gap = (s: Slot) => s.node < 0 ? waypointGap : nodeGap
 const bottom = (part: Slot[]) => part.length > 0 ? part.at(-1)!.y + part.at(-1)!.height : 0
 
 /** Moves the slots of a layer as near as possible to where they should be, keeping their order and gaps (least squares). */
@@ -328,7 +330,7 @@ function place(part: Slot[], wanted: (s: Slot) => {y: number; weight: number}) {
     offsets.push(offset)
     const {y, weight} = wanted(s)
     blocks.push({sum: (y - offset) * weight, weight, count: 1})
-    offset += s.height + gap(s)
+    offset += s.height + s.gap
     for (;;) {
       const last = blocks.at(-1)!, before = blocks.at(-2)
       if (!before || before.sum / before.weight <= last.sum / last.weight) break

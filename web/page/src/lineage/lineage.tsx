@@ -1,15 +1,17 @@
 import {useQueries} from '@tanstack/react-query'
-import {useMemo, useRef, useState} from 'react'
+import {useEffect, useMemo, useRef} from 'react'
 import {request, useApi} from '../api/client'
 import {FindDocument, LineageDocument, PathsDocument, type Direction, type LineageQuery} from '../api/generated'
 import {t} from '../messages'
+import {missingFrom} from '../missing'
+import {addRecent} from '../search'
 import {Failure, Loading, Notes, type Note} from '../state'
 import {show, showLineage, useView, type View} from '../view'
 import {Canvas} from './canvas'
 import type {CardActions} from './card'
 import {graphOfPaths, isColumn, mergeAnswers, reach, type Graph} from './graph'
 import {Pane, useColumnLineage} from './pane'
-import {drawLineage, nearColumns, readableHops} from './picture'
+import {drawLineage, isGroup, nearColumns, readableHops} from './picture'
 import {Toolbar} from './toolbar'
 
 const nodeLimit = 1000
@@ -33,7 +35,7 @@ function useGraph(view: View, at: string, enabled: boolean) {
   const latest = read.flatMap(r => r.data ? [r.data.lineage] : [])
   if (latest.length !== answers.current.length || latest.some((a, i) => a !== answers.current[i])) answers.current = latest
   return {
-    answers: answers.current, error: read.find(r => r.error)?.error ?? null, loading: read.some(r => r.isLoading),
+    results: enabled ? read : [], answers: answers.current, error: read.find(r => r.error)?.error ?? null, loading: read.some(r => r.isLoading),
     retry: () => read.forEach(r => void r.refetch()),
   }
 }
@@ -51,8 +53,9 @@ function shownNodes(view: View, graph: Graph): Set<string> {
 
 export function Lineage() {
   const view = useView()
-  const [process, setProcess] = useState('')
   const found = useApi(FindDocument, {of: {id: view.of}})
+  const node = found.data?.node
+  useEffect(() => { if (node) addRecent(node) }, [node])
   const now = useGraph(view, view.compare ? '' : view.at, true)
   const then = useGraph(view, view.at, view.compare && view.at !== '')
   const column = isColumn(view.selected) ? view.selected : ''
@@ -77,40 +80,44 @@ export function Lineage() {
 
   const actions = useMemo((): CardActions => ({
     select: (card, row) => {
-      setProcess('')
       if (card.kind === 'GROUP') show({open: [...view.open, card.id]})
-      else show({selected: row ?? card.id})
+      else show({selected: row ?? card.id, process: ''})
     },
     grow: (card, side) => show({grown: [...view.grown, card.id + side], selected: card.id}),
-    showProcess: id => setProcess(id),
+    selectLine: (line, ends) => {
+      const groups = ends.filter(c => c.kind === 'GROUP').map(c => c.id)
+      show(groups.length > 0 ? {open: [...view.open, ...groups]} : {process: line.process})
+    },
+    showProcess: process => show({process}),
     showRows: card => show({open: [...view.open, card.id]}),
   }), [view])
 
+  const results = [...now.results, ...then.results, path, earlierPath, there, back]
+  const missing = missingFrom(...results), openGroups = view.open.filter(isGroup)
   const notes: Note[] = [
-    ...graph.gaps.map(g => ({kind: 'gap' as const, text: t('gap', g.region, g.reason)})),
-    ...(path.data && column ? path.data.lineage.gaps.filter(g => !graph.gaps.some(h => h.region === g.region)).map(g => ({kind: 'gap' as const, text: t('gap', g.region, g.reason)})) : []),
+    ...missing,
+    ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
     ...(column && hops < Infinity ? [{kind: 'cut' as const, text: t('nearOnly', hops), action: () => show({whole: true})}] : []),
-    ...(graph.truncated ? [{kind: 'cut' as const, text: t('truncated', graph.truncated)}] : []),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
     ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
     ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
-    ...(earlier ? [{kind: 'added' as const, text: t('added')}, {kind: 'gone' as const, text: t('gone')}] : []),
+    ...(earlier ? [{kind: 'added' as const, text: t('added')}, {kind: 'changed' as const, text: t('differs')}, {kind: 'gone' as const, text: t('gone')}] : []),
+    ...(openGroups.length > 0 ? [{kind: 'info' as const, text: t('openGroups', openGroups.length), action: () => show({open: view.open.filter(id => !isGroup(id))})}] : []),
     ...(view.hidden.length > 0 ? [{kind: 'info' as const, text: t('hiddenCards', view.hidden.length), action: () => show({hidden: []})}] : []),
   ]
 
   // A link can name a column as the root. Its data store is then shown.
-  const node = found.data?.node
   if (node?.__typename === 'Column') {
     queueMicrotask(() => showLineage(node.dataStore.id, node.id, true))
     return <Loading />
   }
   const error = now.error ?? found.error
   if (error && now.answers.length === 0) return <Failure error={error} retry={now.retry} />
-  const selected = process || view.selected || view.of
+  const selected = view.process || view.selected || view.of
   return (
     <main className="lineage">
       <div className="drawing">
-        <Toolbar picture={picture} />
+        <Toolbar picture={picture} notes={notes} />
         {now.answers.length === 0 ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : (
           <Canvas
             picture={picture} actions={actions} readableZoom={0.42} label={t('picture')}
@@ -118,9 +125,9 @@ export function Lineage() {
             fitKey={[view.of, view.path, !!paths, now.loading, column && !!path.data].join()}
           />
         )}
-        <Notes notes={notes} busy={now.loading || path.isFetching} />
+        <Notes notes={notes} busy={now.answers.length > 0 && results.some(r => r.isLoading)} />
       </div>
-      <Pane id={selected} back={process ? () => setProcess('') : undefined} showProcess={setProcess} />
+      <Pane id={selected} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
     </main>
   )
 }

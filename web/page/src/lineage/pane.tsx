@@ -1,12 +1,13 @@
 import {ArrowLeft, ExternalLink, GitFork} from 'lucide-react'
 import {lazy, Suspense, useDeferredValue, type ReactNode} from 'react'
 import {useApi} from '../api/client'
-import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocument, type DependencyKind, type DetailsQuery} from '../api/generated'
-import {formatTime, t} from '../messages'
-import {Failure, Loading} from '../state'
-import {show, showLineage, useView} from '../view'
+import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
+import {formatTime, t, term} from '../messages'
+import {missingFrom} from '../missing'
+import {Failure, Loading, Notes, Paged} from '../state'
+import {show, showLineage, useView, type View} from '../view'
 import {KindIcon, ShortName} from './card'
-import {isSensitive, kindOf, splitName} from './graph'
+import {isSensitive, kindOf, nameOf, splitName, valueKinds} from './graph'
 import {expressionOf} from './picture'
 
 const Sql = lazy(() => import('./sql'))
@@ -19,15 +20,21 @@ interface Props {
   showProcess: (id: string) => void
 }
 
+/** Refers to a node at the time that the view shows. */
+const nodeAt = (id: string, view: View) => ({id: view.at && !view.compare ? `${id}@${view.at}` : id})
+
 /** Shows the details of what is selected. */
 export function Pane({id, back, showProcess}: Props) {
   const view = useView()
-  const {data, error, refetch} = useApi(DetailsDocument, {of: {id: view.at && !view.compare ? `${id}@${view.at}` : id}}, {keep: true})
+  const details = useApi(DetailsDocument, {of: nodeAt(id, view)}, {keep: true})
+  const {data, error, refetch} = details
   const node = useDeferredValue(data?.node, null) // long lists are drawn in steps, so that the page does not freeze
   return (
     <aside className="pane" aria-label={t('details')}>
       {back && <button className="link" onClick={back}><ArrowLeft size={14} aria-hidden="true" /> {t('back')}</button>}
-      {error ? <Failure error={error} retry={() => void refetch()} /> : !node ? <Loading /> : <Node node={node} showProcess={showProcess} />}
+      {!error && <Notes notes={missingFrom(details)} />}
+      {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <p className="empty">{t('notFound')}</p>
+        : !node ? <Loading /> : <Node key={node.id} node={node} showProcess={showProcess} />}
     </aside>
   )
 }
@@ -36,6 +43,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
   const view = useView()
   const [path, last] = splitName(node.name)
   const column = node.__typename === 'Column' ? node : undefined
+  const run = node.__typename === 'Process' ? node.lastRun : null, runTime = run?.endedAt ?? run?.startedAt
+  const aliases = node.__typename === 'DataStore' ? node.aliases.filter(a => a !== `${node.namespace} ${node.name}`) : [] // other regions use the same name
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]
   return (
@@ -45,7 +54,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         <span>{column ? <><small>{node.name}</small>{column.path}</> : <><small>{path}</small>{last}</>}</span>
       </h1>
       <p className="quiet">
-        {[column?.type ?? kindOf(node).toLowerCase().replaceAll('_', ' '), node.__typename === 'DataStore' ? node.platform : null, node.region].filter(Boolean).join(' · ')}
+        {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? node.platform : null, node.region].filter(Boolean).join(' · ')}
       </p>
       {node.description && <p>{node.description}</p>}
       {node.tags.length > 0 && (
@@ -66,11 +75,9 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         <Fact name="owner">{node.owners.join(', ') || t('noOwner')}</Fact>
         <Fact name="namespace">{node.namespace}</Fact>
         {node.updatedAt && <Fact name="changed">{formatTime(node.updatedAt)}</Fact>}
-        {node.__typename === 'Process' && node.lastRun && (
-          <Fact name="lastRun">{[node.lastRun.state, formatTime(node.lastRun.endedAt ?? node.lastRun.startedAt ?? '')].join(' · ')}</Fact>
-        )}
-        {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map(p => p.name).join(', ')}</Fact>}
-        {node.__typename === 'DataStore' && node.aliases.length > 0 && <Fact name="aliases">{node.aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
+        {run && <Fact name="lastRun">{term(run.state)}{runTime && ` · ${formatTime(runTime)}`}</Fact>}
+        {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map(p => <div key={p.name}>{p.name}</div>)}</Fact>}
+        {aliases.length > 0 && <Fact name="aliases">{aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
       </dl>
       {node.__typename === 'DataStore' && <>
         {node.url && <p><a href={node.url} target="_blank" rel="noreferrer">{node.url} <ExternalLink size={12} aria-hidden="true" /></a></p>}
@@ -86,6 +93,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
                 </li>
               ))}
             </ul>
+            {node.columns.totalCount > node.columns.nodes.length && <p className="warning">{t('moreColumns', node.columns.totalCount - node.columns.nodes.length)}</p>}
           </section>
         )}
         <Processes title={t('producers')} list={node.producers} open={showProcess} />
@@ -126,7 +134,9 @@ function Processes({title, list, open}: {title: string; list: readonly {id: stri
   return (
     <section>
       <h2>{title} <small>{list.length}</small></h2>
-      <ul>{list.slice(0, 100).map(p => <li key={p.id}><button onClick={() => open(p.id)}><ShortName name={p.name} />{p.processKind !== 'UNKNOWN' && <small>{p.processKind.toLowerCase()}</small>}</button></li>)}</ul>
+      <Paged list={list}>{shown =>
+        <ul>{shown.map(p => <li key={p.id}><button onClick={() => open(p.id)}><ShortName name={p.name} />{p.processKind !== 'UNKNOWN' && <small>{term(p.processKind)}</small>}</button></li>)}</ul>
+      }</Paged>
     </section>
   )
 }
@@ -136,7 +146,9 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
   return (
     <section>
       <h2>{title} <small>{list.length}</small></h2>
-      <ul>{list.slice(0, 100).map(s => <li key={s.id}><button onClick={() => showLineage(s.id)}><ShortName name={s.name} /></button></li>)}</ul>
+      <Paged list={list}>{shown =>
+        <ul>{shown.map(s => <li key={s.id}><button onClick={() => showLineage(s.id)}><ShortName name={s.name} /></button></li>)}</ul>
+      }</Paged>
     </section>
   )
 }
@@ -144,8 +156,7 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
 /** Reads the lineage of a column, as it was at a time unless that is empty. */
 export function useColumnLineage(id: string, at: string) {
   const view = useView()
-  const dependencies: DependencyKind[] | null = view.direct ? ['IDENTITY', 'TRANSFORMATION', 'AGGREGATION', 'CONDITIONAL'] : null
-  return useApi(ColumnLineageDocument, {of: {id}, asOf: at || null, dependencies}, {enabled: id !== ''})
+  return useApi(ColumnLineageDocument, {of: {id}, asOf: at || null, dependencies: view.direct ? valueKinds : null}, {enabled: id !== ''})
 }
 
 /** Shows how a column is made: expressions, and the SQL reduced to what the column needs. */
@@ -153,10 +164,9 @@ function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) 
   const view = useView()
   const lineage = useColumnLineage(id, view.compare ? '' : view.at)
   const before = useColumnLineage(view.compare && view.at ? id : '', view.at).data?.lineage.edges
-  const chain = useApi(SqlOfColumnDocument, {of: {id}})
-  const names = new Map(lineage.data?.lineage.nodes.map(({node}) => [node.id, node.__typename === 'Column' ? `${node.name}#${node.path}` : node.name]))
+  const chain = useApi(SqlOfColumnDocument, {of: nodeAt(id, view)})
+  const names = new Map(lineage.data?.lineage.nodes.map(({node}) => [node.id, nameOf(node)]))
   const into = lineage.data?.lineage.edges.filter(e => e.to === id) ?? []
-  const step = chain.data?.sqlChain.steps.at(-1)
   return (
     <>
       <label className="check" title={t('directHint')}>
@@ -169,7 +179,7 @@ function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) 
             {into.map(e => (
               <li key={e.from}>
                 <button onClick={() => show({selected: e.from})}>{names.get(e.from)}</button>
-                <small>{e.kinds.join(', ').toLowerCase().replaceAll('_', ' ')}</small>
+                <small>{e.kinds.map(term).join(', ')}</small>
                 {before?.filter(old => old.from === e.from && old.to === id && expressionOf(old) !== expressionOf(e)).map(old => <code key="old" className="gone">{expressionOf(old)}</code>)}
                 {e.sources.map((s, i) => s.expression && <code key={i}>{s.expression}</code>)}
               </li>
@@ -177,14 +187,15 @@ function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) 
           </ul>
         </section>
       )}
-      {step && (
-        <section>
+      <Notes notes={missingFrom(chain)} />
+      {chain.data?.sqlChain.steps.map((step, i) => (
+        <section key={i}>
           <h2>{t('sqlOfColumn')} <small>{step.dialect}</small></h2>
           <Suspense fallback={<Loading />}><Sql text={step.sql} /></Suspense>
           {step.assumes.length > 0 && <p className="quiet">{t('assumes', step.assumes.join(', '))}</p>}
           <button className="link" onClick={() => showProcess(step.process.id)}>{step.process.name}</button>
         </section>
-      )}
+      ))}
     </>
   )
 }

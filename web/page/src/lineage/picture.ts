@@ -1,6 +1,7 @@
 import type {ColumnLineageQuery, NodeSummaryFragment, OverviewQuery} from '../api/generated'
-import {t} from '../messages'
+import {language, t} from '../messages'
 import type {View} from '../view'
+import {textWidth} from './fittext'
 import {edgeKey, isSensitive, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import type {LayoutEdge, LayoutNode} from './layout'
 
@@ -15,6 +16,7 @@ export interface Card {
   id: string
   /** The kind of data store, or GROUP. */
   kind: string
+  width: number
   path: string
   name: string
   fullName: string
@@ -47,13 +49,22 @@ export interface Line {
   coarse: boolean
   provisional: boolean
   weight: number
+  /** The ID of a process that makes the data flow, or empty. */
+  process: string
 }
 
-export interface Picture {cards: Card[]; lines: Line[]}
+export interface Picture {
+  cards: Card[]
+  lines: Line[]
+  /** The factor for the vertical gaps between cards and lines. */
+  spacing: number
+}
 
-export const cardWidth = 212
+const cardWidth = 212
 export const headHeight = 46
 export const rowHeight = 20
+/** The sizes of the name and the count of a group that is seen from afar, as in style.css. */
+export const farGroupSize = 27, farCountSize = 20
 
 const rowCount = (c: Card) => c.rows.length + (c.moreRows > 0 ? 1 : 0)
 export const cardHeight = (c: Card) => headHeight + (rowCount(c) > 0 ? rowCount(c) * rowHeight + 6 : 0)
@@ -64,12 +75,13 @@ export function port(c: Card, row: string): number {
   return i < 0 ? headHeight / 2 : headHeight + 2 + (i + 0.5) * rowHeight
 }
 
-export function toLayout(p: Picture, previous?: Record<string, {y: number}>): {nodes: LayoutNode[]; edges: LayoutEdge[]} {
+export function toLayout(p: Picture, previous?: Record<string, {y: number}>): {nodes: LayoutNode[]; edges: LayoutEdge[]; spacing: number} {
   const cards = new Map(p.cards.map(c => [c.id, c]))
   const regions = new Set(p.cards.map(c => c.region))
   return {
+    spacing: p.spacing,
     nodes: p.cards.map(c => ({
-      id: c.id, width: cardWidth, height: cardHeight(c), lane: regions.size > 1 ? c.region : '',
+      id: c.id, width: c.width, height: cardHeight(c), lane: regions.size > 1 ? c.region : '',
       ...(previous?.[c.id] && {y: previous[c.id]!.y}),
     })),
     edges: p.lines.map(l => ({
@@ -82,12 +94,20 @@ export function toLayout(p: Picture, previous?: Record<string, {y: number}>): {n
 function cardOf(n: NodeSummaryFragment): Card {
   const [path, name] = splitName(n.name)
   return {
-    id: n.id, kind: kindOf(n), path, name, fullName: `${n.namespace} ${n.name}`, region: n.region ?? '', owners: n.owners,
+    id: n.id, kind: kindOf(n), width: cardWidth, path, name, fullName: `${n.namespace} ${n.name}`, region: n.region ?? '', owners: n.owners,
     system: n.__typename === 'DataStore' ? n.platform ?? '' : '', tone: 'plain', status: '', sensitive: isSensitive(n.tags),
     deleted: n.deletedAt !== null, global: false, pinned: false, count: 0, rows: [], moreRows: 0, before: 0, after: 0, producers: [],
   }
 }
 
+/** Returns what a line shows about the processes behind an edge. */
+const originOf = ({sources}: {sources: readonly {provisional: boolean; process: {id: string} | null}[]}) =>
+  ({provisional: sources.length > 0 && sources.every(s => s.provisional), process: sources.find(s => s.process)?.process?.id ?? ''})
+
+export const isGroup = (id: string) => id.startsWith('group:')
+
+/** Up to this many cards all show columns. With more, the picture would be too small to read. */
+const fewCards = 7
 /** More cards than this are folded into groups. */
 const manyCards = 60
 const smallestGroup = 4
@@ -131,11 +151,11 @@ export function drawLineage({graph, earlier, shown, view, columns, earlierColumn
     } else if (full?.__typename === 'DataStore') {
       const rows = columnRows(full, earlier?.nodes.get(id))
       const room = view.open.includes(id) ? 200 : id === view.selected || graph.starts.has(id) ? 8 : 4
-      card.rows = shown.size <= 14 || room > 4 ? rows.slice(0, room) : []
+      card.rows = shown.size <= fewCards || room > 4 ? rows.slice(0, room) : []
       card.moreRows = card.rows.length > 0 ? Math.max(rows.length, full.columns.totalCount) - card.rows.length : 0
       card.sensitive ||= full.columns.nodes.some(c => isSensitive(c.tags))
     }
-    const hidden = (of: Map<string, Set<string>>) => [...of.get(id) ?? []].filter(other => !shown.has(other) && !view.hidden.includes(other)).length
+    const hidden = (of: Map<string, Set<string>>) => [...of.get(id) ?? []].filter(other => !shown.has(other) && !path?.stores.has(other) && !view.hidden.includes(other)).length
     card.before = hidden(graph.before)
     card.after = hidden(graph.after)
   }
@@ -157,15 +177,14 @@ export function drawLineage({graph, earlier, shown, view, columns, earlierColumn
       }
       const then = earlier?.edges.get(key), now = graph.edges.get(key)
       lines.set(edgeKey(from, to), {
-        from, to, fromRow: '', toRow: '', tone: 'plain', weight: 1, coarse: false,
-        provisional: e.sources.length > 0 && e.sources.every(s => s.provisional),
+        from, to, fromRow: '', toRow: '', tone: 'plain', weight: 1, coarse: false, ...originOf(e),
         status: !earlier ? '' : !then ? 'added' : !now ? 'gone' : String(then.kinds) !== String(now.kinds) ? 'changed' : '',
       })
     }
   }
   if (path) drawColumns(path, cards, place, lines)
   else setTones(cards, lines, cards.has(view.selected) ? [view.selected] : [...graph.starts])
-  return {cards: [...cards.values()], lines: [...lines.values()]}
+  return {cards: [...cards.values()], lines: [...lines.values()], spacing: 1}
 }
 
 type GraphNode = NonNullable<ReturnType<Graph['nodes']['get']>>
@@ -286,7 +305,7 @@ function drawColumns(path: NonNullable<ReturnType<typeof columnPath>>, cards: Ma
       if (s.process && !target.producers.some(p => p.id === s.process!.id)) target.producers.push(s.process)
     }
     lines.set(edgeKey(e.from, e.to), {
-      from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, provisional: false, weight: 1,
+      from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, weight: 1, ...originOf(e),
     })
   }
 }
@@ -314,7 +333,7 @@ export function drawOverview(o: OverviewQuery['overview']): Picture {
   const groups = o.groups.filter(g => g.count > 0 || !g.open).sort((a, b) => (flows.get(b.id) ?? 0) - (flows.get(a.id) ?? 0))
   const place = new Map<string, string>()
   const cardOfGroup = (id: string, name: string): Card => ({
-    id, kind: 'GROUP', path: '', name, fullName: name, system: '', owners: [], region: '', tone: 'plain', status: '', sensitive: false,
+    id, kind: 'GROUP', width: cardWidth, path: '', name, fullName: name, system: '', owners: [], region: '', tone: 'plain', status: '', sensitive: false,
     deleted: false, global: false, pinned: false, count: 0, rows: [], moreRows: 0, before: 0, after: 0, producers: [],
   })
   groups.forEach((g, i) => {
@@ -343,7 +362,13 @@ export function drawOverview(o: OverviewQuery['overview']): Picture {
     if (!from || !to || from === to) continue
     const line = lines.get(edgeKey(from, to))
     if (line) line.weight += f.count
-    else lines.set(edgeKey(from, to), {from, to, fromRow: '', toRow: '', tone: 'plain', status: '', coarse: false, provisional: false, weight: f.count})
+    else lines.set(edgeKey(from, to), {from, to, fromRow: '', toRow: '', tone: 'plain', status: '', coarse: false, provisional: false, process: '', weight: f.count})
   }
-  return {cards: [...cards.values()], lines: [...lines.values()]}
+  // A few groups make a flat and wide picture. Narrow cards and larger gaps let it fill the window.
+  const all = [...cards.values()], few = all.length <= 30 && o.dataStores.length === 0
+  if (few) {
+    const needed = all.map(c => textWidth(c.name, farGroupSize, 650) + textWidth(c.count.toLocaleString(language), farCountSize) + 28)
+    for (const c of all) c.width = Math.min(cardWidth, Math.ceil(Math.max(140, ...needed)))
+  }
+  return {cards: all, lines: [...lines.values()], spacing: few ? 3 : 1}
 }

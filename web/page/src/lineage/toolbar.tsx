@@ -1,13 +1,15 @@
-import {Clock, Minus, Plus, Share2, Table2, Workflow, X} from 'lucide-react'
-import {DropdownMenu, Popover, ToggleGroup} from 'radix-ui'
+import {ArrowLeftToLine, ArrowRightToLine, Clock, Minus, Plus, Workflow, X} from 'lucide-react'
+import {Popover, ToggleGroup} from 'radix-ui'
 import {useState} from 'react'
 import {formatShortTime, t} from '../messages'
-import {address, show, useView} from '../view'
-import {savePng, saveSvg} from './export'
+import type {Note} from '../state'
+import {show, useView} from '../view'
+import {allHops} from './graph'
 import type {Picture} from './picture'
+import {Share} from './share'
 
 /** The controls above the picture: hops on each side, time, table, sharing. */
-export function Toolbar({picture}: {picture?: Picture}) {
+export function Toolbar({picture, notes}: {picture?: Picture; notes: Note[]}) {
   const view = useView()
   return (
     <div className="toolbar" role="toolbar" aria-label={t('picture')}>
@@ -19,25 +21,24 @@ export function Toolbar({picture}: {picture?: Picture}) {
       {view.path && <button className="chip" onClick={() => show({path: ''})}>{t('wholePicture')} <X size={13} aria-hidden="true" /></button>}
       <span className="space" />
       <ToggleGroup.Root type="single" value={view.table || 'picture'} onValueChange={v => v && show({table: v === 'picture' ? '' : v as 'up' | 'down'})} className="toggle">
-        <ToggleGroup.Item value="picture"><Workflow size={14} aria-hidden="true" /><span>{t('picture')}</span></ToggleGroup.Item>
-        <ToggleGroup.Item value="up"><Table2 size={14} aria-hidden="true" /><span>{t('sources')}</span></ToggleGroup.Item>
-        <ToggleGroup.Item value="down"><Table2 size={14} aria-hidden="true" /><span>{t('impact')}</span></ToggleGroup.Item>
+        <ToggleGroup.Item value="picture" aria-label={t('picture')}><Workflow size={14} aria-hidden="true" /><span>{t('picture')}</span></ToggleGroup.Item>
+        <ToggleGroup.Item value="up" aria-label={t('sources')}><ArrowLeftToLine size={14} aria-hidden="true" /><span>{t('sources')}</span></ToggleGroup.Item>
+        <ToggleGroup.Item value="down" aria-label={t('impact')}><ArrowRightToLine size={14} aria-hidden="true" /><span>{t('impact')}</span></ToggleGroup.Item>
       </ToggleGroup.Root>
       <Time />
-      <Share picture={picture} />
+      <Share picture={picture} notes={notes} />
     </div>
   )
 }
 
 function Hops({side, hops}: {side: 'up' | 'down'; hops: number}) {
-  const all = 100
   return (
     <span className={`hops ${side}`} role="group" aria-label={t(side)}>
       <span>{t(side)}</span>
-      <button onClick={() => show({[side]: hops >= all ? 1 : Math.max(0, hops - 1)})} aria-label={t('oneLess')} title={t('oneLess')} disabled={hops === 0}><Minus size={13} /></button>
-      <b>{hops >= all ? t('all') : hops}</b>
-      <button onClick={() => show({[side]: hops + 1})} aria-label={t('oneMore')} title={t('oneMore')} disabled={hops >= all}><Plus size={13} /></button>
-      <button className="all" onClick={() => show({[side]: all})} disabled={hops >= all}>{t('all')}</button>
+      <button onClick={() => show({[side]: hops >= allHops ? 1 : Math.max(0, hops - 1)})} aria-label={t('oneLess')} title={t('oneLess')} disabled={hops === 0}><Minus size={13} /></button>
+      <b>{hops >= allHops ? t('all') : hops}</b>
+      <button onClick={() => show({[side]: hops + 1})} aria-label={t('oneMore')} title={t('oneMore')} disabled={hops >= allHops}><Plus size={13} /></button>
+      <button className="all" onClick={() => show({[side]: allHops})} disabled={hops >= allHops}>{t('all')}</button>
     </span>
   )
 }
@@ -72,31 +73,5 @@ function Time() {
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
-  )
-}
-
-function Share({picture}: {picture?: Picture}) {
-  const view = useView()
-  const [copied, setCopied] = useState(false)
-  const copy = async (text: string) => {
-    await navigator.clipboard.writeText(text)
-    setCopied(true)
-    setTimeout(() => setCopied(false), 1500)
-  }
-  const of = view.selected || view.of
-  const query = `{ lineage(of: {id: "${of}"}${view.at ? `, asOf: "${view.at}"` : ''}) { nodes { distance node { namespace name } } edges { from to } complete } }`
-  return (
-    <DropdownMenu.Root>
-      <DropdownMenu.Trigger title={t('share')} aria-label={t('share')}>{copied ? t('copied') : <Share2 size={15} aria-hidden="true" />}</DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className="popover menu" sideOffset={6} align="end">
-          <DropdownMenu.Item onSelect={() => void copy(location.origin + address(view))}>{t('copyLink')}</DropdownMenu.Item>
-          <DropdownMenu.Item onSelect={() => void copy(query)}>{t('copyQuery')}</DropdownMenu.Item>
-          <DropdownMenu.Item onSelect={() => void copy(`headwater lineage --server ${location.origin}${view.at ? ` --as-of ${view.at}` : ''} ${of}`)}>{t('copyCommand')}</DropdownMenu.Item>
-          {picture && <DropdownMenu.Item onSelect={() => saveSvg(picture)}>{t('saveImage')}</DropdownMenu.Item>}
-          {picture && <DropdownMenu.Item onSelect={() => void savePng(picture)}>{t('savePng')}</DropdownMenu.Item>}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
   )
 }

@@ -1,0 +1,27 @@
+import {t, term} from './messages'
+import type {Note} from './state'
+
+/** The state of a query, as useApi returns it. */
+export interface Result {data?: {warning?: string} | undefined; error: Error | null; refetch: () => unknown}
+
+/** The fields with which answers report what they lack. */
+interface Completeness {complete?: boolean; truncated?: {reason: string} | null; gaps?: readonly {region: string; reason: string}[]}
+
+/**
+ * Lists what is missing from the results of queries: those that failed, regions that did not respond, and answers that were cut.
+ * Whatever shows data must show these notes for all of its queries.
+ */
+export function missingFrom(...results: Result[]): Note[] {
+  const notes = new Map<string, Note>()
+  const retry = () => results.forEach(r => { if (r.error) r.refetch() })
+  for (const {data, error} of results) {
+    if (error) notes.set('error', {kind: 'gap', text: t(data ? 'stale' : 'failed', error.message), action: retry})
+    if (data?.warning) notes.set('warning', {kind: 'gap', text: data.warning})
+    for (const field of Object.values(data ?? {})) {
+      const {complete, truncated, gaps = []} = (field ?? {}) as Completeness
+      for (const g of gaps) notes.set(`region ${g.region}`, {kind: 'gap', text: t('gap', g.region, g.reason)})
+      if (truncated || complete === false && gaps.length === 0) notes.set('cut', {kind: 'cut', text: t('truncated', term(truncated?.reason ?? 'LIMIT'))})
+    }
+  }
+  return [...notes.values()]
+}
