@@ -10,9 +10,9 @@ const (
 	maxUnresolved = 10_000
 	// maxDepth limits the nesting of expressions and queries.
 	maxDepth = 4000
-	// maxResolvedBytes limits how much text is resolved, plus 8 for each byte of the text. Some parts are resolved once for
+	// maxResolvedBytes limits how much text is resolved, plus 3 for each byte of the text. Some parts are resolved once for
 	// each use, such as named windows and fields of structs, so that nesting them doubles the work at each level.
-	maxResolvedBytes = 300_000
+	maxResolvedBytes = 200_000
 	// maxTableLookups limits how many tables are searched for names, plus 20 for each byte of the
 	// text.
 	maxTableLookups = 500_000
@@ -34,7 +34,7 @@ func (r *resolver) enter(at syntax.Node) bool {
 	switch {
 	case r.depth >= maxDepth:
 		r.reportLimit(at, "nested too deeply")
-	case r.resolvedBytes > maxResolvedBytes+8*len(r.text):
+	case r.resolvedBytes > maxResolvedBytes+3*len(r.text):
 		r.reportLimit(at, "too many expressions")
 	default:
 		r.depth++
