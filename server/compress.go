@@ -17,18 +17,34 @@ const minCompressed = 2 << 10
 //
 // It must be outside of connections, which counts the bytes that a response keeps in memory.
 func compress(next http.Handler) (http.Handler, error) {
-	wrap, err := gzhttp.NewWrapper(gzhttp.MinSize(minCompressed), gzhttp.CompressionLevel(gzip.BestSpeed), gzhttp.EnableZstd(false), gzhttp.ContentTypeFilter(func(mediaType string) bool {
-		return !strings.HasPrefix(mediaType, "text/event-stream") && gzhttp.DefaultContentTypeFilter(mediaType)
-	}))
+	answers, err := compressAt(gzip.BestSpeed, next)
 	if err != nil {
 		return nil, err
 	}
-	compressed := wrap(next)
+	assets, err := compressAt(7, next) // browsers load them once, and wait for them
+	if err != nil {
+		return nil, err
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if p := r.URL.Path; p == "/" || strings.HasPrefix(p, "/assets/") || strings.HasPrefix(p, "/graph") {
-			compressed.ServeHTTP(w, r)
-		} else {
+		switch p := r.URL.Path; {
+		case p == "/" || strings.HasPrefix(p, "/assets/"):
+			assets.ServeHTTP(w, r)
+		case strings.HasPrefix(p, "/graph"):
+			answers.ServeHTTP(w, r)
+		default:
 			next.ServeHTTP(w, r)
 		}
 	}), nil
+}
+
+// compressAt wraps a handler so that its responses are compressed at a level of gzip.
+func compressAt(level int, next http.Handler) (http.Handler, error) {
+	wrap, err := gzhttp.NewWrapper(gzhttp.MinSize(minCompressed), gzhttp.CompressionLevel(level), gzhttp.EnableZstd(false),
+		gzhttp.ContentTypeFilter(func(mediaType string) bool {
+			return !strings.HasPrefix(mediaType, "text/event-stream") && gzhttp.DefaultContentTypeFilter(mediaType)
+		}))
+	if err != nil {
+		return nil, err
+	}
+	return wrap(next), nil
 }

@@ -90,6 +90,7 @@ const messages = {
   stale: ['This may be out of date: {0} — Try again', '最新ではない可能性があります: {0} — 再試行', '内容可能已过期：{0} — 重试'],
   gap: ['Region {0} is missing: {1}', 'リージョン{0}が欠けています: {1}', '缺少区域 {0}：{1}'],
   truncated: ['There is more than could be shown ({0}).', '表示しきれない項目があります（{0}）。', '内容过多，未能全部显示（{0}）。'],
+  summedUp: ['Too many for one picture: the rest is summed up. Search finds all.', '多すぎるため、残りはまとめて表示しています。検索ではすべて見つかります。', '数量过多，其余已合并显示。可通过搜索找到全部。'],
   nearOnly: ['Only the nearest {0} {hop|hops} of the path. Show all', '経路のうち近い{0}ホップのみ。すべて表示', '仅显示路径中最近的 {0} 级。显示全部'],
   temporary: ['{0} temporary {table is|tables are} folded', '一時テーブル{0}件を省略', '已折叠 {0} 个临时表'],
   coarse: ['Dashed: known by table, not by column', '破線: テーブル単位でのみ判明', '虚线：仅知表级依赖'],

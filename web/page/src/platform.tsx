@@ -28,7 +28,7 @@ export function Platform() {
   if (!view.by && data && !isPlaceholderData && data.overview.groups.length <= fewGroups && level < firstLevels.length - 1) setLevel(level + 1)
   const picture = useMemo(() => data && drawOverview(data.overview), [data])
   const actions = useMemo((): CardActions => ({
-    select: card => card.kind === 'REST' ? undefined : card.kind === 'GROUP' ? show({open: [...view.open, card.id], selected: card.id}) : showLineage(card.id),
+    select: card => card.kind === 'REST' ? undefined : card.kind === 'GROUP' ? show({open: [...view.open, card.id]}) : showLineage(card.id),
     selectLine: (_, ends) => {
       const groups = ends.filter(c => c.kind === 'GROUP').map(c => c.id)
       if (groups.length > 0) show({open: [...view.open, ...groups]})
@@ -38,6 +38,11 @@ export function Platform() {
   }), [view])
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data || !picture) return <Loading />
+  const notes = missingFrom(result)
+  if (picture.cards.some(c => c.kind === 'REST') || data.overview.groups.some(g => g.open && g.count > 0)) notes.push({kind: 'cut', text: t('summedUp')})
+  // The picture begins at what was opened last, or else at the group with the most flows.
+  const opened = view.open.at(-1)
+  const anchor = picture.cards.find(c => opened && c.id.startsWith(opened))?.id ?? data.overview.dataStores[0]?.id ?? picture.cards[0]?.id ?? ''
   return (
     <main className="platform">
       <section className="welcome">
@@ -58,8 +63,8 @@ export function Platform() {
             <span className="quiet hint">{t('platformHint')}</span>
           </div>
           {picture.cards.length === 0 ? <div className="empty"><p>{t('nothing')}</p><p className="quiet">{t('nothingHint')}</p></div>
-            : <Canvas picture={picture} actions={actions} anchor={view.selected} fitKey={[by, view.open, isPlaceholderData].join()} readableZoom={0.33} label={t('platformMap')} />}
-          <Notes notes={missingFrom(result)} busy={isPlaceholderData} />
+            : <Canvas picture={picture} actions={actions} anchor={anchor} fitKey={[by, view.open, isPlaceholderData].join()} readableZoom={0.33} label={t('platformMap')} />}
+          <Notes notes={notes} busy={isPlaceholderData} />
         </div>
         <Changes />
       </div>

@@ -1,7 +1,7 @@
 import {Search as SearchIcon} from 'lucide-react'
 import {useDeferredValue, useEffect, useId, useRef, useState} from 'react'
 import {useApi} from './api/client'
-import {SearchDocument, type NodeSummaryFragment} from './api/generated'
+import {SearchColumnsDocument, SearchDocument, type NodeSummaryFragment} from './api/generated'
 import {KindIcon} from './lineage/card'
 import {kindOf} from './lineage/graph'
 import {t} from './messages'
@@ -40,6 +40,22 @@ function parse(asked: string) {
   return {text: text.trim(), ...filters}
 }
 
+/** Finds nodes by name. If there are none, the last part of the text is taken for a column, as in crm.users.email. */
+function useSearch(asked: string, enabled: boolean) {
+  const query = parse(asked)
+  const byName = useApi(SearchDocument, query, {enabled: enabled && asked !== '', keep: true})
+  const [, table = '', column = ''] = /^(.+)#(.*)$/.exec(query.text) ?? /^(.+)[. ](.*)$/.exec(query.text) ?? []
+  const qualified = table !== '' && byName.data?.search.nodes.length === 0
+  const byTable = useApi(SearchColumnsDocument, {...query, text: table}, {enabled: enabled && qualified})
+  const columns = byTable.data?.search.nodes.flatMap(n => n.__typename !== 'DataStore' ? []
+    : n.columns.nodes.filter(c => c.path.toLowerCase().startsWith(column.toLowerCase())).map(c => ({...toResult(n), ...c, kind: 'COLUMN'})))
+  const found = (qualified ? columns : byName.data?.search.nodes.map(toResult)) ?? [], shown = found.slice(0, 20)
+  return {
+    found: shown, more: found.length > shown.length || (qualified ? byTable : byName).data?.search.pageInfo.hasNextPage,
+    missing: asked ? missingFrom(byName, byTable) : [], isFetching: byName.isFetching || byTable.isFetching,
+  }
+}
+
 /** The search field. Arrow keys move through the results, and / brings the cursor here. */
 export function Search({large}: {large?: boolean}) {
   const [text, setText] = useState('')
@@ -48,9 +64,8 @@ export function Search({large}: {large?: boolean}) {
   const field = useRef<HTMLInputElement>(null)
   const list = useId()
   const asked = useDeferredValue(text.trim())
-  const search = useApi(SearchDocument, parse(asked), {enabled: open && asked !== '', keep: true})
-  const {data, isFetching} = search, missing = asked ? missingFrom(search) : []
-  const results = asked ? data?.search.nodes.map(toResult) ?? [] : recent()
+  const {found, more, missing, isFetching} = useSearch(asked, open)
+  const results = asked ? found : recent()
 
   useEffect(() => {
     const focus = (e: KeyboardEvent) => {
@@ -101,7 +116,7 @@ export function Search({large}: {large?: boolean}) {
           </ul>
           <Notes notes={missing} busy={isFetching && results.length === 0} />
           {asked && results.length === 0 && !isFetching && missing.length === 0 && <p className="quiet">{t('noResults', asked)}</p>}
-          <p className="quiet">{asked && data?.search.pageInfo.hasNextPage ? t('moreResults') : t('searchHint')}</p>
+          <p className="quiet">{asked && more ? t('moreResults') : t('searchHint')}</p>
         </div>
       )}
     </div>

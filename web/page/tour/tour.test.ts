@@ -78,6 +78,11 @@ test('a column is found, and its path is lit', async () => {
   await checkAccessibility('column')
 }, patience)
 
+test('a column is found with the name of its table', async () => {
+  await search('crm.users.email', 'emailcrm.users')
+  await card('recipients.csv').locator('.lit', {hasText: 'email'}).waitFor()
+}, patience)
+
 test('the SQL of a column shows', async () => {
   await search('daily_revenue', 'internal.report.daily_revenue')
   await page.getByRole('complementary').getByRole('button', {name: /^net_revenue/}).click()

@@ -136,6 +136,21 @@ export type SearchQuery = { search: { nodes: Array<
       | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
+export type SearchColumnsQueryVariables = Exact<{
+  text: string;
+  tag?: string | null | undefined;
+  owner?: string | null | undefined;
+  type?: string | null | undefined;
+  region?: string | null | undefined;
+}>;
+
+
+export type SearchColumnsQuery = { search: { nodes: Array<
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, tags: Array<{ name: string, value: string | null }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }> }
+    >, pageInfo: { hasNextPage: boolean } } };
+
 export type FindQueryVariables = Exact<{
   of: NodeRef;
 }>;
@@ -331,6 +346,57 @@ export const SearchDocument = new TypedDocumentString(`
     type
   }
 }`) as unknown as TypedDocumentString<SearchQuery, SearchQueryVariables>;
+export const SearchColumnsDocument = new TypedDocumentString(`
+    query SearchColumns($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
+  search(
+    query: $text
+    kinds: [DATASTORE]
+    tag: $tag
+    owner: $owner
+    type: $type
+    region: $region
+    first: 20
+  ) {
+    nodes {
+      ...NodeSummary
+      ... on DataStore {
+        columns(first: 1000) {
+          nodes {
+            id
+            path
+          }
+        }
+      }
+    }
+    pageInfo {
+      hasNextPage
+    }
+  }
+}
+    fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  tags {
+    name
+    value
+  }
+  deletedAt
+  ... on DataStore {
+    storeKind: kind
+    platform
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    type
+  }
+}`) as unknown as TypedDocumentString<SearchColumnsQuery, SearchColumnsQueryVariables>;
 export const FindDocument = new TypedDocumentString(`
     query Find($of: NodeRef!) {
   node(of: $of) {

@@ -37,6 +37,26 @@ function useLayout(picture: Picture): Drawn | undefined {
   return drawn
 }
 
+/** How many cards are added to the page at once. Hundreds would freeze it. */
+const cardsPerFrame = 30
+
+/** Returns the nodes that are in the page. New ones are added frame by frame, from the height of the anchor outwards. */
+function useGradually(nodes: CardNode[], anchor: string): CardNode[] {
+  const [added, setAdded] = useState(new Set<string>())
+  const shown = useMemo(() => {
+    const y = nodes.find(n => n.id === anchor)?.position.y ?? 0
+    const pending = nodes.filter(n => !added.has(n.id)).sort((a, b) => Math.abs(a.position.y - y) - Math.abs(b.position.y - y))
+    const later = new Set(pending.slice(cardsPerFrame))
+    return nodes.filter(n => !later.has(n))
+  }, [nodes, added, anchor])
+  useEffect(() => {
+    if (shown.every(n => added.has(n.id))) return
+    const frame = requestAnimationFrame(() => setAdded(new Set(shown.map(n => n.id))))
+    return () => cancelAnimationFrame(frame)
+  }, [shown, added])
+  return shown
+}
+
 const hitTest = document.createElement('canvas').getContext('2d')!
 
 type CardNode = Node<{card: Card; actions: CardActions}, 'card'>
@@ -71,6 +91,7 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
     id: card.id, type: 'card', position: drawn!.layout.nodes[card.id]!, data: {card, actions}, width: card.width, height: cardHeight(card),
     draggable: false, selectable: false, focusable: false,
   })), [drawn, actions])
+  const shown = useGradually(nodes, anchor)
 
   useEffect(() => {
     if (!drawn || drawn.picture.cards.length === 0 || width === 0) return
@@ -111,9 +132,9 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
   }
 
   return (
-    <div className={far ? 'canvas far' : 'canvas'} role="region" aria-label={label} data-ready={drawn?.picture === picture}>
+    <div className={far ? 'canvas far' : 'canvas'} role="region" aria-label={label} data-ready={drawn?.picture === picture && shown.length === nodes.length}>
       <ReactFlow
-        nodes={nodes} edges={[]} nodeTypes={nodeTypes} minZoom={0.05} maxZoom={1.6} onlyRenderVisibleElements={nodes.length > 500}
+        nodes={shown} edges={[]} nodeTypes={nodeTypes} minZoom={0.05} maxZoom={1.6} onlyRenderVisibleElements={nodes.length > 500}
         nodesConnectable={false} nodesDraggable={false} elementsSelectable={false} nodesFocusable={false} edgesFocusable={false}
         onPaneClick={selectLine} onPaneMouseMove={e => { if (e.buttons === 0) (e.currentTarget as HTMLElement).style.cursor = lineAt(e) ? 'pointer' : '' }}
         panOnScroll zoomOnDoubleClick={false} proOptions={{hideAttribution: true}}

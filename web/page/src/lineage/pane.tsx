@@ -129,12 +129,14 @@ function ProcessSql({id, sql, dialect}: {id: string; sql: string | null; dialect
   )
 }
 
+const byName = <T extends {name: string}>(list: readonly T[]) => list.toSorted((a, b) => a.name.localeCompare(b.name))
+
 function Processes({title, list, open}: {title: string; list: readonly {id: string; name: string; processKind: string}[]; open: (id: string) => void}) {
   if (list.length === 0) return null
   return (
     <section>
       <h2>{title} <small>{list.length}</small></h2>
-      <Paged list={list}>{shown =>
+      <Paged list={byName(list)}>{shown =>
         <ul>{shown.map(p => <li key={p.id}><button onClick={() => open(p.id)}><ShortName name={p.name} />{p.processKind !== 'UNKNOWN' && <small>{term(p.processKind)}</small>}</button></li>)}</ul>
       }</Paged>
     </section>
@@ -146,7 +148,7 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
   return (
     <section>
       <h2>{title} <small>{list.length}</small></h2>
-      <Paged list={list}>{shown =>
+      <Paged list={byName(list)}>{shown =>
         <ul>{shown.map(s => <li key={s.id}><button onClick={() => showLineage(s.id)}><ShortName name={s.name} /></button></li>)}</ul>
       }</Paged>
     </section>
