@@ -131,12 +131,14 @@ func (a *api) admit(ctx context.Context, next graphql.OperationHandler) graphql.
 			return responses(ctx)
 		}
 		answered = true
-		queries := a.small
+		s, queries := sessionOf(ctx), a.small
 		if c := extension.GetComplexityStats(ctx); c != nil && c.Complexity > smallComplexity {
 			queries = a.large
+			// Its fields must not take the core that is left to small queries: on two cores, that raised their p99
+			// from 5 to 30 ms.
+			s.fields = make(chan struct{}, min(maxFields, a.large.slots))
 		}
 		if !queries.tryAcquire() {
-			s := sessionOf(ctx)
 			s.close() // so that the query is answered from the graph as it is after waiting
 			waitCtx, cancel := context.WithTimeout(ctx, a.options.Timeout)
 			defer cancel()

@@ -117,6 +117,23 @@ func TestLargeQueriesDoNotDelaySmallOnes(t *testing.T) {
 	<-done
 }
 
+func TestFieldsOfLargeQueryKeepToConcurrency(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, walking, release := blockedWalks(t, Options{Concurrency: 1})
+		field := fmt.Sprintf(`a#1: lineage(of: {id: %q}, limit: 100000) { complete } `, sales.ID())
+		go s.h.ServeHTTP(httptest.NewRecorder(), graphqlRequest("{"+numbered(field, 3)+"}"))
+		synctest.Wait()
+		if len(walking) != 1 {
+			t.Errorf("%d walks at once, want 1", len(walking))
+		}
+		release()
+		synctest.Wait()
+		if len(walking) != 3 {
+			t.Errorf("%d walks in all, want 3", len(walking))
+		}
+	})
+}
+
 // A stuckClient does not read its response.
 type stuckClient struct {
 	http.ResponseWriter
