@@ -158,6 +158,18 @@ func TestLimitsAreReported(t *testing.T) {
 	}
 }
 
+func TestStarsOfStructsAreLimited(t *testing.T) {
+	var fields strings.Builder
+	for i := range 1000 {
+		fmt.Fprintf(&fields, "c%d, ", i)
+	}
+	q := "SELECT 1 FROM (SELECT " + strings.Repeat("s.*, ", 400) + "1 FROM (SELECT struct(" + fields.String() + "z) s FROM t))"
+	a := Analyze(q, Options{Dialect: "bigquery"})
+	if !slices.ContainsFunc(a.Unresolved, func(u Unresolved) bool { return u.Reason == "the stars expand to too many columns" }) {
+		t.Errorf("the limit is not reported: %v", a.Unresolved)
+	}
+}
+
 // sumsOfSums returns a query with n columns, each of which depends on n others.
 func sumsOfSums(n int) string {
 	var q strings.Builder

@@ -167,7 +167,11 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 	set := r.columns[c].deps
 	n := len(list)
 	if m, in := r.structOf(c); m != nil {
-		for _, name := range m.fieldNames(r, at) {
+		names := m.fieldNames(r, at)
+		if !r.allowStar(len(names), at) {
+			return list
+		}
+		for _, name := range names {
 			list = append(list, outputColumn{name, m.field(r, in, name), false})
 		}
 	} else if len(set) == 1 {

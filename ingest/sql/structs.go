@@ -18,8 +18,9 @@ type structValue struct {
 	keyCol int32         // column ID + 1 for keys, or 0 if not computed yet
 	role   Kind          // what the expression does with the struct: AGGREGATION for ANY_VALUE(t)
 	names  []string
-	values []syntax.Expr // the expressions of the fields
-	cols   []int32       // column ID + 1 of each field, or 0 if not computed yet
+	index  map[string]int // of the first field with each name, in lower case
+	values []syntax.Expr  // the expressions of the fields
+	cols   []int32        // column ID + 1 of each field, or 0 if not computed yet
 	scope  *scope
 }
 
@@ -72,7 +73,10 @@ func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
 	if len(m.names) == 0 && m.row == nil && m.from == 0 {
 		return
 	}
-	m.scope = s
+	m.scope, m.index = s, make(map[string]int, len(m.names))
+	for i, name := range slices.Backward(m.names) {
+		m.index[lower(name)] = i
+	}
 	m.cols = make([]int32, len(m.names))
 	if r.structs == nil {
 		r.structs = make(map[int32]*structValue)
@@ -209,10 +213,7 @@ func (m *structValue) field(r *resolver, in int32, name string) int32 {
 			node: r.columns[in].node, item: r.columns[in].item, masked: acc.masked, flags: acc.flags,
 		})
 	}
-	for i, n := range m.names {
-		if !strings.EqualFold(n, name) {
-			continue
-		}
+	if i, ok := m.index[lower(name)]; ok {
 		if m.cols[i] == 0 {
 			acc := r.acquire()
 			r.walkExpr(m.values[i], m.scope, m.role, inItems, acc)
