@@ -118,7 +118,11 @@ func (r *resolver) addColumn(c int32, role Kind, to *accumulator) {
 		return
 	}
 	col := &r.columns[c]
-	to.deps = appendDeps(to.deps, col.deps, role)
+	deps := col.deps
+	if r.copiedDeps += len(deps); r.copiedDeps > maxCopiedDeps+4*len(r.text) {
+		deps = r.truncateDeps(deps)
+	}
+	to.deps = appendDeps(to.deps, deps, role)
 	to.compact()
 	to.inputs = append(to.inputs, c)
 	if role&Direct != 0 {

@@ -158,15 +158,19 @@ func TestLimitsAreReported(t *testing.T) {
 	}
 }
 
-func TestStarsOfStructsAreLimited(t *testing.T) {
+func TestUsesOfWideStructsAreLimited(t *testing.T) {
 	var fields strings.Builder
 	for i := range 1000 {
 		fmt.Fprintf(&fields, "c%d, ", i)
 	}
-	q := "SELECT 1 FROM (SELECT " + strings.Repeat("s.*, ", 400) + "1 FROM (SELECT struct(" + fields.String() + "z) s FROM t))"
-	a := Analyze(q, Options{Dialect: "bigquery"})
-	if !slices.ContainsFunc(a.Unresolved, func(u Unresolved) bool { return u.Reason == "the stars expand to too many columns" }) {
-		t.Errorf("the limit is not reported: %v", a.Unresolved)
+	for items, reason := range map[string]string{
+		strings.Repeat("s.*, ", 400): "the stars expand to too many columns",
+		strings.Repeat("s, ", 3000):  "too many sources; only some of them are listed",
+	} {
+		a := Analyze("SELECT 1 FROM (SELECT "+items+"1 FROM (SELECT struct("+fields.String()+"z) s FROM t))", Options{Dialect: "bigquery"})
+		if !slices.ContainsFunc(a.Unresolved, func(u Unresolved) bool { return u.Reason == reason }) {
+			t.Errorf("%q is not reported: %v", reason, a.Unresolved)
+		}
 	}
 }
 

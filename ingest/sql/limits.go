@@ -21,6 +21,9 @@ const (
 	maxStarColumns = 300_000
 	// maxStoredDeps limits the total size of dependency sets, plus 16 for each byte of the text.
 	maxStoredDeps = 400_000
+	// maxCopiedDeps limits how many dependencies expressions take from the columns that they refer to, plus 4 for each
+	// byte of the text.
+	maxCopiedDeps = 2_000_000
 	// maxPlanNodes limits the total number of nodes in the plans of all targets, plus one for every
 	// 4 bytes of the text.
 	maxPlanNodes = 2_000
@@ -75,6 +78,16 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 	}
 	r.reportLimit(at, "the stars expand to too many columns")
 	return false
+}
+
+// truncateDeps returns as much of a set as linear time and space allow. Only hostile texts need it.
+func (r *resolver) truncateDeps(s depSet) depSet {
+	const most = 64
+	if len(s) <= most {
+		return s
+	}
+	r.reportLimit(nil, "too many sources; only some of them are listed")
+	return s[:most]
 }
 
 // reportLimit adds an Unresolved for an exceeded limit, at most once per statement.

@@ -145,10 +145,8 @@ func (r *resolver) storeDeps(a *accumulator) depSet {
 				return old
 			}
 		}
-		if r.storedDeps > maxStoredDeps+16*len(r.text) && len(s) > 64 {
-			// Only hostile texts get here. List as much as linear space allows.
-			r.reportLimit(nil, "too many sources; only some of them are listed")
-			s = s[:64]
+		if r.storedDeps > maxStoredDeps+16*len(r.text) {
+			s = r.truncateDeps(s)
 		}
 		r.storedDeps += len(s)
 	}
