@@ -6,6 +6,7 @@ package ingest
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"headwater/graph"
@@ -39,13 +40,27 @@ type Decoded struct {
 	Rejected []Rejected
 	// Clamped counts events dated more than a second ahead of the server (see graph.ClampTime).
 	Clamped int
+	// Resume, unless nil, finishes the decoding of a message whose meaning depends on earlier ones. The messages of a source are
+	// resumed in their order. It may be called again if its transaction fails, so it must change nothing but the state.
+	Resume func(State) Decoded
+}
+
+// Resumed returns the result with what Resume adds to it.
+func (d Decoded) Resumed(s State) Decoded {
+	if d.Resume == nil {
+		return d
+	}
+	more := d.Resume(s).Resumed(s)
+	return Decoded{
+		Deltas: slices.Concat(d.Deltas, more.Deltas), Rejected: slices.Concat(d.Rejected, more.Rejected), Clamped: d.Clamped + more.Clamped,
+	}
 }
 
 // A Decoder turns one message into deltas. It has no side effects, and always returns the same deltas for a message.
 type Decoder func(m Message) Decoded
 
 // Fatal reports whether the message is invalid as a whole.
-func (d Decoded) Fatal() bool { return len(d.Deltas) == 0 && len(d.Rejected) > 0 }
+func (d Decoded) Fatal() bool { return len(d.Deltas) == 0 && len(d.Rejected) > 0 && d.Resume == nil }
 
 // A Receipt is the position of an acknowledged message in a region's log.
 type Receipt struct {

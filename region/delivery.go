@@ -2,8 +2,10 @@ package region
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/redact"
 	"headwater/region/log"
@@ -16,7 +18,19 @@ func (n *Node) Positions() map[string]int64 { return n.log.Positions() }
 
 // AppendDelivery implements ingest.QueueSink. It waits for a standby as long as it takes.
 func (n *Node) AppendDelivery(ctx context.Context, d ingest.Delivery) (ingest.Receipt, error) {
-	stored := log.Delivery{Events: d.Events, Positions: d.Positions, Undecoded: make(map[int]log.DeadLetter, len(d.Undecoded))}
+	if n.needsState(d.Events) {
+		return n.Update(ctx, func(ingest.State) (ingest.Delivery, error) { return d, nil })
+	}
+	receipt, err := n.deliver(ctx, d, nil)
+	if err != nil {
+		return receipt, err
+	}
+	return receipt, n.awaitStandby(ctx, receipt, true)
+}
+
+// deliver writes a delivery to the log, with the changes of a transaction unless that is nil.
+func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn) (ingest.Receipt, error) {
+	stored := log.Delivery{Events: d.Events, Positions: d.Positions, Undecoded: make(map[int]log.DeadLetter, len(d.Undecoded)), State: state}
 	size := sizeOf(stored.Events)
 	for i, m := range d.Undecoded {
 		stored.Undecoded[i] = log.DeadLetter{Source: m.Source, Reason: redact.Text(m.Reason), Body: redact.Message(m.Body)}
@@ -27,7 +41,10 @@ func (n *Node) AppendDelivery(ctx context.Context, d ingest.Delivery) (ingest.Re
 		return ingest.Receipt{}, err
 	}
 	defer n.inFlight.Add(-size)
-	stored.Events = n.prepare(ctx, stored.Events)
+	stored.Events = n.prepare(ctx, stored.Events, state)
+	if len(d.Positions)+len(d.Undecoded) == 0 { // otherwise the entries are those of the messages
+		stored.Events = slices.DeleteFunc(stored.Events, func(deltas []graph.Delta) bool { return len(deltas) == 0 })
+	}
 	offset, err := n.log.AppendDelivery(context.WithoutCancel(ctx), stored)
 	if err != nil {
 		return ingest.Receipt{}, err
@@ -37,17 +54,21 @@ func (n *Node) AppendDelivery(ctx context.Context, d ingest.Delivery) (ingest.Re
 	for _, e := range stored.Events {
 		n.Stats.Deltas.Add(uint64(len(e)))
 	}
-	receipt := ingest.Receipt{Region: n.options.Region, LogPosition: n.log.Position(offset)}
+	return ingest.Receipt{Region: n.options.Region, LogPosition: n.log.Position(offset)}, nil
+}
+
+// awaitStandby waits until a standby has an entry, if one must. Messages of a queue are in the log and must not be appended
+// again, so for them an error is no reason to return.
+func (n *Node) awaitStandby(ctx context.Context, receipt ingest.Receipt, ofQueue bool) error {
 	for n.options.Replicated {
-		// The messages are in the log and must not be appended again, so an error is no reason to return.
-		if err := n.options.Standbys.Wait(ctx, offset); err == nil {
-			break
+		if err := n.options.Standbys.Wait(ctx, receipt.Offset); err == nil || !ofQueue {
+			return err
 		}
 		select {
 		case <-time.After(100 * time.Millisecond):
 		case <-ctx.Done():
-			return receipt, ctx.Err()
+			return ctx.Err()
 		}
 	}
-	return receipt, nil
+	return nil
 }

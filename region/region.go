@@ -30,6 +30,7 @@ import (
 	"log/slog"
 	"math"
 	"path/filepath"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -69,6 +70,8 @@ type Options struct {
 	Rules Rules
 	// Name, unless nil, names the jobs of an event that has been admitted, and may add deltas to it.
 	Name func(ctx context.Context, deltas []graph.Delta) []graph.Delta
+	// Splicer, unless nil, takes temporary tables out of events.
+	Splicer Splicer
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
 	// Derive derives lineage from reported SQL. If nil, none is derived.
@@ -161,6 +164,8 @@ type Node struct {
 	waiting     waitingJobs
 	suspects    *suspects
 	removals    *removalTracker
+	// stateTurn has a value while a transaction runs.
+	stateTurn chan struct{}
 
 	mu            sync.Mutex // guards the fields below
 	applied       graph.Mark
@@ -183,6 +188,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	}
 	o.defaults()
 	n := &Node{options: o, store: store, log: l, moved: make(chan struct{}), suspects: newSuspects(), removals: newRemovalTracker()}
+	n.stateTurn = make(chan struct{}, 1)
 	mark, err := store.Applied(context.Background())
 	if err != nil {
 		return nil, err
@@ -222,13 +228,16 @@ func (n *Node) Append(ctx context.Context, events [][]graph.Delta) (ingest.Recei
 		// Returns the receipt of the events before.
 		return n.append(ctx, nil)
 	}
+	if n.needsState(events) {
+		return n.Update(ctx, func(ingest.State) (ingest.Delivery, error) { return ingest.Delivery{Events: events}, nil })
+	}
 	size := sizeOf(events)
 	if err := n.admit(ctx, size); err != nil {
 		n.Stats.Refused.Add(1)
 		return ingest.Receipt{}, err
 	}
 	defer n.inFlight.Add(-size)
-	receipt, err := n.append(context.WithoutCancel(ctx), n.prepare(ctx, events))
+	receipt, err := n.append(context.WithoutCancel(ctx), n.prepare(ctx, events, nil))
 	if err == nil && n.options.Replicated {
 		err = n.options.Standbys.Wait(ctx, receipt.Offset)
 	}
@@ -236,11 +245,18 @@ func (n *Node) Append(ctx context.Context, events [][]graph.Delta) (ingest.Recei
 }
 
 // prepare makes events ready for the log, whichever source they come from. They must then be appended: naming remembers
-// them.
-func (n *Node) prepare(ctx context.Context, events [][]graph.Delta) [][]graph.Delta {
+// them. state is nil unless they are a part of a transaction.
+func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.Txn) [][]graph.Delta {
+	if state != nil {
+		events = slices.Clone(events) // the caller tries again with the same ones if the transaction fails
+	}
 	for e, deltas := range events {
 		for i := range deltas {
 			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
+		}
+		if state != nil && n.options.Splicer != nil {
+			deltas = n.options.Splicer.Splice(state, deltas)
+			events[e] = deltas
 		}
 		if n.options.Name != nil {
 			events[e] = n.options.Name(ctx, deltas)

@@ -32,6 +32,17 @@ func (s reportSink) Append(ctx context.Context, events [][]graph.Delta) (ingest.
 	return s.Node.Append(ctx, events)
 }
 
+// Update implements ingest.StateSink.
+func (s reportSink) Update(ctx context.Context, build func(ingest.State) (ingest.Delivery, error)) (ingest.Receipt, error) {
+	return s.Node.Update(ctx, func(state ingest.State) (ingest.Delivery, error) {
+		d, err := build(state)
+		if err != nil {
+			return d, err
+		}
+		return d, s.admit(ctx, d.Events)
+	})
+}
+
 // admit returns an error if the client may not report the events, and removes from them what it need not report.
 func (s reportSink) admit(ctx context.Context, events [][]graph.Delta) (err error) {
 	who := access.FromContext(ctx)

@@ -61,11 +61,14 @@ func replay(ctx context.Context, n *region.Node, decode func(context.Context, []
 	if err != nil || d.Source == "" {
 		return n.Replay(ctx, id)
 	}
-	decoded := decode(ctx, d.Body, time.Now())
-	if decoded.Fatal() {
-		return ingest.Receipt{}, fmt.Errorf("%w: the message still can't be decoded: %w", errBadRequest, decoded.Rejected[0])
-	}
-	r, err := n.Append(ctx, [][]graph.Delta{decoded.Deltas})
+	first := decode(ctx, d.Body, time.Now())
+	r, err := n.Update(ctx, func(s ingest.State) (ingest.Delivery, error) {
+		decoded := first.Resumed(s)
+		if decoded.Fatal() {
+			return ingest.Delivery{}, fmt.Errorf("%w: the message still can't be decoded: %w", errBadRequest, decoded.Rejected[0])
+		}
+		return ingest.Delivery{Events: [][]graph.Delta{decoded.Deltas}}, nil
+	})
 	if err != nil {
 		return r, err
 	}

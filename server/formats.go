@@ -1,6 +1,8 @@
 package server
 
 import (
+	"maps"
+
 	"headwater/ingest"
 	"headwater/ingest/application"
 	"headwater/ingest/metadata"
@@ -12,10 +14,12 @@ import (
 
 // newDecoder returns the decoder of all messages, whether they come over HTTP, from Kafka or from a source that is pulled.
 func (s *Region) newDecoder() ingest.Decoder {
-	return ingest.Formats{
+	formats := ingest.Formats{
 		metadata.Member: metadata.Decode,
 		task.Member:     task.NewDecoder(func(t *task.Task) task.Parsed { return parser.ParseWith(s.known(), t) }),
-	}.Decoder(application.NewDecoder(openlineage.NewDecoder()))
+	}
+	maps.Copy(formats, s.atlasFormats())
+	return formats.Decoder(application.NewDecoder(openlineage.NewDecoder()))
 }
 
 // known returns the data stores of the graph, for jobs that copy all columns or match tables by a pattern.

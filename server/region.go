@@ -66,6 +66,8 @@ type Region struct {
 	// sources knows what scans and pulls have reported. Each of pulls reads a source until its context ends.
 	sources *pull.Tracker
 	pulls   []func(context.Context)
+	// expiries remove from the state of the log what is no longer needed.
+	expiries []ingest.Expiry
 	// topics have events.
 	topics []*source.Kafka
 	// streams has the change stream, and traceBrokers traces, if they have addresses.
@@ -285,6 +287,10 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error { return s.Node.Run(applying) })
 	g.Go(func() error { return s.Node.Sweep(gctx) })
 	g.Go(func() error { return s.replaceRenamedJobs(gctx) })
+	g.Go(func() error {
+		s.Node.ExpireState(gctx, s.expiries...)
+		return nil
+	})
 	if len(s.streams.Addresses) > 0 && s.config.ServeGateways {
 		g.Go(func() error { return s.publishToKafka(gctx) })
 	}

@@ -39,7 +39,7 @@ var layout = map[string][]string{
 	"ingest/naming":      {"graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"ingest/naming", "ingest/sql", "internal/usertext"},
-	"ingest/source":      {"access", "broker", "graph", "ingest", "internal/usertext"},
+	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/redact", "internal/usertext"},
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"ingest/sql/syntax":  {},
 	"ingest/sql":         {"ingest/naming", "ingest/sql/syntax", "internal/usertext"},
@@ -115,6 +115,7 @@ var layout = map[string][]string{
 	"internal/release":    {"graph/pebble/disk"},
 	"internal/sqlscore":   {"internal/sqlscore/score"},
 	"internal/spantext":   {},
+	"internal/statetest":  {},
 	"internal/synthetic":  {"graph"},
 	// It runs the broker of the tests by hand.
 	"internal/kafkatest/serve": {"broker", "internal/kafkatest"},
@@ -124,7 +125,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/sqlscore"}
+var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{

@@ -120,6 +120,9 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	var events [][]graph.Delta
 	for i, d := range t.decode(ctx, &u) {
 		where := u.Items[i].Where
+		if d.Resume != nil {
+			d = ingest.Reject("$", "is a message of a hook or a log, which can't be a part of a listing")
+		}
 		if d.Fatal() {
 			result.Rejected = append(result.Rejected, ingest.Problem{Where: where, Reason: d.Rejected[0].Error(), Unread: true})
 		} else if len(d.Deltas) > 0 {

@@ -11,7 +11,6 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -217,16 +216,16 @@ func (h *HTTP) handleEvent(w http.ResponseWriter, r *http.Request) {
 		h.writeError(w, r, err)
 		return
 	}
-	d := h.Decode(r.Context(), usertext.Convert(body), time.Now())
-	if d.Fatal() {
-		h.Stats.Rejected.Add(1)
-		bad := d.Rejected[0]
-		writeJSON(w, http.StatusBadRequest, ErrorResponse{Error: bad.Reason, Path: bad.Path, Offset: bad.Offset})
-		return
-	}
-	receipt, err := h.append(r, wait, [][]graph.Delta{d.Deltas})
+	decoded := []ingest.Decoded{h.Decode(r.Context(), usertext.Convert(body), time.Now())}
+	receipt, err := h.append(r, wait, decoded)
 	if err != nil {
 		h.writeError(w, r, err)
+		return
+	}
+	d := decoded[0]
+	if d.Fatal() {
+		bad := d.Rejected[0]
+		writeJSON(w, http.StatusBadRequest, ErrorResponse{Error: bad.Reason, Path: bad.Path, Offset: bad.Offset})
 		return
 	}
 	a := EventResponse{Receipt: receipt.String()}
@@ -258,17 +257,11 @@ type notAppliedError struct {
 
 func (e *notAppliedError) Unwrap() error { return e.error }
 
-// append appends events to the sink and, if wait is set, waits until they are applied.
-func (h *HTTP) append(r *http.Request, wait bool, events [][]graph.Delta) (ingest.Receipt, error) {
-	accepted := uint64(len(events))
-	events = slices.DeleteFunc(events, func(deltas []graph.Delta) bool { return len(deltas) == 0 }) // traces
-	receipt, err := h.options.Sink.Append(r.Context(), events)
-	if err != nil {
+// append is Accept for a request. If wait is set, it waits until the events are applied.
+func (h *HTTP) append(r *http.Request, wait bool, decoded []ingest.Decoded) (ingest.Receipt, error) {
+	receipt, err := h.Accept(r.Context(), decoded)
+	if err != nil || !wait || receipt.Region == "" {
 		return receipt, err
-	}
-	h.Stats.Accepted.Add(accepted)
-	if !wait {
-		return receipt, nil
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), 30*time.Second)
 	defer cancel()
@@ -310,48 +303,57 @@ func (h *HTTP) handleBatch(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	now := time.Now()
-	a := BatchResponse{Status: "success", Failed: []FailedEvent{}}
-	var events [][]graph.Delta
+	var decoded []ingest.Decoded
 	bad := func(e *SyntaxError) error { return e }
 	decode := func(raw RawEvent) error {
-		if a.Summary.Received++; a.Summary.Received > maxEvents {
+		if len(decoded) >= maxEvents {
 			return errTooManyEvents
 		}
 		d := h.Decode(r.Context(), raw.Body, now.Add(time.Duration(raw.Index))) // the last of several definitions of one thing counts
-		if d.Fatal() {
-			// splitByBrackets does not validate the JSON. If that is the problem, find its position in the body.
-			if !isValidJSON(raw.Body) {
-				if err := splitBytes(body, func(RawEvent) error { return nil }, bad); err != nil {
-					return err
-				}
-			}
-			h.Stats.Rejected.Add(1)
-			if a.Summary.Failed++; len(a.Failed) < maxListed {
-				a.Failed = append(a.Failed, FailedEvent{Index: raw.Index, Reason: d.Rejected[0].Error()})
-			}
-			return nil
-		}
-		for _, x := range d.Rejected {
-			if len(a.Warnings) < maxListed {
-				a.Warnings = append(a.Warnings, BatchWarning{raw.Index, Warning{Path: x.Path, Reason: x.Reason}})
+		// splitByBrackets does not validate the JSON. If that is the problem, find its position in the body.
+		if d.Fatal() && !isValidJSON(raw.Body) {
+			if err := splitBytes(body, func(RawEvent) error { return nil }, bad); err != nil {
+				return err
 			}
 		}
-		events = append(events, d.Deltas)
+		decoded = append(decoded, d)
 		return nil
 	}
 	h.decodeBatch(func() { err = splitByBrackets(body, decode, bad) })
 	if err != nil {
+		for _, d := range decoded {
+			if d.Fatal() {
+				h.Stats.Rejected.Add(1)
+			}
+		}
 		h.writeError(w, r, err)
 		return
 	}
 	// An empty batch has nothing to append, but may wait for earlier events.
-	if len(events) > 0 || a.Summary.Received == 0 {
-		receipt, err := h.append(r, wait, events)
-		if err != nil {
-			h.writeError(w, r, err)
-			return
-		}
+	receipt, err := h.append(r, wait, decoded)
+	if err != nil {
+		h.writeError(w, r, err)
+		return
+	}
+	writeBatchResponse(w, receipt, decoded)
+}
+
+// writeBatchResponse says what has become of each message of a request.
+func writeBatchResponse(w http.ResponseWriter, receipt ingest.Receipt, decoded []ingest.Decoded) {
+	a := BatchResponse{Status: "success", Failed: []FailedEvent{}}
+	if a.Summary.Received = len(decoded); receipt.Region != "" {
 		a.Receipt = receipt.String()
+	}
+	for i, d := range decoded {
+		if d.Fatal() {
+			if a.Summary.Failed++; len(a.Failed) < maxListed {
+				a.Failed = append(a.Failed, FailedEvent{Index: i, Reason: d.Rejected[0].Error()})
+			}
+			continue
+		}
+		for _, x := range d.Rejected[:min(len(d.Rejected), maxListed-len(a.Warnings))] {
+			a.Warnings = append(a.Warnings, BatchWarning{i, Warning{Path: x.Path, Reason: x.Reason}})
+		}
 	}
 	a.Summary.NonRetriable = a.Summary.Failed
 	a.Summary.Successful = a.Summary.Received - a.Summary.Failed

@@ -16,6 +16,7 @@ import (
 	"headwater/broker"
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/redact"
 )
 
 // KafkaOptions configure a Kafka. All fields but Log are required.
@@ -44,6 +45,8 @@ type Kafka struct {
 	Lag  atomic.Int64
 	// Skipped counts messages that Kafka deleted before they were read.
 	Skipped atomic.Uint64
+	// warned is the second in which an ignored part was last logged.
+	warned atomic.Int64
 
 	mu sync.Mutex // guards names
 	// names has the names under which the sink stores the positions of partitions.
@@ -101,19 +104,19 @@ func pause(ctx context.Context) bool {
 // if ctx ends before.
 func (k *Kafka) append(ctx context.Context, messages []*kgo.Record) bool {
 	now := time.Now()
-	d := ingest.Delivery{Events: make([][]graph.Delta, len(messages)), Undecoded: map[int]ingest.Undecoded{}, Positions: map[string]int64{}}
+	decoded := make([]ingest.Decoded, len(messages))
 	for i, m := range messages {
-		d.Positions[k.positionName(m.Partition)] = m.Offset + 1
-		decoded := k.options.Decode(ctx, m.Value, now.Add(time.Duration(i))) // the last of several definitions of one thing counts
-		if d.Events[i] = decoded.Deltas; decoded.Fatal() {
-			d.Undecoded[i] = ingest.Undecoded{
-				Source: fmt.Sprintf("Kafka topic %s, partition %d, offset %d", m.Topic, m.Partition, m.Offset),
-				Reason: decoded.Rejected[0].Error(), Body: m.Value,
-			}
-		}
+		decoded[i] = k.options.Decode(ctx, m.Value, now.Add(time.Duration(i))) // the last of several definitions of one thing counts
 	}
 	for waiting := false; ; waiting = true {
-		_, err := k.options.Sink.AppendDelivery(ctx, d)
+		var err error
+		if sink, ok := k.options.Sink.(ingest.StateSink); ok && needState(decoded) {
+			_, err = sink.Update(ctx, func(s ingest.State) (ingest.Delivery, error) {
+				return k.delivery(messages, resume(s, decoded, k.options.Log)), nil
+			})
+		} else {
+			_, err = k.options.Sink.AppendDelivery(ctx, k.delivery(messages, decoded))
+		}
 		switch {
 		case err == nil:
 			k.Read.Add(uint64(len(messages)))
@@ -127,6 +130,24 @@ func (k *Kafka) append(ctx context.Context, messages []*kgo.Record) bool {
 			return false
 		}
 	}
+}
+
+// delivery returns the delivery of decoded messages. It logs parts that are ignored, one a second: no producer gets an answer.
+func (k *Kafka) delivery(messages []*kgo.Record, decoded []ingest.Decoded) ingest.Delivery {
+	d := ingest.Delivery{Events: make([][]graph.Delta, len(messages)), Undecoded: map[int]ingest.Undecoded{}, Positions: map[string]int64{}}
+	for i, m := range messages {
+		d.Positions[k.positionName(m.Partition)], d.Events[i] = m.Offset+1, decoded[i].Deltas
+		if len(decoded[i].Rejected) == 0 {
+			continue
+		}
+		where, reason := fmt.Sprintf("Kafka topic %s, partition %d, offset %d", m.Topic, m.Partition, m.Offset), decoded[i].Rejected[0].Error()
+		if decoded[i].Fatal() {
+			d.Undecoded[i] = ingest.Undecoded{Source: where, Reason: reason, Body: m.Value}
+		} else if now := time.Now().Unix(); k.warned.Swap(now) != now {
+			k.options.Log.Warn("a part of a message is ignored", "message", where, "why", redact.Text(reason))
+		}
+	}
+	return d
 }
 
 func (k *Kafka) positionName(partition int32) string {

@@ -30,6 +30,9 @@ type LoadOptions struct {
 	Client       *http.Client
 	// Stdin is read for the file [Stdin]. Default: os.Stdin.
 	Stdin io.Reader
+	// Split, if set, is called instead of the function [Split] for each file, with its bytes as they are stored. It is for formats
+	// that are no JSON messages, and turns them into such.
+	Split func(file string, in io.Reader, emit func(RawEvent) error, bad func(*SyntaxError) error) error
 	// OnProgress, if set, is called after each batch.
 	OnProgress func(Progress)
 	// OnFault, if set, is called for each event that was rejected, or accepted only in part.
@@ -144,8 +147,11 @@ func (l *loader) sendFile(ctx context.Context, name string) error {
 		in = f
 	}
 	l.progress.File = name
-	text := usertext.NewReader(&countingReader{in, &l.progress.BytesRead})
-	err := Split(text, func(raw RawEvent) error {
+	split := l.options.Split
+	if split == nil {
+		split = SplitFile
+	}
+	err := split(name, &countingReader{in, &l.progress.BytesRead}, func(raw RawEvent) error {
 		if len(l.batch) > 0 && l.batchBytes+len(raw.Body) > l.options.BatchBytes {
 			if err := l.flush(ctx); err != nil {
 				return err
@@ -162,6 +168,11 @@ func (l *loader) sendFile(ctx context.Context, name string) error {
 	})
 	// Send what was read before the error.
 	return errors.Join(err, l.flush(ctx))
+}
+
+// SplitFile is the default of LoadOptions.Split: the file has JSON messages, in any encoding of Unicode.
+func SplitFile(_ string, in io.Reader, emit func(RawEvent) error, bad func(*SyntaxError) error) error {
+	return Split(usertext.NewReader(in), emit, bad)
 }
 
 type countingReader struct {

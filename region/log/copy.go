@@ -145,7 +145,11 @@ func (l *Log) AppendSegment(s Segment) error {
 	defer func() { _ = b.Close() }() // it only gives its memory back
 	for _, e := range s.Entries {
 		last++
-		if _, err := decodeEntry(last, e); err != nil {
+		_, changes, err := decodeEntryAndChanges(last, e)
+		if err != nil {
+			return err
+		}
+		if err := applyChanges(b, changes); err != nil {
 			return err
 		}
 		_ = b.Set(offsetKey(entryPrefix, last), e, nil)

@@ -17,6 +17,8 @@ type Delivery struct {
 	Undecoded map[int]DeadLetter
 	// Positions says for parts of queues, by name, where to continue after this delivery.
 	Positions map[string]int64
+	// State, unless nil, is committed with the last entry.
+	State *Txn
 }
 
 // Positions returns the positions that deliveries have set. The map must not be modified.

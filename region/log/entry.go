@@ -22,7 +22,7 @@ type Entry struct {
 }
 
 // appendEntry appends the binary form of an entry: format version, time, number of deltas, and each delta with its
-// length in 4 bytes.
+// length in 4 bytes. Changes of the state may follow.
 func appendEntry(b []byte, now int64, deltas []graph.Delta) []byte {
 	b = append(b, graph.FormatVersion)
 	b = binary.BigEndian.AppendUint64(b, uint64(now))
@@ -36,8 +36,14 @@ func appendEntry(b []byte, now int64, deltas []graph.Delta) []byte {
 }
 
 func decodeEntry(offset uint64, b []byte) (Entry, error) {
-	bad := func() (Entry, error) {
-		return Entry{}, fmt.Errorf("log entry %d of %d bytes: %w", offset, len(b), graph.ErrFormat)
+	e, _, err := decodeEntryAndChanges(offset, b)
+	return e, err
+}
+
+// decodeEntryAndChanges also returns the changes of the state, in binary form.
+func decodeEntryAndChanges(offset uint64, b []byte) (Entry, []byte, error) {
+	bad := func() (Entry, []byte, error) {
+		return Entry{}, nil, fmt.Errorf("log entry %d of %d bytes: %w", offset, len(b), graph.ErrFormat)
 	}
 	if len(b) < 10 || b[0] != graph.FormatVersion {
 		return bad()
@@ -56,15 +62,15 @@ func decodeEntry(offset uint64, b []byte) (Entry, error) {
 		rest = rest[4:]
 		d, err := graph.DecodeDelta(rest[:length:length])
 		if err != nil {
-			return Entry{}, fmt.Errorf("log entry %d: %w", offset, err)
+			return Entry{}, nil, fmt.Errorf("log entry %d: %w", offset, err)
 		}
 		e.Deltas = append(e.Deltas, d)
 		rest = rest[length:]
 	}
-	if len(rest) > 0 {
+	if len(rest) > 0 && rest[0] != opSet && rest[0] != opDeleteRange {
 		return bad()
 	}
-	return e, nil
+	return e, rest, nil
 }
 
 // Read returns entries from an offset on, which must not have been trimmed: at most max of them, and about maxBytes,

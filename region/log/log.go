@@ -1,5 +1,6 @@
 // Package log stores a region's log: every acknowledged event, from the moment it is acknowledged until the store has
-// applied it durably. It also keeps the dead letters, which are deltas that could not be planned.
+// applied it durably. It also keeps the dead letters, which are deltas that could not be planned, and the
+// state that decoders need between messages (see [Txn]).
 //
 // The log is a range of keys in a Pebble database, written at one end and trimmed at the other. It relies on Pebble's
 // write-ahead log and recovery for durability.
@@ -69,7 +70,7 @@ type Log struct {
 	buffers sync.Pool // of *[]byte, for the binary form of requests
 }
 
-// Entries have the key 'L' offset, dead letters 'D' offset index, and other values 'M' name.
+// Entries have the key 'L' offset, dead letters 'D' offset index, the state 'S' key, and other values 'M' name.
 const (
 	entryPrefix = 'L'
 	deadPrefix  = 'D'
@@ -161,6 +162,11 @@ func (l *Log) get(k []byte) ([]byte, error) {
 		return nil, err
 	}
 	defer release()
+	return l.getAcquired(k)
+}
+
+// getAcquired is get for a caller that has acquired the database.
+func (l *Log) getAcquired(k []byte) ([]byte, error) {
 	v, closer, err := l.db.Get(k)
 	if errors.Is(err, pebble.ErrNotFound) {
 		return nil, nil

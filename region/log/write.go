@@ -17,6 +17,8 @@ type request struct {
 	// stored has the entries in binary form, one after the other, and ends the end of each.
 	stored []byte
 	ends   []int
+	// changes is the end of stored that has the changes of the state.
+	changes []byte
 	// undecoded and positions are those of a Delivery.
 	undecoded map[int]DeadLetter
 	positions map[string]int64
@@ -38,6 +40,12 @@ func (l *Log) AppendDelivery(ctx context.Context, d Delivery) (uint64, error) {
 		return 0, err
 	}
 	events := d.Events
+	if d.State != nil && d.State.err != nil {
+		return 0, fmt.Errorf("read the state: %w", d.State.err)
+	}
+	if len(events) == 0 && d.State.Changed() {
+		events = [][]graph.Delta{nil}
+	}
 	r := &request{events: events, undecoded: d.Undecoded, positions: d.Positions, done: make(chan struct{})}
 	if room, ok := l.buffers.Get().(*[]byte); ok {
 		r.stored = (*room)[:0]
@@ -49,6 +57,11 @@ func (l *Log) AppendDelivery(ctx context.Context, d Delivery) (uint64, error) {
 		}
 		r.stored = appendEntry(r.stored, 0, deltas)
 		r.ends[i] = len(r.stored)
+	}
+	if d.State.Changed() {
+		end := len(r.stored)
+		r.stored = d.State.appendChanges(r.stored)
+		r.changes, r.ends[len(events)-1] = r.stored[end:], len(r.stored)
 	}
 	defer func() {
 		if cap(r.stored) <= maxPooledBuffer {
@@ -156,6 +169,7 @@ func (l *Log) commit(group []*request) {
 			_ = d.Finish()
 			from = end
 		}
+		_ = applyChanges(b, r.changes) // they have just been encoded
 		r.last = last
 	}
 	l.mu.Lock()

@@ -111,7 +111,7 @@ func (s *Standby) follow(ctx context.Context, from upstream) error {
 		if s.graphIsDue() && s.copying.TryLock() {
 			background.Go(func() {
 				defer s.copying.Unlock()
-				if err := s.copyGraph(ctx, from); err != nil && ctx.Err() == nil {
+				if err := s.copyGraph(ctx, from, false); err != nil && ctx.Err() == nil {
 					s.o.Log.Warn("copying the region's graph failed; trying again", "region", s.o.Region, "err", err)
 					time.Sleep(maxRetryWait)
 				}
@@ -134,7 +134,7 @@ func (s *Standby) step(ctx context.Context, from upstream) error {
 	if errors.Is(err, log.ErrTrimmed) || errors.Is(err, errNoGraph) {
 		s.copying.Lock()
 		defer s.copying.Unlock()
-		return s.copyGraph(ctx, from)
+		return s.copyGraph(ctx, from, true)
 	}
 	return err
 }
@@ -151,7 +151,7 @@ func (s *Standby) copySegment(ctx context.Context, from upstream) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*pollTime)
 	defer cancel()
-	body, sender, err := s.call(ctx, from, LogPath, nil)
+	body, sender, err := s.call(ctx, from, LogPath, request{})
 	if err != nil {
 		return err
 	}
@@ -204,10 +204,10 @@ func adopt(t *term.State, sender term.State) {
 	t.LogTerm = sender.LogTerm
 }
 
-// call sends a request, and returns the body of the response, which the caller closes, and the state of its sender.
-func (s *Standby) call(ctx context.Context, from upstream, path string, files []file) (_ io.ReadCloser, sender term.State, _ error) {
+// call completes and sends a request, and returns the body of the response, which the caller closes, and the state of its sender.
+func (s *Standby) call(ctx context.Context, from upstream, path string, q request) (_ io.ReadCloser, sender term.State, _ error) {
 	own := s.term.State()
-	q := request{Region: s.o.Region, Standby: own.ID, From: own, Address: s.o.Address, After: s.log.Load().End(), Files: files}
+	q.Region, q.Standby, q.From, q.Address, q.After = s.o.Region, own.ID, own, s.o.Address, s.log.Load().End()
 	var body bytes.Buffer
 	if err := gob.NewEncoder(&body).Encode(q); err != nil {
 		return nil, sender, err

@@ -19,15 +19,16 @@ import (
 	"headwater/region/term"
 )
 
-// copyGraph replaces the standby's graph by a copy of the region's. The caller holds s.copying.
-func (s *Standby) copyGraph(ctx context.Context, from upstream) error {
+// copyGraph replaces the standby's graph by a copy of the region's. The caller holds s.copying. withState is set if
+// the log is not being followed meanwhile, and may have to skip entries: their changes of the state are then missing.
+func (s *Standby) copyGraph(ctx context.Context, from upstream, withState bool) error {
 	began := time.Now()
 	current := filepath.Join(s.o.Dir, graphDir)
 	files, err := listFiles(current)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("%w: %w", errDisk, err)
 	}
-	body, sender, err := s.call(ctx, from, GraphPath, files)
+	body, sender, err := s.call(ctx, from, GraphPath, request{Files: files, State: withState})
 	if err != nil {
 		return err
 	}
@@ -40,6 +41,11 @@ func (s *Standby) copyGraph(ctx context.Context, from upstream) error {
 	if err := gob.NewDecoder(in).Decode(&x); err != nil {
 		return fmt.Errorf("copy the region's graph: %w", err)
 	}
+	if withState {
+		if err := s.receiveState(in, &x, from, sender); err != nil {
+			return fmt.Errorf("copy the state of the region's log: %w", err)
+		}
+	}
 	partial := filepath.Join(s.o.Dir, partialDir)
 	bytes, err := receive(in, x.Files, files, current, partial)
 	if err != nil {
@@ -50,13 +56,39 @@ func (s *Standby) copyGraph(ctx context.Context, from upstream) error {
 	if err := s.checkSender(from, sender); err != nil {
 		return err
 	}
-	if first, _ := s.log.Load().Bounds(); x.Mark.Position+1 < first {
+	switch first, last := s.log.Load().Bounds(); {
+	case x.Mark.Position+1 < first:
 		return fmt.Errorf("the region's graph is at %d, behind the copy at %d", x.Mark.Position, first-1)
+	case x.HasState && !withState && last < x.Mark.Position:
+		return fmt.Errorf("the copy of the log is at %d, and has to reach the graph at %d first", last, x.Mark.Position)
 	}
 	if err := s.replaceGraph(&x, sender); err != nil {
 		return fmt.Errorf("%w: %w", errDisk, err)
 	}
 	s.o.Log.Info("copied the region's graph", "region", s.o.Region, "position", x.Mark.Position, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
+	return nil
+}
+
+// receiveState replaces the state of the standby's log by the one in an archive. That may be ahead of the graph; the entries in
+// between change nothing when they arrive.
+func (s *Standby) receiveState(in *tar.Reader, x *index, from upstream, sender term.State) error {
+	for x.HasState {
+		if h, err := in.Next(); err != nil || h.Name != stateName {
+			return fmt.Errorf("unexpected response: %w", err)
+		}
+		chunk, err := io.ReadAll(in)
+		if err != nil || len(chunk) == 0 {
+			return err
+		}
+		s.writing.Lock()
+		if err = s.checkSender(from, sender); err == nil {
+			err = s.log.Load().ApplyState(chunk)
+		}
+		s.writing.Unlock()
+		if err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -40,6 +40,8 @@ type request struct {
 	After graph.LogPosition
 	// Files are those of the graph that the standby has.
 	Files []file
+	// State asks for the state of the log too, because the standby can't get there by the entries.
+	State bool
 }
 
 // A file is a file of the graph. Files that are equal in all fields have the same content: tables are never modified, and
@@ -59,9 +61,12 @@ type index struct {
 	Files []file
 	// Records are those of the region's log.
 	Records []log.Record
+	// HasState is set if the log has a state. If that was asked for, its chunks follow the index, up to an empty one.
+	HasState bool
 }
 
-const indexName = "index"
+// The names in the archive of what is no file of the graph.
+const indexName, stateName = "index", "state"
 
 // The folders within the data folder.
 const (

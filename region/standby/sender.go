@@ -108,7 +108,10 @@ func (s *sender) serveGraph(w http.ResponseWriter, q *request) (err error) {
 	if x.Files, err = listFiles(dir); err != nil {
 		return err
 	}
-	if err := sendGraph(patientWriter{w, http.NewResponseController(w)}, q, dir, &x); err != nil {
+	if x.HasState, err = s.log().HasState(); err != nil {
+		return err
+	}
+	if err := s.sendGraph(patientWriter{w, http.NewResponseController(w)}, q, dir, &x); err != nil {
 		s.logger.Debug("sending the graph to a standby failed", "err", err)
 		panic(http.ErrAbortHandler) // the response has begun, so this is how the standby learns of it
 	}
@@ -128,17 +131,23 @@ func (p patientWriter) Write(b []byte) (int, error) {
 	return p.w.Write(b)
 }
 
-func sendGraph(w io.Writer, q *request, dir string, x *index) error {
+func (s *sender) sendGraph(w io.Writer, q *request, dir string, x *index) error {
 	out := tar.NewWriter(w)
 	var head bytes.Buffer
 	if err := gob.NewEncoder(&head).Encode(x); err != nil {
 		return err
 	}
-	if err := out.WriteHeader(&tar.Header{Name: indexName, Size: int64(head.Len()), Mode: 0o600}); err != nil {
+	if err := sendBytes(out, indexName, head.Bytes()); err != nil {
 		return err
 	}
-	if _, err := out.Write(head.Bytes()); err != nil {
-		return err
+	if q.State && x.HasState {
+		sendChunk := func(chunk []byte) error { return sendBytes(out, stateName, chunk) }
+		if err := s.log().CopyState(sendChunk); err != nil {
+			return err
+		}
+		if err := sendChunk(nil); err != nil {
+			return err
+		}
 	}
 	for _, f := range x.Files {
 		if slices.Contains(q.Files, f) {
@@ -149,6 +158,14 @@ func sendGraph(w io.Writer, q *request, dir string, x *index) error {
 		}
 	}
 	return out.Close()
+}
+
+func sendBytes(out *tar.Writer, name string, b []byte) error {
+	if err := out.WriteHeader(&tar.Header{Name: name, Size: int64(len(b)), Mode: 0o600}); err != nil {
+		return err
+	}
+	_, err := out.Write(b)
+	return err
 }
 
 func sendFile(out *tar.Writer, dir string, f file) error {

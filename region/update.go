@@ -1,0 +1,98 @@
+package region
+
+import (
+	"context"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+)
+
+var _ ingest.StateSink = (*Node)(nil)
+
+// A Splicer takes temporary tables out of events before they are stored.
+type Splicer interface {
+	// Concerns reports whether Splice may change an event.
+	Concerns(deltas []graph.Delta) bool
+	// Splice returns what is left of an event, whose names are canonical, and adds reports that it completes.
+	Splice(s ingest.State, deltas []graph.Delta) []graph.Delta
+}
+
+// Update implements ingest.StateSink.
+func (n *Node) Update(ctx context.Context, build func(ingest.State) (ingest.Delivery, error)) (ingest.Receipt, error) {
+	if err := n.CanAppend(); err != nil {
+		n.Stats.Refused.Add(1)
+		return ingest.Receipt{}, err
+	}
+	d, receipt, err := n.update(ctx, build)
+	if err != nil {
+		return receipt, err
+	}
+	return receipt, n.awaitStandby(ctx, receipt, len(d.Positions) > 0)
+}
+
+// update is the part of Update during which no other transaction runs.
+func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Delivery, error)) (ingest.Delivery, ingest.Receipt, error) {
+	select {
+	case n.stateTurn <- struct{}{}:
+		defer func() { <-n.stateTurn }()
+	case <-ctx.Done():
+		return ingest.Delivery{}, ingest.Receipt{}, ctx.Err()
+	}
+	state := n.log.Begin()
+	d, err := build(state)
+	if err != nil {
+		return d, ingest.Receipt{}, err
+	}
+	receipt, err := n.deliver(ctx, d, state)
+	return d, receipt, err
+}
+
+// ReadState calls f with the state as it has been committed. It waits for no transaction.
+func (n *Node) ReadState(f func(ingest.StateReader)) error {
+	state := n.log.Begin()
+	f(state)
+	return state.Err()
+}
+
+// needsState reports whether events can only be prepared within a transaction.
+func (n *Node) needsState(events [][]graph.Delta) bool {
+	for _, deltas := range events {
+		if n.options.Splicer != nil && n.options.Splicer.Concerns(deltas) {
+			return true
+		}
+	}
+	return false
+}
+
+// expiryInterval is the pause of ExpireState.
+const expiryInterval = time.Minute
+
+// ExpireState periodically removes from the state what is no longer needed, until ctx ends.
+func (n *Node) ExpireState(ctx context.Context, expiries ...ingest.Expiry) {
+	for {
+		select {
+		case <-time.After(expiryInterval):
+		case <-ctx.Done():
+			return
+		}
+		if err := n.ExpireStateOnce(ctx, time.Now(), expiries...); err != nil && ctx.Err() == nil {
+			n.options.Log.Debug("removing expired state has to wait", "region", n.options.Region, "err", err)
+		}
+	}
+}
+
+// ExpireStateOnce removes from the state what is no longer needed at a time.
+func (n *Node) ExpireStateOnce(ctx context.Context, now time.Time, expiries ...ingest.Expiry) error {
+	_, _, err := n.update(ctx, func(s ingest.State) (ingest.Delivery, error) {
+		d := ingest.Delivery{Undecoded: map[int]ingest.Undecoded{}}
+		for _, expire := range expiries {
+			for _, abandoned := range expire(s, now) {
+				d.Undecoded[len(d.Events)] = abandoned
+				d.Events = append(d.Events, nil)
+			}
+		}
+		return d, nil
+	})
+	return err
+}

@@ -1,0 +1,6 @@
+package server
+
+import "headwater/ingest"
+
+// atlasFormats returns the decoders of the messages of Atlas' hooks.
+func (s *Region) atlasFormats() ingest.Formats { return nil }
