@@ -25,6 +25,7 @@ const (
 	Produce    Right = "produce"    // send events, definitions and traces
 	Edit       Right = "edit"       // change the catalog, delete nodes, handle dead letters
 	Observe    Right = "observe"    // read metrics
+	Audit      Right = "audit"      // see who has read tagged tables
 	Administer Right = "administer" // add and remove gateways
 	Members    Right = "members"
 )
@@ -38,18 +39,20 @@ const (
 	Producer Role = "producer"
 	Editor   Role = "editor"
 	Monitor  Role = "monitor"
+	Auditor  Role = "auditor"
 	Admin    Role = "admin"
 )
 
 // Roles lists all roles, those with fewer rights first.
-var Roles = []Role{Reader, Producer, Editor, Monitor, Admin}
+var Roles = []Role{Reader, Producer, Editor, Monitor, Auditor, Admin}
 
 var rights = map[Role][]Right{
 	Reader:   {Read},
 	Producer: {Produce},
 	Editor:   {Read, Produce, Edit},
 	Monitor:  {Observe},
-	Admin:    {Read, Produce, Edit, Observe, Administer},
+	Auditor:  {Read, Audit},
+	Admin:    {Read, Produce, Edit, Observe, Audit, Administer},
 }
 
 // ParseRoles returns an error if one of the names is not a role.
@@ -57,7 +60,7 @@ func ParseRoles(names []string) ([]Role, error) {
 	var roles []Role
 	for _, n := range names {
 		if !slices.Contains(Roles, Role(n)) {
-			return nil, fmt.Errorf("%q is not a role; the roles are reader, producer, editor, monitor and admin", n)
+			return nil, fmt.Errorf("%q is not a role; the roles are reader, producer, editor, monitor, auditor and admin", n)
 		}
 		roles = append(roles, Role(n))
 	}

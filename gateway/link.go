@@ -9,6 +9,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/usage"
 	"headwater/member"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
@@ -25,6 +26,8 @@ type Link struct {
 	Status func(ctx context.Context) (rpc.Status, error)
 	// Write forwards a change to the region. If it is nil, changes are refused.
 	Write func(ctx context.Context, w rpc.Write) (receipt string, err error)
+	// Usage asks the region what its query logs show. If it is nil, the region is a gap in such answers.
+	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
 	Close func() error
 }
 
@@ -44,7 +47,7 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 	for i, address := range r.Addresses {
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
-	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Close: c.Close}
+	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Close: c.Close}
 	if len(o.Kafka.Addresses) > 0 {
 		topic := &kafka.Stream{Options: KafkaOptions(o.Kafka, o.Topic, r.Name), From: link.Stream}
 		link.Stream = &bus.Fallback{Preferred: topic, Direct: link.Stream, Log: o.Log.With("region", r.Name)}

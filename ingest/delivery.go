@@ -14,6 +14,8 @@ type Delivery struct {
 	Undecoded map[int]Undecoded
 	// Positions says for parts of the queue, by name, where to continue after this delivery.
 	Positions map[string]int64
+	// Namespaces has the Decoded.Namespace of the messages.
+	Namespaces []string
 }
 
 // An Undecoded is a message that could not be decoded. It becomes a dead letter.

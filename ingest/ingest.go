@@ -4,6 +4,7 @@
 package ingest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -40,6 +41,11 @@ type Decoded struct {
 	Rejected []Rejected
 	// Clamped counts events dated more than a second ahead of the server (see graph.ClampTime).
 	Clamped int
+	// Valid is set if the message counts although it may have no deltas, so that Rejected has only warnings.
+	Valid bool
+	// Namespace, unless empty, is that of the data stores about which the message changes the state. Its sender must be allowed to
+	// report about it.
+	Namespace string
 	// Resume, unless nil, finishes the decoding of a message whose meaning depends on earlier ones. The messages of a source are
 	// resumed in their order. It may be called again if its transaction fails, so it must change nothing but the state.
 	Resume func(State) Decoded
@@ -53,6 +59,7 @@ func (d Decoded) Resumed(s State) Decoded {
 	more := d.Resume(s).Resumed(s)
 	return Decoded{
 		Deltas: slices.Concat(d.Deltas, more.Deltas), Rejected: slices.Concat(d.Rejected, more.Rejected), Clamped: d.Clamped + more.Clamped,
+		Valid: d.Valid || more.Valid, Namespace: cmp.Or(d.Namespace, more.Namespace),
 	}
 }
 
@@ -60,7 +67,9 @@ func (d Decoded) Resumed(s State) Decoded {
 type Decoder func(m Message) Decoded
 
 // Fatal reports whether the message is invalid as a whole.
-func (d Decoded) Fatal() bool { return len(d.Deltas) == 0 && len(d.Rejected) > 0 && d.Resume == nil }
+func (d Decoded) Fatal() bool {
+	return len(d.Deltas) == 0 && len(d.Rejected) > 0 && d.Resume == nil && !d.Valid
+}
 
 // A Receipt is the position of an acknowledged message in a region's log.
 type Receipt struct {

@@ -76,6 +76,16 @@ func (r *Rules) applyTo(region string, n graph.Name) bool {
 	return ok || slices.ContainsFunc(r.Aliases, func(a AliasRule) bool { return a.from(region).ID() == n.ID() })
 }
 
+// Resolve returns the name that an alias or a naming rule gives a data store, or false if none applies.
+func (r *Rules) Resolve(n graph.Name) (graph.Name, bool) {
+	for _, a := range r.Aliases {
+		if a.from(n.Region).ID() == n.ID() {
+			return naming.Typed(graph.Name{Kind: graph.DataStoreKind, Region: n.Region, Namespace: a.ToNamespace, Name: a.ToName}), true
+		}
+	}
+	return r.apply(n)
+}
+
 // apply returns the name that the naming rules give a data store, or false if none applies.
 func (r *Rules) apply(n graph.Name) (graph.Name, bool) {
 	ns, name := n.Folded()

@@ -39,6 +39,12 @@ func (s reportSink) Update(ctx context.Context, build func(ingest.State) (ingest
 		if err != nil {
 			return d, err
 		}
+		who := access.FromContext(ctx)
+		for _, namespace := range d.Namespaces {
+			if !mayReport(who, graph.Name{Kind: graph.DataStoreKind, Namespace: namespace}) {
+				return d, access.Refuse(access.ErrForbidden, "%s may not report about the namespace %q", who.Name, namespace)
+			}
+		}
 		return d, s.admit(ctx, d.Events)
 	})
 }

@@ -79,6 +79,10 @@ type RegionConfig struct {
 		} `yaml:"tables"`
 	} `yaml:"sql"`
 
+	// Temporary has the rules for temporary tables.
+	Temporary TemporaryRules `yaml:"temporary"`
+
+	UsageConfig   `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
@@ -101,6 +105,7 @@ func DefaultRegionConfig() RegionConfig {
 		Listen: "127.0.0.1:8080", Data: "headwater-data", Region: "local", Retention: Duration(90 * 24 * time.Hour),
 		MinFree: 1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
+		UsageConfig: defaultUsageConfig(),
 	}
 }
 
@@ -142,8 +147,9 @@ func (c *RegionConfig) check() error {
 	rules := c.NamingRules()
 	_, _, err := c.NebulaOptions()
 	_, jobNames := c.JobNameRules()
-	_, sources := c.openSources(nil)
-	return cmp.Or(err, jobNames, sources, c.TLS.check(), c.KafkaConfig.check(), rules.Check(), c.TableNames().Check())
+	_, sources := c.openSources(nil, nil)
+	_, temporaries := c.Temporary.compile()
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -168,12 +174,14 @@ func (c *RegionConfig) settings() []setting {
 		introspectionSetting(&c.Introspection),
 		{"trace-sampling", "`probability` with which traces were sampled, for those that do not say it themselves", &c.TraceSampling},
 		{"trace-expiry", "how long the flows of applications stay that no trace shows any more, as a `duration`", &c.TraceExpiry},
-		{"from-kafka", "read events from Kafka, as `BROKERS/TOPIC`, like kafka-1:9092,kafka-2:9092/lineage; can be repeated", &c.FromKafka},
+		{"from-kafka", "read events from Kafka, as `BROKERS/TOPIC`, like kafka-1:9092,kafka-2:9092/lineage, or a log with ?log=FORMAT&namespace=… after it; can be repeated", &c.FromKafka},
 		{"kafka-group", "consumer `group` that reads these events; each region needs its own (default: headwater-REGION-TOPIC)", (*Text)(&c.KafkaGroup)},
 		{"trace-kafka", "Kafka `brokers` to read OTLP traces from, as host:port separated by commas", (*Text)(&c.TraceKafka)},
 		{"trace-topic", "`topic` of the traces in Kafka, with messages in OTLP protobuf or JSON", (*Text)(&c.TraceTopic)},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
 	}
+	set = append(set, setting{"temporary", "`pattern` like tmp.* for the names of temporary tables, which lineage passes through; can be repeated", &c.Temporary})
+	set = append(set, c.UsageConfig.settings()...)
 	set = append(set, c.TLS.settings()...)
 	set = append(set, c.connectionSettings()...)
 	set = append(set, c.AccessConfig.settings()...)

@@ -19,6 +19,7 @@ func (s *Region) newDecoder() ingest.Decoder {
 		task.Member:     task.NewDecoder(func(t *task.Task) task.Parsed { return parser.ParseWith(s.known(), t) }),
 	}
 	maps.Copy(formats, s.atlasFormats())
+	maps.Copy(formats, s.queries.Formats())
 	return formats.Decoder(application.NewDecoder(openlineage.NewDecoder()))
 }
 

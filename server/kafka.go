@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"slices"
 	"strconv"
@@ -14,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"headwater/broker"
+	"headwater/ingest/querylog"
 	"headwater/internal/usertext"
 )
 
@@ -42,7 +44,25 @@ type KafkaConfig struct {
 }
 
 // A KafkaSource is a topic with events, written as the brokers of a cluster, separated by commas, a slash, and the topic.
+// If its messages are records of a log, the parameters of querylog.Options follow the topic as in a URL.
 type KafkaSource struct{ Brokers, Topic string }
+
+// parse returns the name of the topic, and the options of its log or nil.
+func (s KafkaSource) parse() (topic string, log *querylog.Options, err error) {
+	topic, query, isLog := strings.Cut(s.Topic, "?")
+	if s.Brokers == "" || topic == "" || strings.Contains(topic, "/") {
+		return "", nil, fmt.Errorf("%q is not BROKERS/TOPIC, like kafka-1:9092,kafka-2:9092/lineage", strings.TrimSuffix(s.Brokers+"/"+s.Topic, "/"))
+	}
+	if !isLog {
+		return topic, nil, nil
+	}
+	log = &querylog.Options{Endless: true}
+	parameters, err := url.ParseQuery(query)
+	if err = cmp.Or(err, log.Set(parameters)); err != nil {
+		return "", nil, fmt.Errorf("topic %s: %w", topic, err)
+	}
+	return topic, log, nil
+}
 
 // KafkaSources are separated by spaces. In a YAML file they are a list.
 type KafkaSources []KafkaSource
@@ -52,10 +72,11 @@ func (l *KafkaSources) Set(s string) error {
 	*l = nil
 	for one := range strings.FieldsSeq(s) {
 		brokers, topic, _ := strings.Cut(one, "/")
-		if brokers == "" || topic == "" || strings.Contains(topic, "/") {
-			return fmt.Errorf("%q is not BROKERS/TOPIC, like kafka-1:9092,kafka-2:9092/lineage", one)
+		name, _, err := KafkaSource{brokers, topic}.parse()
+		if err != nil {
+			return err
 		}
-		if slices.Contains(*l, KafkaSource{brokers, topic}) {
+		if slices.ContainsFunc(*l, func(s KafkaSource) bool { return s.Brokers == brokers && strings.Split(s.Topic, "?")[0] == name }) {
 			return fmt.Errorf("%s is listed twice", one)
 		}
 		*l = append(*l, KafkaSource{brokers, topic})

@@ -25,11 +25,13 @@ import (
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
 	"headwater/ingest"
+	"headwater/ingest/audit"
 	"headwater/ingest/derive"
 	"headwater/ingest/jobname"
 	"headwater/ingest/openlineage"
 	"headwater/ingest/pull"
 	"headwater/ingest/source"
+	"headwater/ingest/temporary"
 	"headwater/ingest/trace"
 	"headwater/member"
 	"headwater/region"
@@ -52,6 +54,9 @@ type Region struct {
 	Node   *region.Node
 	// deriver derives lineage from SQL.
 	deriver *derive.Deriver
+	// splicer takes temporary tables out of events, and queries decodes what logs have.
+	splicer *temporary.Splicer
+	queries *audit.Decoder
 	cache   *cache.Cache
 	intake  *source.HTTP
 	Traces  *trace.Receiver
@@ -134,6 +139,10 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 		Region: c.Region, Dir: c.Data, Retention: time.Duration(c.Retention), MinFree: int64(c.MinFree), Rules: c.NamingRules(), Log: logger,
 		Derive: s.deriver, Name: jobs.Name, Lifetimes: true,
 	}
+	if s.splicer, err = s.newSplicer(); err != nil {
+		return nil, err
+	}
+	o.Splicer = s.splicer
 	if c.ServeGateways {
 		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, s.Store, logger); err != nil {
 			return nil, err
@@ -149,6 +158,8 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	s.Traces = trace.NewReceiver(trace.Options{
 		Region: c.Region, Sink: s.Node, Reader: s.Node, Naming: s.deriver.Naming, Sampling: float64(c.TraceSampling), Expiry: time.Duration(c.TraceExpiry), Log: logger,
 	})
+	s.queries = s.newQueryDecoder()
+	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire)
 	sink := reportSink{s.Node, s.deriver, jobs}
 	s.intake = source.NewHTTP(source.HTTPOptions{Sink: sink, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
 	if err := s.trackSources(sink); err != nil {
@@ -159,9 +170,17 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 		if err != nil {
 			return nil, err
 		}
+		topic, format, err := from.parse()
+		if err != nil {
+			return nil, err
+		}
+		decode := s.intake.Decode
+		if format != nil {
+			decode = source.LogDecoder(*format, s.queries.Record)
+		}
 		s.topics = append(s.topics, source.NewKafka(source.KafkaOptions{
-			Cluster: cluster, Topic: from.Topic, Group: cmp.Or(c.KafkaGroup, "headwater-"+c.Region+"-"+from.Topic),
-			Sink: s.Node, Decode: s.intake.Decode, Log: logger,
+			Cluster: cluster, Topic: topic, Group: cmp.Or(c.KafkaGroup, "headwater-"+c.Region+"-"+topic),
+			Sink: s.Node, Decode: decode, Log: logger,
 		}))
 	}
 	handler, err := s.routes()

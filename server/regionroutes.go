@@ -31,7 +31,7 @@ func (s *Region) routes() (http.Handler, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
 		},
-		Declare: s.declareForClient, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
+		Declare: s.declareForClient, Usage: s.usageForClient, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
 	})
 	if err != nil {
 		return nil, err
@@ -42,6 +42,9 @@ func (s *Region) routes() (http.Handler, error) {
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handle("POST /api/v1/lineage", access.Produce, s.intake)
 	s.router.handle("POST /api/v1/lineage/batch", access.Produce, s.intake)
+	s.router.handle("POST /api/v1/logs/{format}", access.Produce, s.intake.Logs(s.queries.Record))
+	s.router.handleFunc("POST "+TemporaryPath+"check", access.Edit, s.checkTemporary)
+	s.router.handleFunc("POST "+TemporaryPath+"prune", access.Edit, s.pruneTemporary)
 	s.router.handle("DELETE /api/v1/namespaces/", access.Edit, s.intake)
 	s.router.handle("PUT "+source.ListingPath+"{source...}", access.Produce, s.intake.Listings(s.sources))
 	s.router.handle("DELETE "+source.ListingPath+"{source...}", access.Edit, s.intake.Listings(s.sources))
@@ -63,7 +66,7 @@ func (s *Region) routes() (http.Handler, error) {
 
 // routeGateways adds the routes on which the region answers gateways.
 func (s *Region) routeGateways() (err error) {
-	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
+	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Usage: s.usage, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
 		st := s.Node.Status()
 		head, _ := s.Node.Head()
 		return rpc.Status{

@@ -93,24 +93,28 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 	_ = json.NewEncoder(w).Encode(body) // the client may be gone
 }
 
-// fieldRights has the right that each field of GraphQL's Query, Mutation and Subscription needs. Queries need no more than the route,
-// because the cache serves answers to everybody who may read.
+// fieldRights has the right that each field of GraphQL's Query, Mutation and Subscription needs. Queries whose answers are cached need
+// no more than the route, because the cache serves them to everybody who may read.
 var fieldRights = map[string]access.Right{
-	"Query.node":           access.Read,
-	"Query.search":         access.Read,
-	"Query.lineage":        access.Read,
-	"Query.overview":       access.Read,
-	"Query.sqlChain":       access.Read,
-	"Query.analyzeSql":     access.Read,
-	"Query.paths":          access.Read,
-	"Query.serviceMap":     access.Read,
-	"Query.recentChanges":  access.Read,
-	"Query.regions":        access.Read,
-	"Query.aliasConflicts": access.Read,
-	"Query.catalog":        access.Read,
-	"Query.__schema":       access.Read,
-	"Query.__type":         access.Read,
-	"Query.__typename":     access.Read,
+	"Query.node":                  access.Read,
+	"Query.search":                access.Read,
+	"Query.lineage":               access.Read,
+	"Query.overview":              access.Read,
+	"Query.sqlChain":              access.Read,
+	"Query.analyzeSql":            access.Read,
+	"Query.paths":                 access.Read,
+	"Query.serviceMap":            access.Read,
+	"Query.recentChanges":         access.Read,
+	"Query.usage":                 access.Read,
+	"Query.reads":                 access.Audit,
+	"Query.materializedViewUsage": access.Read,
+	"Query.lineageCheck":          access.Read,
+	"Query.regions":               access.Read,
+	"Query.aliasConflicts":        access.Read,
+	"Query.catalog":               access.Read,
+	"Query.__schema":              access.Read,
+	"Query.__type":                access.Read,
+	"Query.__typename":            access.Read,
 
 	"Subscription.changes":    access.Read,
 	"Subscription.__typename": access.Read,

@@ -129,7 +129,7 @@ func BindFlags(f *flag.FlagSet, c Config) func() error {
 		take := func(v string) error {
 			if before, repeated := values[s.flag]; repeated {
 				switch s.value.(type) {
-				case *KafkaSources, *Origins:
+				case *KafkaSources, *Origins, *TemporaryRules:
 					v = before + " " + v
 				}
 			}

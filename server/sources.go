@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -33,11 +34,15 @@ const (
 	pullPatience  = 2 * time.Minute
 )
 
-// openSources returns the sources of the configuration, in its order. known may be nil.
-func (c *RegionConfig) openSources(known parser.Catalog) (sources []*pull.Source, err error) {
+// openSources returns the sources of the configuration, in its order. known and accept may be nil if they are not read.
+func (c *RegionConfig) openSources(known parser.Catalog, accept pull.AcceptLog) (sources []*pull.Source, err error) {
 	names := map[string]bool{}
 	for i, s := range c.Sources {
-		opened, err := pull.Open(pull.Config{
+		open := pull.Open
+		if pull.IsAuditLog(s.From) {
+			open = accept.Open
+		}
+		opened, err := open(pull.Config{
 			From: s.From, Schemas: s.Schemas, SecretFile: s.SecretFile, Patience: pullPatience,
 			Options: scan.Options{Name: s.Name, Namespaces: s.Namespace, Dialect: s.Dialect, Variables: s.Variables, Known: known},
 		})
@@ -62,10 +67,13 @@ func (s *Region) trackSources(sink reportSink) (err error) {
 	if err != nil {
 		return err
 	}
-	sources, err := s.config.openSources(s.known())
+	sources, err := s.config.openSources(s.known(), s.acceptLog)
 	for i, source := range sources {
 		c := &s.config.Sources[i]
 		schedule := pull.Schedule{Every: cmp.Or(time.Duration(c.Every), pullEvery), FullEvery: cmp.Or(time.Duration(c.FullEvery), pullFullEvery)}
+		if source.Kind == pull.AuditLog {
+			schedule.FullEvery = math.MaxInt64 // a log has nothing that could vanish
+		}
 		s.pulls = append(s.pulls, s.sources.Poll(source, schedule, s.logger))
 	}
 	return err

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -24,6 +25,8 @@ type client struct {
 	tokenErr error
 	// user, unless empty, is recorded in the audit trail as the author of changes.
 	user string
+	// timeout limits a request; by default to a minute.
+	timeout time.Duration
 }
 
 // graphql sends a query and decodes the data of the response.
@@ -60,7 +63,7 @@ func (c client) do(ctx context.Context, method, path string, body []byte, into a
 	if c.tokenErr != nil {
 		return c.tokenErr
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.timeout, time.Minute))
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.server, "/")+path, bytes.NewReader(body))
 	if err != nil {

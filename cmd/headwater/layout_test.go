@@ -39,7 +39,7 @@ var layout = map[string][]string{
 	"ingest/naming":      {"graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"ingest/naming", "ingest/sql", "internal/usertext"},
-	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/redact", "internal/usertext"},
+	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext"},
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"ingest/sql/syntax":  {},
 	"ingest/sql":         {"ingest/naming", "ingest/sql/syntax", "internal/usertext"},
@@ -53,8 +53,14 @@ var layout = map[string][]string{
 	"ingest/task/shell":         {"ingest/redact"},
 	"ingest/declared":           {"graph"},
 	"ingest/scan":               {"graph", "ingest", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "internal/usertext"},
-	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
-	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext"},
+	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
+	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext"},
+
+	// Query logs, and what is kept beside the graph.
+	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext"},
+	"ingest/audit":     {"graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
+	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
+	"ingest/temporary": {"graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax"},
@@ -69,7 +75,7 @@ var layout = map[string][]string{
 	"region/bus/kafka":    {"broker", "graph", "region/bus"},
 	"region/standby":      {"graph", "region/log", "region/term"},
 	"region/term":         {},
-	"region/rpc":          {"graph", "graph/plan", "graph/view", "graph/walk", "ingest", "region/rpc/internal/regionpb"},
+	"region/rpc":          {"graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
@@ -81,12 +87,12 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":            {"broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/view", "ingest/declared", "ingest/redact", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/rpc", "region/term"},
+	"gateway":            {"broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/rpc", "region/term"},
 	"gateway/border":     {"gateway/catalog", "graph", "ingest/naming"},
 	"gateway/cache":      {"graph", "graph/view"},
 	"gateway/catalog":    {"graph", "ingest/naming", "member"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax"},
+	"gateway/api":        {"access", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 
@@ -139,7 +145,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/raft-boltdb/v2": {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":       {"gateway/catalog"},
 	"go.etcd.io/bbolt":                    {"gateway/catalog"},
-	"github.com/go-json-experiment/json":  {"ingest", "ingest/application", "ingest/metadata", "ingest/openlineage", "ingest/source", "ingest/task"},
+	"github.com/go-json-experiment/json":  {"ingest", "ingest/application", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/nikolalohinski/gonja/v2":  {"ingest/dbt"},
 	"go.yaml.in/yaml/v3":                  {"ingest/dbt", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "server"},
 	"github.com/prometheus/client_golang": {"server"},

@@ -32,14 +32,20 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 		quiet := f.Bool("quiet", false, "do not print progress")
 		most := f.Int("faults", 20, "print at most this many `faults`")
 		project := f.String("dbt", "", "also load the artifacts of dbt in this `folder`, usually target")
-		namespace := f.String("namespace", "", "namespace of the tables of --dbt, such as postgres://db:5432; by default that of dbt's profile")
+		namespace := f.String("namespace", "", "namespace of the tables of --log or --dbt, such as postgres://db:5432; by default that of dbt's profile")
 		jobs := f.String("job-namespace", env("OPENLINEAGE_NAMESPACE", "dbt"), "`namespace` of the models and other jobs of --dbt")
+		logs := logFlags(f)
 		patience := f.Duration("patience", time.Minute, "how `long` to wait for a server that is down or overloaded")
 		return func(ctx context.Context, args []string) error {
 			if len(args) == 0 && *project == "" {
 				return errUsage
 			}
-			files, skipped, err := source.Find(args)
+			logs.Namespace = *namespace
+			find, err := logs.finder(*project != "")
+			if err != nil {
+				return err
+			}
+			files, skipped, err := find(args)
 			if err != nil {
 				return err
 			}
@@ -57,6 +63,7 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 				return c.tokenErr
 			}
 			o := source.LoadOptions{Server: c.server, Token: c.token, Wait: *wait, RetryTimeout: *patience, Stdin: in}
+			logs.apply(&o)
 			if o.RetryTimeout == 0 {
 				o.RetryTimeout = -1
 			}

@@ -12,6 +12,7 @@
 //	subscription.go, events.go                      the field of Subscription, and Server-Sent Events
 //	mutation.go, catalog*.go, authorize.go          changes, the catalog that gateways share, and who may do what
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
+//	usage.go                                        what query logs show
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names
 //	connection.go, page.go                          lists with pages
@@ -47,6 +48,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/declared"
 	"headwater/ingest/derive"
+	"headwater/ingest/usage"
 )
 
 // Options configure the API. Only Reader is required.
@@ -67,6 +69,8 @@ type Options struct {
 	// Declare makes declarations in the name of the client, and returns their positions in the logs of the regions once they are
 	// applied. If it is nil, Mutation.declare is refused.
 	Declare func(ctx context.Context, changes []declared.Change) (positions string, err error)
+	// Usage asks the regions of the names in a question, or all if it has none. If it is nil, nothing is known about usage.
+	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.
 	Catalog Catalog
 	// Namespaces returns the namespaces that each region reports. If it is nil, Catalog.suspects is empty.

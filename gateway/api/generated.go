@@ -190,6 +190,11 @@ type ComplexityRoot struct {
 		Node   func(childComplexity int) int
 	}
 
+	ColumnUsage struct {
+		Path  func(childComplexity int) int
+		Reads func(childComplexity int) int
+	}
+
 	DataStore struct {
 		Aliases      func(childComplexity int) int
 		Columns      func(childComplexity int, first *int, after *string) int
@@ -214,6 +219,11 @@ type ComplexityRoot struct {
 		UpdatedAt    func(childComplexity int) int
 	}
 
+	DayUsage struct {
+		Day   func(childComplexity int) int
+		Reads func(childComplexity int) int
+	}
+
 	Declaration struct {
 		Column     func(childComplexity int) int
 		From       func(childComplexity int) int
@@ -224,6 +234,14 @@ type ComplexityRoot struct {
 		Value      func(childComplexity int) int
 		Who        func(childComplexity int) int
 		Why        func(childComplexity int) int
+	}
+
+	Disagreement struct {
+		From func(childComplexity int) int
+		Job  func(childComplexity int) int
+		Jobs func(childComplexity int) int
+		Kind func(childComplexity int) int
+		To   func(childComplexity int) int
 	}
 
 	FlowSource struct {
@@ -314,6 +332,15 @@ type ComplexityRoot struct {
 		Truncated func(childComplexity int) int
 	}
 
+	LineageCheck struct {
+		Complete       func(childComplexity int) int
+		Disagreements  func(childComplexity int) int
+		From           func(childComplexity int) int
+		Gaps           func(childComplexity int) int
+		Jobs           func(childComplexity int) int
+		UnknownFolders func(childComplexity int) int
+	}
+
 	LineageEdge struct {
 		Coarse      func(childComplexity int) int
 		CrossRegion func(childComplexity int) int
@@ -329,6 +356,13 @@ type ComplexityRoot struct {
 		Downstream func(childComplexity int) int
 		Node       func(childComplexity int) int
 		Upstream   func(childComplexity int) int
+	}
+
+	MaterializedViewUsage struct {
+		Complete func(childComplexity int) int
+		From     func(childComplexity int) int
+		Gaps     func(childComplexity int) int
+		Views    func(childComplexity int) int
 	}
 
 	Mutation struct {
@@ -491,18 +525,51 @@ type ComplexityRoot struct {
 	}
 
 	Query struct {
-		AliasConflicts func(childComplexity int, first *int, after *string) int
-		AnalyzeSQL     func(childComplexity int, sql string, dialect string, namespace *string, catalog *string, database *string) int
-		Catalog        func(childComplexity int) int
-		Lineage        func(childComplexity int, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) int
-		Node           func(childComplexity int, of NodeRef) int
-		Overview       func(childComplexity int, by GroupBy, open []string, limit int) int
-		Paths          func(childComplexity int, from NodeRef, to NodeRef, granularity graph.Granularity, dependencies []graph.Kinds, asOf *string, maxDepth int, first int) int
-		RecentChanges  func(childComplexity int, first int) int
-		Regions        func(childComplexity int) int
-		SQLChain       func(childComplexity int, of NodeRef, depth int, dependencies []graph.Kinds, limit int) int
-		Search         func(childComplexity int, query string, kinds []NodeKind, namespace *string, tag *string, owner *string, typeArg *string, region *string, first *int, after *string) int
-		ServiceMap     func(childComplexity int, application *string, from *string, to *string) int
+		AliasConflicts        func(childComplexity int, first *int, after *string) int
+		AnalyzeSQL            func(childComplexity int, sql string, dialect string, namespace *string, catalog *string, database *string) int
+		Catalog               func(childComplexity int) int
+		Lineage               func(childComplexity int, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) int
+		LineageCheck          func(childComplexity int, days int) int
+		MaterializedViewUsage func(childComplexity int, days int) int
+		Node                  func(childComplexity int, of NodeRef) int
+		Overview              func(childComplexity int, by GroupBy, open []string, limit int) int
+		Paths                 func(childComplexity int, from NodeRef, to NodeRef, granularity graph.Granularity, dependencies []graph.Kinds, asOf *string, maxDepth int, first int) int
+		Reads                 func(childComplexity int, user *string, of *NodeRef, tag *string, from *string, to *string, first int, after *string) int
+		RecentChanges         func(childComplexity int, first int) int
+		Regions               func(childComplexity int) int
+		SQLChain              func(childComplexity int, of NodeRef, depth int, dependencies []graph.Kinds, limit int) int
+		Search                func(childComplexity int, query string, kinds []NodeKind, namespace *string, tag *string, owner *string, typeArg *string, region *string, first *int, after *string) int
+		ServiceMap            func(childComplexity int, application *string, from *string, to *string) int
+		Usage                 func(childComplexity int, of NodeRef, days int) int
+	}
+
+	Read struct {
+		AllColumnsKnown func(childComplexity int) int
+		Columns         func(childComplexity int) int
+		DataStore       func(childComplexity int) int
+		Statement       func(childComplexity int) int
+		Tags            func(childComplexity int) int
+		Through         func(childComplexity int) int
+		Time            func(childComplexity int) int
+		User            func(childComplexity int) int
+	}
+
+	Reader struct {
+		DataStore func(childComplexity int) int
+		LastRead  func(childComplexity int) int
+		Reads     func(childComplexity int) int
+		Tags      func(childComplexity int) int
+		User      func(childComplexity int) int
+	}
+
+	Reads struct {
+		Audited  func(childComplexity int) int
+		Complete func(childComplexity int) int
+		From     func(childComplexity int) int
+		Gaps     func(childComplexity int) int
+		Next     func(childComplexity int) int
+		Readers  func(childComplexity int) int
+		Reads    func(childComplexity int) int
 	}
 
 	Receipt struct {
@@ -564,6 +631,12 @@ type ComplexityRoot struct {
 	ServiceTraffic struct {
 		Handled func(childComplexity int) int
 		Service func(childComplexity int) int
+	}
+
+	ServingView struct {
+		LastChosen func(childComplexity int) int
+		Queries    func(childComplexity int) int
+		View       func(childComplexity int) int
 	}
 
 	Source struct {
@@ -710,6 +783,19 @@ type ComplexityRoot struct {
 	Truncation struct {
 		After  func(childComplexity int) int
 		Reason func(childComplexity int) int
+	}
+
+	Usage struct {
+		Columns               func(childComplexity int) int
+		Complete              func(childComplexity int) int
+		Days                  func(childComplexity int) int
+		From                  func(childComplexity int) int
+		Gaps                  func(childComplexity int) int
+		LastRead              func(childComplexity int) int
+		Logged                func(childComplexity int) int
+		Reads                 func(childComplexity int) int
+		ReadsOfUnknownColumns func(childComplexity int) int
+		Users                 func(childComplexity int) int
 	}
 }
 
@@ -1359,6 +1445,19 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.ColumnEdge.Node(childComplexity), true
 
+	case "ColumnUsage.path":
+		if e.ComplexityRoot.ColumnUsage.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ColumnUsage.Path(childComplexity), true
+	case "ColumnUsage.reads":
+		if e.ComplexityRoot.ColumnUsage.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ColumnUsage.Reads(childComplexity), true
+
 	case "DataStore.aliases":
 		if e.ComplexityRoot.DataStore.Aliases == nil {
 			break
@@ -1496,6 +1595,19 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.DataStore.UpdatedAt(childComplexity), true
 
+	case "DayUsage.day":
+		if e.ComplexityRoot.DayUsage.Day == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DayUsage.Day(childComplexity), true
+	case "DayUsage.reads":
+		if e.ComplexityRoot.DayUsage.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DayUsage.Reads(childComplexity), true
+
 	case "Declaration.column":
 		if e.ComplexityRoot.Declaration.Column == nil {
 			break
@@ -1550,6 +1662,37 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Declaration.Why(childComplexity), true
+
+	case "Disagreement.from":
+		if e.ComplexityRoot.Disagreement.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Disagreement.From(childComplexity), true
+	case "Disagreement.job":
+		if e.ComplexityRoot.Disagreement.Job == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Disagreement.Job(childComplexity), true
+	case "Disagreement.jobs":
+		if e.ComplexityRoot.Disagreement.Jobs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Disagreement.Jobs(childComplexity), true
+	case "Disagreement.kind":
+		if e.ComplexityRoot.Disagreement.Kind == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Disagreement.Kind(childComplexity), true
+	case "Disagreement.to":
+		if e.ComplexityRoot.Disagreement.To == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Disagreement.To(childComplexity), true
 
 	case "FlowSource.declaration":
 		if e.ComplexityRoot.FlowSource.Declaration == nil {
@@ -1868,6 +2011,43 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.Lineage.Truncated(childComplexity), true
 
+	case "LineageCheck.complete":
+		if e.ComplexityRoot.LineageCheck.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.Complete(childComplexity), true
+	case "LineageCheck.disagreements":
+		if e.ComplexityRoot.LineageCheck.Disagreements == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.Disagreements(childComplexity), true
+	case "LineageCheck.from":
+		if e.ComplexityRoot.LineageCheck.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.From(childComplexity), true
+	case "LineageCheck.gaps":
+		if e.ComplexityRoot.LineageCheck.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.Gaps(childComplexity), true
+	case "LineageCheck.jobs":
+		if e.ComplexityRoot.LineageCheck.Jobs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.Jobs(childComplexity), true
+	case "LineageCheck.unknownFolders":
+		if e.ComplexityRoot.LineageCheck.UnknownFolders == nil {
+			break
+		}
+
+		return e.ComplexityRoot.LineageCheck.UnknownFolders(childComplexity), true
+
 	case "LineageEdge.coarse":
 		if e.ComplexityRoot.LineageEdge.Coarse == nil {
 			break
@@ -1935,6 +2115,31 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.LineageNode.Upstream(childComplexity), true
+
+	case "MaterializedViewUsage.complete":
+		if e.ComplexityRoot.MaterializedViewUsage.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.MaterializedViewUsage.Complete(childComplexity), true
+	case "MaterializedViewUsage.from":
+		if e.ComplexityRoot.MaterializedViewUsage.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.MaterializedViewUsage.From(childComplexity), true
+	case "MaterializedViewUsage.gaps":
+		if e.ComplexityRoot.MaterializedViewUsage.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.MaterializedViewUsage.Gaps(childComplexity), true
+	case "MaterializedViewUsage.views":
+		if e.ComplexityRoot.MaterializedViewUsage.Views == nil {
+			break
+		}
+
+		return e.ComplexityRoot.MaterializedViewUsage.Views(childComplexity), true
 
 	case "Mutation.acceptRegion":
 		if e.ComplexityRoot.Mutation.AcceptRegion == nil {
@@ -2724,6 +2929,28 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Lineage(childComplexity, args["of"].(NodeRef), args["direction"].(graph.Direction), args["granularity"].(graph.Granularity), args["depth"].(int), args["dependencies"].([]graph.Kinds), args["filter"].(*LineageFilter), args["asOf"].(*string), args["atLeast"].(*string), args["limit"].(int), args["after"].(*string)), true
+	case "Query.lineageCheck":
+		if e.ComplexityRoot.Query.LineageCheck == nil {
+			break
+		}
+
+		args, err := ec.field_Query_lineageCheck_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.LineageCheck(childComplexity, args["days"].(int)), true
+	case "Query.materializedViewUsage":
+		if e.ComplexityRoot.Query.MaterializedViewUsage == nil {
+			break
+		}
+
+		args, err := ec.field_Query_materializedViewUsage_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.MaterializedViewUsage(childComplexity, args["days"].(int)), true
 	case "Query.node":
 		if e.ComplexityRoot.Query.Node == nil {
 			break
@@ -2757,6 +2984,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Paths(childComplexity, args["from"].(NodeRef), args["to"].(NodeRef), args["granularity"].(graph.Granularity), args["dependencies"].([]graph.Kinds), args["asOf"].(*string), args["maxDepth"].(int), args["first"].(int)), true
+	case "Query.reads":
+		if e.ComplexityRoot.Query.Reads == nil {
+			break
+		}
+
+		args, err := ec.field_Query_reads_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Reads(childComplexity, args["user"].(*string), args["of"].(*NodeRef), args["tag"].(*string), args["from"].(*string), args["to"].(*string), args["first"].(int), args["after"].(*string)), true
 	case "Query.recentChanges":
 		if e.ComplexityRoot.Query.RecentChanges == nil {
 			break
@@ -2807,6 +3045,140 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.ServiceMap(childComplexity, args["application"].(*string), args["from"].(*string), args["to"].(*string)), true
+	case "Query.usage":
+		if e.ComplexityRoot.Query.Usage == nil {
+			break
+		}
+
+		args, err := ec.field_Query_usage_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Usage(childComplexity, args["of"].(NodeRef), args["days"].(int)), true
+
+	case "Read.allColumnsKnown":
+		if e.ComplexityRoot.Read.AllColumnsKnown == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.AllColumnsKnown(childComplexity), true
+	case "Read.columns":
+		if e.ComplexityRoot.Read.Columns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.Columns(childComplexity), true
+	case "Read.dataStore":
+		if e.ComplexityRoot.Read.DataStore == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.DataStore(childComplexity), true
+	case "Read.statement":
+		if e.ComplexityRoot.Read.Statement == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.Statement(childComplexity), true
+	case "Read.tags":
+		if e.ComplexityRoot.Read.Tags == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.Tags(childComplexity), true
+	case "Read.through":
+		if e.ComplexityRoot.Read.Through == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.Through(childComplexity), true
+	case "Read.time":
+		if e.ComplexityRoot.Read.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.Time(childComplexity), true
+	case "Read.user":
+		if e.ComplexityRoot.Read.User == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Read.User(childComplexity), true
+
+	case "Reader.dataStore":
+		if e.ComplexityRoot.Reader.DataStore == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reader.DataStore(childComplexity), true
+	case "Reader.lastRead":
+		if e.ComplexityRoot.Reader.LastRead == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reader.LastRead(childComplexity), true
+	case "Reader.reads":
+		if e.ComplexityRoot.Reader.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reader.Reads(childComplexity), true
+	case "Reader.tags":
+		if e.ComplexityRoot.Reader.Tags == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reader.Tags(childComplexity), true
+	case "Reader.user":
+		if e.ComplexityRoot.Reader.User == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reader.User(childComplexity), true
+
+	case "Reads.audited":
+		if e.ComplexityRoot.Reads.Audited == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Audited(childComplexity), true
+	case "Reads.complete":
+		if e.ComplexityRoot.Reads.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Complete(childComplexity), true
+	case "Reads.from":
+		if e.ComplexityRoot.Reads.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.From(childComplexity), true
+	case "Reads.gaps":
+		if e.ComplexityRoot.Reads.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Gaps(childComplexity), true
+	case "Reads.next":
+		if e.ComplexityRoot.Reads.Next == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Next(childComplexity), true
+	case "Reads.readers":
+		if e.ComplexityRoot.Reads.Readers == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Readers(childComplexity), true
+	case "Reads.reads":
+		if e.ComplexityRoot.Reads.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Reads.Reads(childComplexity), true
 
 	case "Receipt.position":
 		if e.ComplexityRoot.Receipt.Position == nil {
@@ -3020,6 +3392,25 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.ServiceTraffic.Service(childComplexity), true
+
+	case "ServingView.lastChosen":
+		if e.ComplexityRoot.ServingView.LastChosen == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ServingView.LastChosen(childComplexity), true
+	case "ServingView.queries":
+		if e.ComplexityRoot.ServingView.Queries == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ServingView.Queries(childComplexity), true
+	case "ServingView.view":
+		if e.ComplexityRoot.ServingView.View == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ServingView.View(childComplexity), true
 
 	case "Source.error":
 		if e.ComplexityRoot.Source.Error == nil {
@@ -3578,6 +3969,67 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Truncation.Reason(childComplexity), true
+
+	case "Usage.columns":
+		if e.ComplexityRoot.Usage.Columns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Columns(childComplexity), true
+	case "Usage.complete":
+		if e.ComplexityRoot.Usage.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Complete(childComplexity), true
+	case "Usage.days":
+		if e.ComplexityRoot.Usage.Days == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Days(childComplexity), true
+	case "Usage.from":
+		if e.ComplexityRoot.Usage.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.From(childComplexity), true
+	case "Usage.gaps":
+		if e.ComplexityRoot.Usage.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Gaps(childComplexity), true
+	case "Usage.lastRead":
+		if e.ComplexityRoot.Usage.LastRead == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.LastRead(childComplexity), true
+	case "Usage.logged":
+		if e.ComplexityRoot.Usage.Logged == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Logged(childComplexity), true
+	case "Usage.reads":
+		if e.ComplexityRoot.Usage.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Reads(childComplexity), true
+	case "Usage.readsOfUnknownColumns":
+		if e.ComplexityRoot.Usage.ReadsOfUnknownColumns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.ReadsOfUnknownColumns(childComplexity), true
+	case "Usage.users":
+		if e.ComplexityRoot.Usage.Users == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Usage.Users(childComplexity), true
 
 	}
 	return 0, false
@@ -4171,6 +4623,158 @@ enum ChangeKind {
   DELETED
 }
 
+"How often a data store was read. A query counts once for each data store that it reads, also through a view."
+type Usage {
+  "The beginning of the first day that is counted. It is later than asked for if the retention ends before."
+  from: DateTime!
+  "Whether a query log covers the data store on any of the days. If not, nothing is known about its reads."
+  logged: Boolean!
+  "The number of queries."
+  reads: Int!
+  "The number of queries of which not all columns are known, so that ` + "`" + `columns` + "`" + ` may lack them."
+  readsOfUnknownColumns: Int!
+  "The number of different users. At most 1,000 are counted for a day."
+  users: Int!
+  "The time of the last query, if there is any."
+  lastRead: DateTime
+  "The days that a query log covers, the oldest first."
+  days: [DayUsage!]!
+  "The columns that were read, the most read first."
+  columns: [ColumnUsage!]!
+  "Whether all regions responded."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"The reads of one day."
+type DayUsage {
+  "The day in UTC, for example ` + "`" + `2026-03-01` + "`" + `."
+  day: String!
+  "The number of queries."
+  reads: Int!
+}
+
+"The reads of one column."
+type ColumnUsage {
+  "The path of the column."
+  path: String!
+  "The number of queries that have returned it, or used it to filter, join, group or sort."
+  reads: Int!
+}
+
+"Who has read tagged data stores."
+type Reads {
+  "The beginning of the time range. It is later than asked for if the retention ends before."
+  from: DateTime!
+  "Whether the data store in ` + "`" + `of` + "`" + ` has an audited tag now. If not, its reads are not being kept. It is null without ` + "`" + `of` + "`" + `."
+  audited: Boolean
+  "The sums by user and data store for the whole time range, the most reads first."
+  readers: [Reader!]!
+  "A page of the single reads, the newest first."
+  reads: [Read!]!
+  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  next: String
+  "Whether all regions responded, and ` + "`" + `readers` + "`" + ` was not cut at 10,000."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"The reads of one user of one data store."
+type Reader {
+  "The user of the database. It is empty if the log has none."
+  user: String!
+  "The data store."
+  dataStore: ReportedName!
+  "The tags for which the last read was kept."
+  tags: [String!]!
+  "The number of queries."
+  reads: Int!
+  "The time of the last one."
+  lastRead: DateTime!
+}
+
+"What one query has read of one data store."
+type Read {
+  "When the query ran."
+  time: DateTime!
+  "The user of the database. It is empty if the log has none."
+  user: String!
+  "The data store."
+  dataStore: ReportedName!
+  "The view that the query names instead of the data store, if any."
+  through: String
+  "The tags for which the read was kept, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
+  tags: [String!]!
+  "The columns that it is known to have read, in lower case."
+  columns: [String!]!
+  "Whether it has read no others."
+  allColumnsKnown: Boolean!
+  "The first 2,000 bytes of its SQL, with '?' for strings and 0 for numbers."
+  statement: String!
+}
+
+"Which materialized views serve queries."
+type MaterializedViewUsage {
+  "The beginning of the first day that is counted. It is later than asked for if the retention ends before."
+  from: DateTime!
+  "The views that were chosen, the most chosen first, and the other materialized views of their namespaces."
+  views: [ServingView!]!
+  "Whether all regions responded, and ` + "`" + `views` + "`" + ` was not cut at 10,000."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A materialized view, and how often a database has chosen it."
+type ServingView {
+  "The view."
+  view: ReportedName!
+  "The number of queries."
+  queries: Int!
+  "The time of the last one, if there is any."
+  lastChosen: DateTime
+}
+
+"How the lineage of tables compares with the files that queries have read and written."
+type LineageCheck {
+  "The beginning of the first day that is compared. It is later than asked for if the retention ends before."
+  from: DateTime!
+  "The number of jobs that have read and written files of known tables. If it is 0, nothing was compared."
+  jobs: Int!
+  "The number of folders that belong to no known table."
+  unknownFolders: Int!
+  "The flows that only one side has, those with the most jobs first."
+  disagreements: [Disagreement!]!
+  "Whether all regions responded, and ` + "`" + `disagreements` + "`" + ` was not cut at 10,000."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"Which side lacks a flow."
+enum DisagreementKind {
+  "Jobs have read one table and written the other, but the lineage has no such flow."
+  NOT_IN_LINEAGE
+  "The lineage has the flow, but none of the jobs that wrote the table has read its source."
+  NOT_IN_AUDIT_LOG
+}
+
+"A flow between tables that either the lineage or the audit log lacks."
+type Disagreement {
+  "Which of them."
+  kind: DisagreementKind!
+  "The source."
+  from: ReportedName!
+  "The table that was written."
+  to: ReportedName!
+  "The number of jobs that show it."
+  jobs: Int!
+  "One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce."
+  job: String!
+}
+
 "What services do, as their traces show it."
 type ServiceMap {
   "The services, sorted by name."
@@ -4683,6 +5287,43 @@ type Query {
     "The maximum number of changes, 1 to 10000. They are those that were received last, whenever they happened."
     first: Int! = 20
   ): RecentChanges!
+  "Returns how often a data store was read, according to the query logs that the server has received."
+  usage(
+    "The data store."
+    of: NodeRef!
+    "The number of days in UTC, today included, 1 to 36500."
+    days: Int! = 30
+  ): Usage!
+  """
+  Returns who has read tagged data stores. It needs the role ` + "`" + `auditor` + "`" + `, and ` + "`" + `user` + "`" + `, ` + "`" + `of` + "`" + ` or both. A read is kept if its data
+  store, or a column of that, had an audited tag when the log arrived.
+  """
+  reads(
+    "Only the reads of this user of the database. Case is ignored."
+    user: String
+    "Only the reads of this data store."
+    of: NodeRef
+    "Only the reads that were kept for this tag, written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
+    tag: String
+    "The beginning of the time range. Default: seven days before ` + "`" + `to` + "`" + `."
+    from: DateTime
+    "Its end. Default: now."
+    to: DateTime
+    "The length of the page of ` + "`" + `reads` + "`" + `, 1 to 10000."
+    first: Int! = 100
+    "The ` + "`" + `next` + "`" + ` of the previous page."
+    after: String
+  ): Reads!
+  "Returns the materialized views that databases have chosen to answer queries with."
+  materializedViewUsage(
+    "The number of days in UTC, today included, 1 to 36500."
+    days: Int! = 30
+  ): MaterializedViewUsage!
+  "Compares the lineage of tables with the files that queries have read and written, according to the audit log of HDFS."
+  lineageCheck(
+    "The number of days in UTC, today included, 1 to 36500."
+    days: Int! = 7
+  ): LineageCheck!
   """
   Returns the SQL that produces a column or a metric, task by task from its sources on. The SQL of each task is reduced
   to what the column needs.
@@ -5981,6 +6622,16 @@ func (ec *executionContext) childFields_ColumnEdge(ctx context.Context, field gr
 	return nil, fmt.Errorf("no field named %q was found under type ColumnEdge", field.Name)
 }
 
+func (ec *executionContext) childFields_ColumnUsage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "path":
+		return ec.fieldContext_ColumnUsage_path(ctx, field)
+	case "reads":
+		return ec.fieldContext_ColumnUsage_reads(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ColumnUsage", field.Name)
+}
+
 func (ec *executionContext) childFields_DataStore(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "id":
@@ -6029,6 +6680,16 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 	return nil, fmt.Errorf("no field named %q was found under type DataStore", field.Name)
 }
 
+func (ec *executionContext) childFields_DayUsage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "day":
+		return ec.fieldContext_DayUsage_day(ctx, field)
+	case "reads":
+		return ec.fieldContext_DayUsage_reads(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type DayUsage", field.Name)
+}
+
 func (ec *executionContext) childFields_Declaration(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "kind":
@@ -6051,6 +6712,22 @@ func (ec *executionContext) childFields_Declaration(ctx context.Context, field g
 		return ec.fieldContext_Declaration_why(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Declaration", field.Name)
+}
+
+func (ec *executionContext) childFields_Disagreement(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "kind":
+		return ec.fieldContext_Disagreement_kind(ctx, field)
+	case "from":
+		return ec.fieldContext_Disagreement_from(ctx, field)
+	case "to":
+		return ec.fieldContext_Disagreement_to(ctx, field)
+	case "jobs":
+		return ec.fieldContext_Disagreement_jobs(ctx, field)
+	case "job":
+		return ec.fieldContext_Disagreement_job(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Disagreement", field.Name)
 }
 
 func (ec *executionContext) childFields_FlowSource(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -6229,6 +6906,24 @@ func (ec *executionContext) childFields_Lineage(ctx context.Context, field graph
 	return nil, fmt.Errorf("no field named %q was found under type Lineage", field.Name)
 }
 
+func (ec *executionContext) childFields_LineageCheck(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_LineageCheck_from(ctx, field)
+	case "jobs":
+		return ec.fieldContext_LineageCheck_jobs(ctx, field)
+	case "unknownFolders":
+		return ec.fieldContext_LineageCheck_unknownFolders(ctx, field)
+	case "disagreements":
+		return ec.fieldContext_LineageCheck_disagreements(ctx, field)
+	case "complete":
+		return ec.fieldContext_LineageCheck_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_LineageCheck_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type LineageCheck", field.Name)
+}
+
 func (ec *executionContext) childFields_LineageEdge(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "from":
@@ -6261,6 +6956,20 @@ func (ec *executionContext) childFields_LineageNode(ctx context.Context, field g
 		return ec.fieldContext_LineageNode_downstream(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type LineageNode", field.Name)
+}
+
+func (ec *executionContext) childFields_MaterializedViewUsage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_MaterializedViewUsage_from(ctx, field)
+	case "views":
+		return ec.fieldContext_MaterializedViewUsage_views(ctx, field)
+	case "complete":
+		return ec.fieldContext_MaterializedViewUsage_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_MaterializedViewUsage_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type MaterializedViewUsage", field.Name)
 }
 
 func (ec *executionContext) childFields_NamespaceRule(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -6535,6 +7244,64 @@ func (ec *executionContext) childFields_Process(ctx context.Context, field graph
 	return nil, fmt.Errorf("no field named %q was found under type Process", field.Name)
 }
 
+func (ec *executionContext) childFields_Read(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "time":
+		return ec.fieldContext_Read_time(ctx, field)
+	case "user":
+		return ec.fieldContext_Read_user(ctx, field)
+	case "dataStore":
+		return ec.fieldContext_Read_dataStore(ctx, field)
+	case "through":
+		return ec.fieldContext_Read_through(ctx, field)
+	case "tags":
+		return ec.fieldContext_Read_tags(ctx, field)
+	case "columns":
+		return ec.fieldContext_Read_columns(ctx, field)
+	case "allColumnsKnown":
+		return ec.fieldContext_Read_allColumnsKnown(ctx, field)
+	case "statement":
+		return ec.fieldContext_Read_statement(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Read", field.Name)
+}
+
+func (ec *executionContext) childFields_Reader(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "user":
+		return ec.fieldContext_Reader_user(ctx, field)
+	case "dataStore":
+		return ec.fieldContext_Reader_dataStore(ctx, field)
+	case "tags":
+		return ec.fieldContext_Reader_tags(ctx, field)
+	case "reads":
+		return ec.fieldContext_Reader_reads(ctx, field)
+	case "lastRead":
+		return ec.fieldContext_Reader_lastRead(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Reader", field.Name)
+}
+
+func (ec *executionContext) childFields_Reads(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_Reads_from(ctx, field)
+	case "audited":
+		return ec.fieldContext_Reads_audited(ctx, field)
+	case "readers":
+		return ec.fieldContext_Reads_readers(ctx, field)
+	case "reads":
+		return ec.fieldContext_Reads_reads(ctx, field)
+	case "next":
+		return ec.fieldContext_Reads_next(ctx, field)
+	case "complete":
+		return ec.fieldContext_Reads_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Reads_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Reads", field.Name)
+}
+
 func (ec *executionContext) childFields_Receipt(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "position":
@@ -6655,6 +7422,18 @@ func (ec *executionContext) childFields_ServiceTraffic(ctx context.Context, fiel
 		return ec.fieldContext_ServiceTraffic_handled(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type ServiceTraffic", field.Name)
+}
+
+func (ec *executionContext) childFields_ServingView(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "view":
+		return ec.fieldContext_ServingView_view(ctx, field)
+	case "queries":
+		return ec.fieldContext_ServingView_queries(ctx, field)
+	case "lastChosen":
+		return ec.fieldContext_ServingView_lastChosen(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ServingView", field.Name)
 }
 
 func (ec *executionContext) childFields_Source(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -6939,6 +7718,32 @@ func (ec *executionContext) childFields_Truncation(ctx context.Context, field gr
 		return ec.fieldContext_Truncation_after(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Truncation", field.Name)
+}
+
+func (ec *executionContext) childFields_Usage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_Usage_from(ctx, field)
+	case "logged":
+		return ec.fieldContext_Usage_logged(ctx, field)
+	case "reads":
+		return ec.fieldContext_Usage_reads(ctx, field)
+	case "readsOfUnknownColumns":
+		return ec.fieldContext_Usage_readsOfUnknownColumns(ctx, field)
+	case "users":
+		return ec.fieldContext_Usage_users(ctx, field)
+	case "lastRead":
+		return ec.fieldContext_Usage_lastRead(ctx, field)
+	case "days":
+		return ec.fieldContext_Usage_days(ctx, field)
+	case "columns":
+		return ec.fieldContext_Usage_columns(ctx, field)
+	case "complete":
+		return ec.fieldContext_Usage_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Usage_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Usage", field.Name)
 }
 
 func (ec *executionContext) childFields___Directive(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -7985,6 +8790,20 @@ func (ec *executionContext) field_Query_analyzeSql_args(ctx context.Context, raw
 	return args, nil
 }
 
+func (ec *executionContext) field_Query_lineageCheck_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "days",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["days"] = arg0
+	return args, nil
+}
+
 func (ec *executionContext) field_Query_lineage_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -8068,6 +8887,20 @@ func (ec *executionContext) field_Query_lineage_args(ctx context.Context, rawArg
 		return nil, err
 	}
 	args["after"] = arg9
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_materializedViewUsage_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "days",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["days"] = arg0
 	return args, nil
 }
 
@@ -8174,6 +9007,68 @@ func (ec *executionContext) field_Query_paths_args(ctx context.Context, rawArgs 
 		return nil, err
 	}
 	args["first"] = arg6
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_reads_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "user",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["user"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "tag",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["tag"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "from",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["from"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "to",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["to"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg5
+	arg6, err := graphql.ProcessArgField(ctx, rawArgs, "after",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["after"] = arg6
 	return args, nil
 }
 
@@ -8334,6 +9229,28 @@ func (ec *executionContext) field_Query_sqlChain_args(ctx context.Context, rawAr
 		return nil, err
 	}
 	args["limit"] = arg3
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_usage_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "days",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["days"] = arg1
 	return args, nil
 }
 
@@ -10972,6 +11889,52 @@ func (ec *executionContext) fieldContext_ColumnEdge_node(_ context.Context, fiel
 	return fc, nil
 }
 
+func (ec *executionContext) _ColumnUsage_path(ctx context.Context, field graphql.CollectedField, obj *ColumnUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ColumnUsage_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ColumnUsage_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ColumnUsage", field, false, false, "String")
+}
+
+func (ec *executionContext) _ColumnUsage_reads(ctx context.Context, field graphql.CollectedField, obj *ColumnUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ColumnUsage_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ColumnUsage_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ColumnUsage", field, false, false, "Int")
+}
+
 func (ec *executionContext) _DataStore_id(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -11551,6 +12514,52 @@ func (ec *executionContext) fieldContext_DataStore_consumers(_ context.Context, 
 	return fc, nil
 }
 
+func (ec *executionContext) _DayUsage_day(ctx context.Context, field graphql.CollectedField, obj *DayUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DayUsage_day(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Day, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DayUsage_day(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DayUsage", field, false, false, "String")
+}
+
+func (ec *executionContext) _DayUsage_reads(ctx context.Context, field graphql.CollectedField, obj *DayUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DayUsage_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DayUsage_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DayUsage", field, false, false, "Int")
+}
+
 func (ec *executionContext) _Declaration_kind(ctx context.Context, field graphql.CollectedField, obj *declaration) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -11765,6 +12774,139 @@ func (ec *executionContext) _Declaration_why(ctx context.Context, field graphql.
 }
 func (ec *executionContext) fieldContext_Declaration_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Declaration", field, true, false, "String")
+}
+
+func (ec *executionContext) _Disagreement_kind(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Disagreement_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v DisagreementKind) graphql.Marshaler {
+			return ec.marshalNDisagreementKind2headwaterᚋgatewayᚋapiᚐDisagreementKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Disagreement_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Disagreement", field, false, false, "DisagreementKind")
+}
+
+func (ec *executionContext) _Disagreement_from(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Disagreement_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Disagreement_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Disagreement",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Disagreement_to(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Disagreement_to(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.To, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Disagreement_to(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Disagreement",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Disagreement_jobs(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Disagreement_jobs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Jobs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Disagreement_jobs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Disagreement", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Disagreement_job(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Disagreement_job(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Job, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Disagreement_job(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Disagreement", field, false, false, "String")
 }
 
 func (ec *executionContext) _FlowSource_process(ctx context.Context, field graphql.CollectedField, obj *flowSource) (ret graphql.Marshaler) {
@@ -13107,6 +14249,162 @@ func (ec *executionContext) fieldContext_Lineage_revision(_ context.Context, fie
 	return graphql.NewScalarFieldContext("Lineage", field, false, false, "String")
 }
 
+func (ec *executionContext) _LineageCheck_from(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _LineageCheck_jobs(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_jobs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Jobs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_jobs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "Int")
+}
+
+func (ec *executionContext) _LineageCheck_unknownFolders(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_unknownFolders(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.UnknownFolders, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_unknownFolders(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "Int")
+}
+
+func (ec *executionContext) _LineageCheck_disagreements(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_disagreements(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Disagreements, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Disagreement) graphql.Marshaler {
+			return ec.marshalNDisagreement2ᚕᚖheadwaterᚋgatewayᚋapiᚐDisagreementᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_disagreements(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "LineageCheck",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Disagreement(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _LineageCheck_complete(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _LineageCheck_gaps(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "LineageCheck",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _LineageEdge_from(ctx context.Context, field graphql.CollectedField, obj *lineageEdge) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -13376,6 +14674,116 @@ func (ec *executionContext) _LineageNode_downstream(ctx context.Context, field g
 }
 func (ec *executionContext) fieldContext_LineageNode_downstream(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("LineageNode", field, true, false, "Int")
+}
+
+func (ec *executionContext) _MaterializedViewUsage_from(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("MaterializedViewUsage", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _MaterializedViewUsage_views(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_views(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Views, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ServingView) graphql.Marshaler {
+			return ec.marshalNServingView2ᚕᚖheadwaterᚋgatewayᚋapiᚐServingViewᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_views(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "MaterializedViewUsage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ServingView(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _MaterializedViewUsage_complete(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("MaterializedViewUsage", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _MaterializedViewUsage_gaps(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "MaterializedViewUsage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _Mutation_setRegion(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
@@ -16676,6 +18084,182 @@ func (ec *executionContext) fieldContext_Query_recentChanges(ctx context.Context
 	return fc, nil
 }
 
+func (ec *executionContext) _Query_usage(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_usage(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Usage(ctx, fc.Args["of"].(NodeRef), fc.Args["days"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Usage) graphql.Marshaler {
+			return ec.marshalNUsage2ᚖheadwaterᚋgatewayᚋapiᚐUsage(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_usage(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Usage(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_usage_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_reads(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Reads(ctx, fc.Args["user"].(*string), fc.Args["of"].(*NodeRef), fc.Args["tag"].(*string), fc.Args["from"].(*string), fc.Args["to"].(*string), fc.Args["first"].(int), fc.Args["after"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Reads) graphql.Marshaler {
+			return ec.marshalNReads2ᚖheadwaterᚋgatewayᚋapiᚐReads(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_reads(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Reads(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_reads_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_materializedViewUsage(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_materializedViewUsage(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).MaterializedViewUsage(ctx, fc.Args["days"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *MaterializedViewUsage) graphql.Marshaler {
+			return ec.marshalNMaterializedViewUsage2ᚖheadwaterᚋgatewayᚋapiᚐMaterializedViewUsage(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_materializedViewUsage(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_MaterializedViewUsage(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_materializedViewUsage_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_lineageCheck(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_lineageCheck(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).LineageCheck(ctx, fc.Args["days"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *LineageCheck) graphql.Marshaler {
+			return ec.marshalNLineageCheck2ᚖheadwaterᚋgatewayᚋapiᚐLineageCheck(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_lineageCheck(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_LineageCheck(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_lineageCheck_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Query_sqlChain(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -17031,6 +18615,511 @@ func (ec *executionContext) fieldContext_Query___schema(_ context.Context, field
 		IsResolver: false,
 		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 			return ec.childFields___Schema(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Read_time(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Read_user(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_user(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.User, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_user(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "String")
+}
+
+func (ec *executionContext) _Read_dataStore(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_dataStore(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.DataStore, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_dataStore(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Read",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Read_through(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_through(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Through, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Read_through(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "String")
+}
+
+func (ec *executionContext) _Read_tags(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_tags(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tags, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_tags(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "String")
+}
+
+func (ec *executionContext) _Read_columns(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_columns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Columns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_columns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "String")
+}
+
+func (ec *executionContext) _Read_allColumnsKnown(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_allColumnsKnown(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.AllColumnsKnown, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_allColumnsKnown(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Read_statement(ctx context.Context, field graphql.CollectedField, obj *Read) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Read_statement(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Statement, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Read_statement(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Read", field, false, false, "String")
+}
+
+func (ec *executionContext) _Reader_user(ctx context.Context, field graphql.CollectedField, obj *Reader) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reader_user(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.User, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reader_user(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reader", field, false, false, "String")
+}
+
+func (ec *executionContext) _Reader_dataStore(ctx context.Context, field graphql.CollectedField, obj *Reader) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reader_dataStore(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.DataStore, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reader_dataStore(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Reader",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Reader_tags(ctx context.Context, field graphql.CollectedField, obj *Reader) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reader_tags(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tags, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reader_tags(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reader", field, false, false, "String")
+}
+
+func (ec *executionContext) _Reader_reads(ctx context.Context, field graphql.CollectedField, obj *Reader) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reader_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reader_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reader", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Reader_lastRead(ctx context.Context, field graphql.CollectedField, obj *Reader) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reader_lastRead(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastRead, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reader_lastRead(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reader", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Reads_from(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reads", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Reads_audited(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_audited(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Audited, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *bool) graphql.Marshaler {
+			return ec.marshalOBoolean2ᚖbool(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_audited(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reads", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Reads_readers(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_readers(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Readers, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Reader) graphql.Marshaler {
+			return ec.marshalNReader2ᚕᚖheadwaterᚋgatewayᚋapiᚐReaderᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_readers(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Reads",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Reader(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Reads_reads(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Read) graphql.Marshaler {
+			return ec.marshalNRead2ᚕᚖheadwaterᚋgatewayᚋapiᚐReadᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Reads",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Read(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Reads_next(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_next(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Next, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_next(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reads", field, false, false, "String")
+}
+
+func (ec *executionContext) _Reads_complete(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reads", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Reads_gaps(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Reads",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
 		},
 	}
 	return fc, nil
@@ -17915,6 +20004,84 @@ func (ec *executionContext) fieldContext_ServiceTraffic_handled(_ context.Contex
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _ServingView_view(ctx context.Context, field graphql.CollectedField, obj *ServingView) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ServingView_view(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.View, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ServingView_view(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ServingView",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ServingView_queries(ctx context.Context, field graphql.CollectedField, obj *ServingView) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ServingView_queries(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Queries, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ServingView_queries(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ServingView", field, false, false, "Int")
+}
+
+func (ec *executionContext) _ServingView_lastChosen(ctx context.Context, field graphql.CollectedField, obj *ServingView) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ServingView_lastChosen(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastChosen, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ServingView_lastChosen(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ServingView", field, false, false, "DateTime")
 }
 
 func (ec *executionContext) _Source_name(ctx context.Context, field graphql.CollectedField, obj *Source) (ret graphql.Marshaler) {
@@ -20190,6 +22357,263 @@ func (ec *executionContext) _Truncation_after(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_Truncation_after(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Truncation", field, false, false, "String")
+}
+
+func (ec *executionContext) _Usage_from(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Usage_logged(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_logged(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Logged, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_logged(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Usage_reads(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Usage_readsOfUnknownColumns(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_readsOfUnknownColumns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ReadsOfUnknownColumns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_readsOfUnknownColumns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Usage_users(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_users(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Users, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_users(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Usage_lastRead(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_lastRead(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastRead, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_lastRead(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Usage_days(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_days(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Days, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*DayUsage) graphql.Marshaler {
+			return ec.marshalNDayUsage2ᚕᚖheadwaterᚋgatewayᚋapiᚐDayUsageᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_days(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Usage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DayUsage(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Usage_columns(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_columns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Columns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ColumnUsage) graphql.Marshaler {
+			return ec.marshalNColumnUsage2ᚕᚖheadwaterᚋgatewayᚋapiᚐColumnUsageᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_columns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Usage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ColumnUsage(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Usage_complete(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Usage_gaps(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Usage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) ___Directive_name(ctx context.Context, field graphql.CollectedField, obj *introspection.Directive) (ret graphql.Marshaler) {
@@ -22727,6 +25151,44 @@ func (ec *executionContext) _ColumnEdge(ctx context.Context, sel ast.SelectionSe
 	return out
 }
 
+var columnUsageImplementors = []string{"ColumnUsage"}
+
+func (ec *executionContext) _ColumnUsage(ctx context.Context, sel ast.SelectionSet, obj *ColumnUsage) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, columnUsageImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ColumnUsage")
+		case "path":
+			out.Values[i] = ec._ColumnUsage_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reads":
+			out.Values[i] = ec._ColumnUsage_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var dataStoreImplementors = []string{"DataStore", "Node"}
 
 func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet, obj *dataStore) graphql.Marshaler {
@@ -22862,6 +25324,44 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 	return out
 }
 
+var dayUsageImplementors = []string{"DayUsage"}
+
+func (ec *executionContext) _DayUsage(ctx context.Context, sel ast.SelectionSet, obj *DayUsage) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, dayUsageImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("DayUsage")
+		case "day":
+			out.Values[i] = ec._DayUsage_day(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reads":
+			out.Values[i] = ec._DayUsage_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var declarationImplementors = []string{"Declaration"}
 
 func (ec *executionContext) _Declaration(ctx context.Context, sel ast.SelectionSet, obj *declaration) graphql.Marshaler {
@@ -22916,6 +25416,59 @@ func (ec *executionContext) _Declaration(ctx context.Context, sel ast.SelectionS
 		case "why":
 			out.Values[i] = ec._Declaration_why(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var disagreementImplementors = []string{"Disagreement"}
+
+func (ec *executionContext) _Disagreement(ctx context.Context, sel ast.SelectionSet, obj *Disagreement) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, disagreementImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Disagreement")
+		case "kind":
+			out.Values[i] = ec._Disagreement_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "from":
+			out.Values[i] = ec._Disagreement_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "to":
+			out.Values[i] = ec._Disagreement_to(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "jobs":
+			out.Values[i] = ec._Disagreement_jobs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "job":
+			out.Values[i] = ec._Disagreement_job(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:
@@ -23544,6 +26097,64 @@ func (ec *executionContext) _Lineage(ctx context.Context, sel ast.SelectionSet, 
 	return out
 }
 
+var lineageCheckImplementors = []string{"LineageCheck"}
+
+func (ec *executionContext) _LineageCheck(ctx context.Context, sel ast.SelectionSet, obj *LineageCheck) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, lineageCheckImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("LineageCheck")
+		case "from":
+			out.Values[i] = ec._LineageCheck_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "jobs":
+			out.Values[i] = ec._LineageCheck_jobs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "unknownFolders":
+			out.Values[i] = ec._LineageCheck_unknownFolders(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "disagreements":
+			out.Values[i] = ec._LineageCheck_disagreements(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._LineageCheck_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._LineageCheck_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var lineageEdgeImplementors = []string{"LineageEdge"}
 
 func (ec *executionContext) _LineageEdge(ctx context.Context, sel ast.SelectionSet, obj *lineageEdge) graphql.Marshaler {
@@ -23636,6 +26247,54 @@ func (ec *executionContext) _LineageNode(ctx context.Context, sel ast.SelectionS
 		case "downstream":
 			out.Values[i] = ec._LineageNode_downstream(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var materializedViewUsageImplementors = []string{"MaterializedViewUsage"}
+
+func (ec *executionContext) _MaterializedViewUsage(ctx context.Context, sel ast.SelectionSet, obj *MaterializedViewUsage) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, materializedViewUsageImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("MaterializedViewUsage")
+		case "from":
+			out.Values[i] = ec._MaterializedViewUsage_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "views":
+			out.Values[i] = ec._MaterializedViewUsage_views(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._MaterializedViewUsage_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._MaterializedViewUsage_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:
@@ -24786,6 +27445,30 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_recentChanges(ctx, field)
 				})
+		case "usage":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_usage(ctx, field)
+				})
+		case "reads":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_reads(ctx, field)
+				})
+		case "materializedViewUsage":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_materializedViewUsage(ctx, field)
+				})
+		case "lineageCheck":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_lineageCheck(ctx, field)
+				})
 		case "sqlChain":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
 				true, true,
@@ -24841,6 +27524,190 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 			})
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var readImplementors = []string{"Read"}
+
+func (ec *executionContext) _Read(ctx context.Context, sel ast.SelectionSet, obj *Read) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, readImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Read")
+		case "time":
+			out.Values[i] = ec._Read_time(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "user":
+			out.Values[i] = ec._Read_user(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "dataStore":
+			out.Values[i] = ec._Read_dataStore(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "through":
+			out.Values[i] = ec._Read_through(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "tags":
+			out.Values[i] = ec._Read_tags(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "columns":
+			out.Values[i] = ec._Read_columns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "allColumnsKnown":
+			out.Values[i] = ec._Read_allColumnsKnown(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "statement":
+			out.Values[i] = ec._Read_statement(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var readerImplementors = []string{"Reader"}
+
+func (ec *executionContext) _Reader(ctx context.Context, sel ast.SelectionSet, obj *Reader) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, readerImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Reader")
+		case "user":
+			out.Values[i] = ec._Reader_user(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "dataStore":
+			out.Values[i] = ec._Reader_dataStore(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "tags":
+			out.Values[i] = ec._Reader_tags(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reads":
+			out.Values[i] = ec._Reader_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "lastRead":
+			out.Values[i] = ec._Reader_lastRead(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var readsImplementors = []string{"Reads"}
+
+func (ec *executionContext) _Reads(ctx context.Context, sel ast.SelectionSet, obj *Reads) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, readsImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Reads")
+		case "from":
+			out.Values[i] = ec._Reads_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "audited":
+			out.Values[i] = ec._Reads_audited(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "readers":
+			out.Values[i] = ec._Reads_readers(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reads":
+			out.Values[i] = ec._Reads_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "next":
+			out.Values[i] = ec._Reads_next(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Reads_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Reads_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
 			}
 		default:
 			panic("unknown field " + strconv.Quote(field.Name))
@@ -25262,6 +28129,49 @@ func (ec *executionContext) _ServiceTraffic(ctx context.Context, sel ast.Selecti
 		case "handled":
 			out.Values[i] = ec._ServiceTraffic_handled(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var servingViewImplementors = []string{"ServingView"}
+
+func (ec *executionContext) _ServingView(ctx context.Context, sel ast.SelectionSet, obj *ServingView) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, servingViewImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ServingView")
+		case "view":
+			out.Values[i] = ec._ServingView_view(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "queries":
+			out.Values[i] = ec._ServingView_queries(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "lastChosen":
+			out.Values[i] = ec._ServingView_lastChosen(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -26245,6 +29155,84 @@ func (ec *executionContext) _Truncation(ctx context.Context, sel ast.SelectionSe
 	return out
 }
 
+var usageImplementors = []string{"Usage"}
+
+func (ec *executionContext) _Usage(ctx context.Context, sel ast.SelectionSet, obj *Usage) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, usageImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Usage")
+		case "from":
+			out.Values[i] = ec._Usage_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "logged":
+			out.Values[i] = ec._Usage_logged(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reads":
+			out.Values[i] = ec._Usage_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "readsOfUnknownColumns":
+			out.Values[i] = ec._Usage_readsOfUnknownColumns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "users":
+			out.Values[i] = ec._Usage_users(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "lastRead":
+			out.Values[i] = ec._Usage_lastRead(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "days":
+			out.Values[i] = ec._Usage_days(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "columns":
+			out.Values[i] = ec._Usage_columns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Usage_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Usage_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var __DirectiveImplementors = []string{"__Directive"}
 
 func (ec *executionContext) ___Directive(ctx context.Context, sel ast.SelectionSet, obj *introspection.Directive) graphql.Marshaler {
@@ -26979,6 +29967,30 @@ func (ec *executionContext) marshalNColumnEdge2ᚕheadwaterᚋgatewayᚋapiᚐed
 	return ret
 }
 
+func (ec *executionContext) marshalNColumnUsage2ᚕᚖheadwaterᚋgatewayᚋapiᚐColumnUsageᚄ(ctx context.Context, sel ast.SelectionSet, v []*ColumnUsage) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNColumnUsage2ᚖheadwaterᚋgatewayᚋapiᚐColumnUsage(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNColumnUsage2ᚖheadwaterᚋgatewayᚋapiᚐColumnUsage(ctx context.Context, sel ast.SelectionSet, v *ColumnUsage) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ColumnUsage!")
+		return graphql.Null
+	}
+	return ec._ColumnUsage(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNDataStore2ᚕᚖheadwaterᚋgatewayᚋapiᚐdataStoreᚄ(ctx context.Context, sel ast.SelectionSet, v []*dataStore) graphql.Marshaler {
 	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
 		fc := graphql.GetFieldContext(ctx)
@@ -27025,6 +30037,30 @@ func (ec *executionContext) marshalNDateTime2string(ctx context.Context, sel ast
 		graphql.AddInvalidNullFromMarshaler(ctx, "DateTime!")
 	}
 	return res
+}
+
+func (ec *executionContext) marshalNDayUsage2ᚕᚖheadwaterᚋgatewayᚋapiᚐDayUsageᚄ(ctx context.Context, sel ast.SelectionSet, v []*DayUsage) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDayUsage2ᚖheadwaterᚋgatewayᚋapiᚐDayUsage(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDayUsage2ᚖheadwaterᚋgatewayᚋapiᚐDayUsage(ctx context.Context, sel ast.SelectionSet, v *DayUsage) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "DayUsage!")
+		return graphql.Null
+	}
+	return ec._DayUsage(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNDeclaration2ᚕᚖheadwaterᚋgatewayᚋapiᚐdeclarationᚄ(ctx context.Context, sel ast.SelectionSet, v []*declaration) graphql.Marshaler {
@@ -27227,6 +30263,40 @@ var (
 		graph.Both:       "BOTH",
 	}
 )
+
+func (ec *executionContext) marshalNDisagreement2ᚕᚖheadwaterᚋgatewayᚋapiᚐDisagreementᚄ(ctx context.Context, sel ast.SelectionSet, v []*Disagreement) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDisagreement2ᚖheadwaterᚋgatewayᚋapiᚐDisagreement(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDisagreement2ᚖheadwaterᚋgatewayᚋapiᚐDisagreement(ctx context.Context, sel ast.SelectionSet, v *Disagreement) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Disagreement!")
+		return graphql.Null
+	}
+	return ec._Disagreement(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNDisagreementKind2headwaterᚋgatewayᚋapiᚐDisagreementKind(ctx context.Context, v any) (DisagreementKind, error) {
+	var res DisagreementKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNDisagreementKind2headwaterᚋgatewayᚋapiᚐDisagreementKind(ctx context.Context, sel ast.SelectionSet, v DisagreementKind) graphql.Marshaler {
+	return v
+}
 
 func (ec *executionContext) unmarshalNFloat2float64(ctx context.Context, v any) (float64, error) {
 	res, err := graphql.UnmarshalFloatContext(ctx, v)
@@ -27702,6 +30772,14 @@ func (ec *executionContext) marshalNLineage2ᚖheadwaterᚋgatewayᚋapiᚐlinea
 	return ec._Lineage(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalNLineageCheck2ᚖheadwaterᚋgatewayᚋapiᚐLineageCheck(ctx context.Context, sel ast.SelectionSet, v *LineageCheck) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "LineageCheck!")
+		return graphql.Null
+	}
+	return ec._LineageCheck(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNLineageEdge2headwaterᚋgatewayᚋapiᚐlineageEdge(ctx context.Context, sel ast.SelectionSet, v lineageEdge) graphql.Marshaler {
 	return ec._LineageEdge(ctx, sel, &v)
 }
@@ -27740,6 +30818,14 @@ func (ec *executionContext) marshalNLineageNode2ᚕheadwaterᚋgatewayᚋapiᚐl
 	}
 
 	return ret
+}
+
+func (ec *executionContext) marshalNMaterializedViewUsage2ᚖheadwaterᚋgatewayᚋapiᚐMaterializedViewUsage(ctx context.Context, sel ast.SelectionSet, v *MaterializedViewUsage) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "MaterializedViewUsage!")
+		return graphql.Null
+	}
+	return ec._MaterializedViewUsage(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNNamespaceRule2headwaterᚋgatewayᚋcatalogᚐNamespaceRule(ctx context.Context, sel ast.SelectionSet, v catalog.NamespaceRule) graphql.Marshaler {
@@ -28087,6 +31173,62 @@ func (ec *executionContext) marshalNProcess2ᚖheadwaterᚋgatewayᚋapiᚐproce
 	return ec._Process(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalNRead2ᚕᚖheadwaterᚋgatewayᚋapiᚐReadᚄ(ctx context.Context, sel ast.SelectionSet, v []*Read) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNRead2ᚖheadwaterᚋgatewayᚋapiᚐRead(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNRead2ᚖheadwaterᚋgatewayᚋapiᚐRead(ctx context.Context, sel ast.SelectionSet, v *Read) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Read!")
+		return graphql.Null
+	}
+	return ec._Read(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReader2ᚕᚖheadwaterᚋgatewayᚋapiᚐReaderᚄ(ctx context.Context, sel ast.SelectionSet, v []*Reader) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReader2ᚖheadwaterᚋgatewayᚋapiᚐReader(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReader2ᚖheadwaterᚋgatewayᚋapiᚐReader(ctx context.Context, sel ast.SelectionSet, v *Reader) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Reader!")
+		return graphql.Null
+	}
+	return ec._Reader(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReads2ᚖheadwaterᚋgatewayᚋapiᚐReads(ctx context.Context, sel ast.SelectionSet, v *Reads) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Reads!")
+		return graphql.Null
+	}
+	return ec._Reads(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNReceipt2ᚖheadwaterᚋgatewayᚋapiᚐReceipt(ctx context.Context, sel ast.SelectionSet, v *Receipt) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "Receipt!")
@@ -28263,6 +31405,30 @@ func (ec *executionContext) unmarshalNServiceUse2headwaterᚋgatewayᚋapiᚐSer
 
 func (ec *executionContext) marshalNServiceUse2headwaterᚋgatewayᚋapiᚐServiceUse(ctx context.Context, sel ast.SelectionSet, v ServiceUse) graphql.Marshaler {
 	return v
+}
+
+func (ec *executionContext) marshalNServingView2ᚕᚖheadwaterᚋgatewayᚋapiᚐServingViewᚄ(ctx context.Context, sel ast.SelectionSet, v []*ServingView) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNServingView2ᚖheadwaterᚋgatewayᚋapiᚐServingView(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNServingView2ᚖheadwaterᚋgatewayᚋapiᚐServingView(ctx context.Context, sel ast.SelectionSet, v *ServingView) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ServingView!")
+		return graphql.Null
+	}
+	return ec._ServingView(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNSource2ᚖheadwaterᚋgatewayᚋapiᚐSource(ctx context.Context, sel ast.SelectionSet, v *Source) graphql.Marshaler {
@@ -28646,6 +31812,14 @@ func (ec *executionContext) marshalNTraffic2ᚖheadwaterᚋgatewayᚋapiᚐTraff
 		return graphql.Null
 	}
 	return ec._Traffic(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNUsage2ᚖheadwaterᚋgatewayᚋapiᚐUsage(ctx context.Context, sel ast.SelectionSet, v *Usage) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Usage!")
+		return graphql.Null
+	}
+	return ec._Usage(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalN__Directive2githubᚗcomᚋ99designsᚋgqlgenᚋgraphqlᚋintrospectionᚐDirective(ctx context.Context, sel ast.SelectionSet, v introspection.Directive) graphql.Marshaler {

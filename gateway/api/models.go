@@ -48,6 +48,22 @@ type Change struct {
 	Revision string `json:"revision"`
 }
 
+// The reads of one column.
+type ColumnUsage struct {
+	// The path of the column.
+	Path string `json:"path"`
+	// The number of queries that have returned it, or used it to filter, join, group or sort.
+	Reads int `json:"reads"`
+}
+
+// The reads of one day.
+type DayUsage struct {
+	// The day in UTC, for example `2026-03-01`.
+	Day string `json:"day"`
+	// The number of queries.
+	Reads int `json:"reads"`
+}
+
 // A change for `declare`.
 type DeclarationInput struct {
 	// What it is about.
@@ -62,6 +78,20 @@ type DeclarationInput struct {
 	Value *string `json:"value"`
 	// The reason, for people.
 	Why *string `json:"why"`
+}
+
+// A flow between tables that either the lineage or the audit log lacks.
+type Disagreement struct {
+	// Which of them.
+	Kind DisagreementKind `json:"kind"`
+	// The source.
+	From *ReportedName `json:"from"`
+	// The table that was written.
+	To *ReportedName `json:"to"`
+	// The number of jobs that show it.
+	Jobs int `json:"jobs"`
+	// One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce.
+	Job string `json:"job"`
 }
 
 // The result of adding or removing a gateway.
@@ -117,6 +147,22 @@ type Hidden struct {
 	Filtered int `json:"filtered"`
 }
 
+// How the lineage of tables compares with the files that queries have read and written.
+type LineageCheck struct {
+	// The beginning of the first day that is compared. It is later than asked for if the retention ends before.
+	From string `json:"from"`
+	// The number of jobs that have read and written files of known tables. If it is 0, nothing was compared.
+	Jobs int `json:"jobs"`
+	// The number of folders that belong to no known table.
+	UnknownFolders int `json:"unknownFolders"`
+	// The flows that only one side has, those with the most jobs first.
+	Disagreements []*Disagreement `json:"disagreements"`
+	// Whether all regions responded, and `disagreements` was not cut at 10,000.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
 // Filters the nodes of an answer. A node must match every list that is set, and matches a list if it matches one of its
 // values. Case is ignored unless stated otherwise. The root is always included.
 type LineageFilter struct {
@@ -148,6 +194,18 @@ type LineageFilter struct {
 	// If false, lineage ends before deleted data stores. If true, they are nodes that do not match: each takes a hop, and is
 	// counted in `hidden.filtered`. Default: lineage passes through them without a hop; see `hidden.temporary`.
 	ThroughDeleted *bool `json:"throughDeleted"`
+}
+
+// Which materialized views serve queries.
+type MaterializedViewUsage struct {
+	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	From string `json:"from"`
+	// The views that were chosen, the most chosen first, and the other materialized views of their namespaces.
+	Views []*ServingView `json:"views"`
+	// Whether all regions responded, and `views` was not cut at 10,000.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
 }
 
 // A group of data stores, columns or processes.
@@ -277,6 +335,58 @@ type ProbableDuplicates struct {
 	Complete bool `json:"complete"`
 }
 
+// What one query has read of one data store.
+type Read struct {
+	// When the query ran.
+	Time string `json:"time"`
+	// The user of the database. It is empty if the log has none.
+	User string `json:"user"`
+	// The data store.
+	DataStore *ReportedName `json:"dataStore"`
+	// The view that the query names instead of the data store, if any.
+	Through *string `json:"through"`
+	// The tags for which the read was kept, each written as `name` or `name=value`.
+	Tags []string `json:"tags"`
+	// The columns that it is known to have read, in lower case.
+	Columns []string `json:"columns"`
+	// Whether it has read no others.
+	AllColumnsKnown bool `json:"allColumnsKnown"`
+	// The first 2,000 bytes of its SQL, with '?' for strings and 0 for numbers.
+	Statement string `json:"statement"`
+}
+
+// The reads of one user of one data store.
+type Reader struct {
+	// The user of the database. It is empty if the log has none.
+	User string `json:"user"`
+	// The data store.
+	DataStore *ReportedName `json:"dataStore"`
+	// The tags for which the last read was kept.
+	Tags []string `json:"tags"`
+	// The number of queries.
+	Reads int `json:"reads"`
+	// The time of the last one.
+	LastRead string `json:"lastRead"`
+}
+
+// Who has read tagged data stores.
+type Reads struct {
+	// The beginning of the time range. It is later than asked for if the retention ends before.
+	From string `json:"from"`
+	// Whether the data store in `of` has an audited tag now. If not, its reads are not being kept. It is null without `of`.
+	Audited *bool `json:"audited"`
+	// The sums by user and data store for the whole time range, the most reads first.
+	Readers []*Reader `json:"readers"`
+	// A page of the single reads, the newest first.
+	Reads []*Read `json:"reads"`
+	// The value of `after` for the next page, or null on the last.
+	Next *string `json:"next"`
+	// Whether all regions responded, and `readers` was not cut at 10,000.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
 // Confirms that a region has accepted a change.
 type Receipt struct {
 	// The position of the change in the region's log, for example `eu@1042.5f3a9c01`. It can be used as `atLeast`.
@@ -351,6 +461,16 @@ type ServiceTraffic struct {
 	Service *process `json:"service"`
 	// What it has handled.
 	Handled *Traffic `json:"handled"`
+}
+
+// A materialized view, and how often a database has chosen it.
+type ServingView struct {
+	// The view.
+	View *ReportedName `json:"view"`
+	// The number of queries.
+	Queries int `json:"queries"`
+	// The time of the last one, if there is any.
+	LastChosen *string `json:"lastChosen"`
 }
 
 // A place that a region gets tasks and data stores from, such as a folder or a database.
@@ -571,6 +691,30 @@ type Truncation struct {
 	After *string `json:"after"`
 }
 
+// How often a data store was read. A query counts once for each data store that it reads, also through a view.
+type Usage struct {
+	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	From string `json:"from"`
+	// Whether a query log covers the data store on any of the days. If not, nothing is known about its reads.
+	Logged bool `json:"logged"`
+	// The number of queries.
+	Reads int `json:"reads"`
+	// The number of queries of which not all columns are known, so that `columns` may lack them.
+	ReadsOfUnknownColumns int `json:"readsOfUnknownColumns"`
+	// The number of different users. At most 1,000 are counted for a day.
+	Users int `json:"users"`
+	// The time of the last query, if there is any.
+	LastRead *string `json:"lastRead"`
+	// The days that a query log covers, the oldest first.
+	Days []*DayUsage `json:"days"`
+	// The columns that were read, the most read first.
+	Columns []*ColumnUsage `json:"columns"`
+	// Whether all regions responded.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
 // What happened to a node.
 type ChangeKind string
 
@@ -615,6 +759,50 @@ func (e *ChangeKind) UnmarshalGQL(v any) error {
 }
 
 func (e ChangeKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// Which side lacks a flow.
+type DisagreementKind string
+
+const (
+	// Jobs have read one table and written the other, but the lineage has no such flow.
+	DisagreementKindNotInLineage DisagreementKind = "NOT_IN_LINEAGE"
+	// The lineage has the flow, but none of the jobs that wrote the table has read its source.
+	DisagreementKindNotInAuditLog DisagreementKind = "NOT_IN_AUDIT_LOG"
+)
+
+var AllDisagreementKind = []DisagreementKind{
+	DisagreementKindNotInLineage,
+	DisagreementKindNotInAuditLog,
+}
+
+func (e DisagreementKind) IsValid() bool {
+	switch e {
+	case DisagreementKindNotInLineage, DisagreementKindNotInAuditLog:
+		return true
+	}
+	return false
+}
+
+func (e DisagreementKind) String() string {
+	return string(e)
+}
+
+func (e *DisagreementKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = DisagreementKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid DisagreementKind", str)
+	}
+	return nil
+}
+
+func (e DisagreementKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

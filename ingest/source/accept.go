@@ -23,7 +23,13 @@ func (h *HTTP) Accept(ctx context.Context, decoded []ingest.Decoded) (receipt in
 	case needState(decoded):
 		receipt, err = sink.Update(ctx, func(s ingest.State) (ingest.Delivery, error) {
 			final = resume(s, decoded, h.options.Log)
-			return ingest.Delivery{Events: eventsOf(final)}, nil
+			d := ingest.Delivery{Events: eventsOf(final)}
+			for i := range final {
+				if n := final[i].Namespace; n != "" && !slices.Contains(d.Namespaces, n) {
+					d.Namespaces = append(d.Namespaces, n)
+				}
+			}
+			return d, nil
 		})
 	case len(decoded) == 0 || slices.ContainsFunc(decoded, func(d ingest.Decoded) bool { return !d.Fatal() }):
 		receipt, err = h.options.Sink.Append(ctx, eventsOf(decoded))

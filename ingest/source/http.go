@@ -335,36 +335,14 @@ func (h *HTTP) handleBatch(w http.ResponseWriter, r *http.Request) {
 		h.writeError(w, r, err)
 		return
 	}
-	writeBatchResponse(w, receipt, decoded)
-}
-
-// writeBatchResponse says what has become of each message of a request.
-func writeBatchResponse(w http.ResponseWriter, receipt ingest.Receipt, decoded []ingest.Decoded) {
-	a := BatchResponse{Status: "success", Failed: []FailedEvent{}}
-	if a.Summary.Received = len(decoded); receipt.Region != "" {
+	var a BatchResponse
+	if len(decoded) == 0 {
 		a.Receipt = receipt.String()
 	}
 	for i, d := range decoded {
-		if d.Fatal() {
-			if a.Summary.Failed++; len(a.Failed) < maxListed {
-				a.Failed = append(a.Failed, FailedEvent{Index: i, Reason: d.Rejected[0].Error()})
-			}
-			continue
-		}
-		for _, x := range d.Rejected[:min(len(d.Rejected), maxListed-len(a.Warnings))] {
-			a.Warnings = append(a.Warnings, BatchWarning{i, Warning{Path: x.Path, Reason: x.Reason}})
-		}
+		a.add(i, d, receipt)
 	}
-	a.Summary.NonRetriable = a.Summary.Failed
-	a.Summary.Successful = a.Summary.Received - a.Summary.Failed
-	status := http.StatusOK
-	switch {
-	case a.Summary.Failed > 0 && a.Summary.Successful == 0:
-		a.Status, status = "failure", http.StatusBadRequest
-	case a.Summary.Failed > 0:
-		a.Status = "partial_success"
-	}
-	writeJSON(w, status, a)
+	a.write(w)
 }
 
 func (h *HTTP) handleDelete(kind graph.Kind) http.HandlerFunc {

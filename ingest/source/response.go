@@ -1,5 +1,11 @@
 package source
 
+import (
+	"net/http"
+
+	"headwater/ingest"
+)
+
 // An ErrorResponse is the body of a response to a request that failed.
 type ErrorResponse struct {
 	Error string `json:"error"`
@@ -55,4 +61,31 @@ type FailedEvent struct {
 type BatchWarning struct {
 	Index int `json:"index"`
 	Warning
+}
+
+// add adds what has become of a message, and the receipt of its batch.
+func (a *BatchResponse) add(index int, d ingest.Decoded, receipt ingest.Receipt) {
+	if a.Summary.Received++; d.Fatal() {
+		if a.Summary.Failed++; len(a.Failed) < maxListed {
+			a.Failed = append(a.Failed, FailedEvent{Index: index, Reason: d.Rejected[0].Error()})
+		}
+		return
+	}
+	a.Summary.Successful, a.Receipt = a.Summary.Successful+1, receipt.String()
+	for _, x := range d.Rejected[:min(len(d.Rejected), maxListed-len(a.Warnings))] {
+		a.Warnings = append(a.Warnings, BatchWarning{index, Warning{Path: x.Path, Reason: x.Reason}})
+	}
+}
+
+// write answers a request.
+func (a *BatchResponse) write(w http.ResponseWriter) {
+	a.Status, a.Summary.NonRetriable, a.Failed = "success", a.Summary.Failed, append([]FailedEvent{}, a.Failed...)
+	status := http.StatusOK
+	switch {
+	case a.Summary.Failed > 0 && a.Summary.Successful == 0:
+		a.Status, status = "failure", http.StatusBadRequest
+	case a.Summary.Failed > 0:
+		a.Status = "partial_success"
+	}
+	writeJSON(w, status, a)
 }

@@ -26,13 +26,15 @@ type Txn struct {
 	// deleted are ranges of keys. set has what was stored after that, with nil for a deleted key.
 	deleted [][2]string
 	set     map[string][]byte
-	err     error
+	// read caches stored values, with nil for missing ones: the messages of a batch ask for the same keys again and again.
+	read map[string][]byte
+	err  error
 	// acquired is set while the database is.
 	acquired bool
 }
 
 // Begin returns a transaction. It needs no closing.
-func (l *Log) Begin() *Txn { return &Txn{log: l, set: map[string][]byte{}} }
+func (l *Log) Begin() *Txn { return &Txn{log: l, set: map[string][]byte{}, read: map[string][]byte{}} }
 
 // Err returns the first error of reading.
 func (t *Txn) Err() error { return t.err }
@@ -49,11 +51,14 @@ func (t *Txn) Get(key string) []byte {
 	if value, ok := t.set[key]; ok || t.err != nil || t.inDeletedRange(key) {
 		return value
 	}
-	var value []byte
-	t.withDB(func() (err error) {
-		value, err = t.log.getAcquired([]byte(statePrefix + key))
-		return err
-	})
+	value, ok := t.read[key]
+	if !ok {
+		t.withDB(func() (err error) {
+			value, err = t.log.getAcquired([]byte(statePrefix + key))
+			return err
+		})
+		t.read[key] = value
+	}
 	return value
 }
 

@@ -14,6 +14,7 @@ import (
 	"connectrpc.com/connect"
 
 	"headwater/graph/view"
+	"headwater/ingest/usage"
 	pb "headwater/region/rpc/internal/regionpb"
 )
 
@@ -26,6 +27,8 @@ type HandlerOptions struct {
 	Status func(ctx context.Context) (Status, error)
 	// Write makes a change that a gateway forwards, and returns its receipt. If it is nil, changes are refused.
 	Write func(ctx context.Context, w Write) (receipt string, err error)
+	// Usage answers a question about usage. If it is nil, these are refused.
+	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
 	// Idle is how long a view may be idle before it is closed, 30 seconds by default. Views is the maximum number of
 	// open views, 1024 by default; beyond it the view that has been idle longest is closed.
 	Idle  time.Duration

@@ -10,6 +10,11 @@ var unknownDialect = &Dialect{DoubleQuotedStrings: true, BackslashEscapes: true,
 // VALUES, are shortened to one, because their number varies. If a literal has no end, the template stops before it. If d
 // is nil, everything in quotes is taken for a literal.
 func Template(text string, d *Dialect) string {
+	return template(text, d, func(*lexer, int) string { return "?" })
+}
+
+// template is Template with a function that returns what replaces the literal, or the list of them, at the index of a token.
+func template(text string, d *Dialect, literal func(l *lexer, i int) string) string {
 	if d == nil {
 		d = unknownDialect
 	}
@@ -43,9 +48,9 @@ func Template(text string, d *Dialect) string {
 		}
 		switch {
 		case t.kind == tString || t.kind == tNumber:
-			b.WriteByte('?')
+			b.WriteString(literal(l, i))
 		case t.ch == '(' && i > 0 && l.toks[i-1].wordIs(text, "IN") && l.hasOnlyLiterals(i):
-			b.WriteString("(?)")
+			b.WriteString("(" + literal(l, i) + ")")
 			i = int(t.closer)
 		default:
 			b.WriteString(text[t.start:t.end])

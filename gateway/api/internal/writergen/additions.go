@@ -4,25 +4,32 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"strings"
 )
 
-// addedMutations are the fields of Mutation that MutationResolver must not have: a release has exported that interface, and
-// another method would break its implementations.
-var addedMutations = []string{"Declare"}
+// added has the fields of Query and Mutation that QueryResolver and MutationResolver must not have: a release has exported these
+// interfaces, and another method would break their implementations.
+var added = map[string][]string{
+	"Query":    {"Usage", "Reads", "MaterializedViewUsage", "LineageCheck"},
+	"Mutation": {"Declare"},
+}
 
-// bindAddedMutations changes the executor in a file to call these methods on the package's own resolver.
-func bindAddedMutations(file string) error {
+// bindAdded changes the executor in a file to call these methods on the package's own resolvers.
+func bindAdded(file string) error {
 	code, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	for _, name := range addedMutations {
-		method := regexp.MustCompile(`(?m)^\t` + name + `\(ctx context\.Context.*\n`)
-		call := regexp.MustCompile(`\.Mutation\(\)\.` + name + `\(`)
-		if len(method.FindAll(code, -1)) != 1 || len(call.FindAll(code, -1)) != 1 {
-			return fmt.Errorf("%s: cannot find the method %s of MutationResolver and its call", file, name)
+	for root, names := range added {
+		for _, name := range names {
+			method := regexp.MustCompile(`(?s)(type ` + root + `Resolver interface \{[^}]*?\n)\t` + name + `\(ctx context\.Context[^\n]*\n`)
+			call := regexp.MustCompile(`\.` + root + `\(\)\.` + name + `\(`)
+			if len(method.FindAll(code, -1)) != 1 || len(call.FindAll(code, -1)) != 1 {
+				return fmt.Errorf("%s: cannot find the method %s of %sResolver and its call", file, name, root)
+			}
+			own := "." + root + "().(*" + strings.ToLower(root) + ")." + name + "("
+			code = call.ReplaceAllLiteral(method.ReplaceAll(code, []byte("$1")), []byte(own))
 		}
-		code = call.ReplaceAllLiteral(method.ReplaceAll(code, nil), []byte(".Mutation().(*mutation)."+name+"("))
 	}
 	return os.WriteFile(file, code, 0o644)
 }

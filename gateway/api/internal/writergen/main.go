@@ -42,5 +42,5 @@ func run() error {
 	if err := api.Generate(cfg, api.AddPlugin(plugin{})); err != nil {
 		return err
 	}
-	return bindAddedMutations(cfg.Exec.Filename)
+	return bindAdded(cfg.Exec.Filename)
 }

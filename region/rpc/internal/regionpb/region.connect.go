@@ -63,6 +63,8 @@ const (
 	RegionCloseViewsProcedure = "/headwater.region.v1.Region/CloseViews"
 	// RegionWriteProcedure is the fully-qualified name of the Region's Write RPC.
 	RegionWriteProcedure = "/headwater.region.v1.Region/Write"
+	// RegionUsageProcedure is the fully-qualified name of the Region's Usage RPC.
+	RegionUsageProcedure = "/headwater.region.v1.Region/Usage"
 )
 
 // RegionClient is a client for the headwater.region.v1.Region service.
@@ -79,6 +81,7 @@ type RegionClient interface {
 	Status(context.Context, *StatusRequest) (*StatusResponse, error)
 	CloseViews(context.Context, *CloseViewsRequest) (*CloseViewsResponse, error)
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
+	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
 }
 
 // NewRegionClient constructs a client for the headwater.region.v1.Region service. By default, it
@@ -164,6 +167,12 @@ func NewRegionClient(httpClient connect.HTTPClient, baseURL string, opts ...conn
 			connect.WithSchema(regionMethods.ByName("Write")),
 			connect.WithClientOptions(opts...),
 		),
+		usage: connect.NewClient[UsageRequest, UsageResponse](
+			httpClient,
+			baseURL+RegionUsageProcedure,
+			connect.WithSchema(regionMethods.ByName("Usage")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -181,6 +190,7 @@ type regionClient struct {
 	status        *connect.Client[StatusRequest, StatusResponse]
 	closeViews    *connect.Client[CloseViewsRequest, CloseViewsResponse]
 	write         *connect.Client[WriteRequest, WriteResponse]
+	usage         *connect.Client[UsageRequest, UsageResponse]
 }
 
 // Resolve calls headwater.region.v1.Region.Resolve.
@@ -271,6 +281,15 @@ func (c *regionClient) Write(ctx context.Context, req *WriteRequest) (*WriteResp
 	return nil, err
 }
 
+// Usage calls headwater.region.v1.Region.Usage.
+func (c *regionClient) Usage(ctx context.Context, req *UsageRequest) (*UsageResponse, error) {
+	response, err := c.usage.CallUnary(ctx, connect.NewRequest(req))
+	if response != nil {
+		return response.Msg, err
+	}
+	return nil, err
+}
+
 // RegionHandler is an implementation of the headwater.region.v1.Region service.
 type RegionHandler interface {
 	Resolve(context.Context, *ResolveRequest) (*ResolveResponse, error)
@@ -285,6 +304,7 @@ type RegionHandler interface {
 	Status(context.Context, *StatusRequest) (*StatusResponse, error)
 	CloseViews(context.Context, *CloseViewsRequest) (*CloseViewsResponse, error)
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
+	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
 }
 
 // NewRegionHandler builds an HTTP handler from the service implementation. It returns the path on
@@ -366,6 +386,12 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 		connect.WithSchema(regionMethods.ByName("Write")),
 		connect.WithHandlerOptions(opts...),
 	)
+	regionUsageHandler := connect.NewUnaryHandlerSimple(
+		RegionUsageProcedure,
+		svc.Usage,
+		connect.WithSchema(regionMethods.ByName("Usage")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/headwater.region.v1.Region/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case RegionResolveProcedure:
@@ -392,6 +418,8 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 			regionCloseViewsHandler.ServeHTTP(w, r)
 		case RegionWriteProcedure:
 			regionWriteHandler.ServeHTTP(w, r)
+		case RegionUsageProcedure:
+			regionUsageHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -447,4 +475,8 @@ func (UnimplementedRegionHandler) CloseViews(context.Context, *CloseViewsRequest
 
 func (UnimplementedRegionHandler) Write(context.Context, *WriteRequest) (*WriteResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Write is not implemented"))
+}
+
+func (UnimplementedRegionHandler) Usage(context.Context, *UsageRequest) (*UsageResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Usage is not implemented"))
 }

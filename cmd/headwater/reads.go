@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+)
+
+const readsQuery = `query ($user: String, $of: NodeRef, $tag: String, $from: DateTime, $to: DateTime, $first: Int!, $after: String, $each: Boolean!) {
+  answer: reads(user: $user, of: $of, tag: $tag, from: $from, to: $to, first: $first, after: $after) {
+    audited readers @skip(if: $each) { user dataStore { namespace name } tags reads lastRead }
+    reads @include(if: $each) { time user dataStore { namespace name } through tags columns allColumnsKnown statement }
+    next @include(if: $each) ` + coverageFields + `
+  }
+}`
+
+func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := clientFlags(f)
+		user := f.String("user", "", "only the reads of this `user` of the database")
+		tag := f.String("tag", "", "only the reads of tables with this `tag`")
+		from := f.String("from", "", "beginning of the time range, as a `day` or a time (default: seven days before its end)")
+		to := f.String("to", "", "end of the time range, as a `day`, which is included, or a time (default: now)")
+		each := f.Bool("each", false, "list the single reads instead of their sums")
+		limit := f.Int("limit", 100, "maximum `number` of single reads")
+		after := f.String("after", "", "continue the single reads after this `cursor`")
+		region := f.String("region", "", "`region` of the table, if several have one with this name")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			v := map[string]any{"user": *user, "tag": *tag, "from": *from, "to": *to, "first": *limit, "after": *after, "each": *each}
+			switch {
+			case len(args) == 2:
+				v["of"] = map[string]any{"namespace": args[0], "name": args[1], "region": *region, "kind": "DATASTORE"}
+			case len(args) != 0 || *user == "":
+				return errUsage
+			}
+			if day, err := time.Parse(time.DateOnly, *from); err == nil {
+				v["from"] = day
+			}
+			if day, err := time.Parse(time.DateOnly, *to); err == nil {
+				v["to"] = day.AddDate(0, 0, 1)
+			}
+			return ask(ctx, connect(), out, *asJSON, readsQuery, v, &readsReport{})
+		}
+	}
+}
+
+type readsReport struct {
+	coverage
+	Audited *bool
+	Next    string
+	Readers []struct {
+		User      string
+		DataStore reportedName
+		Tags      []string
+		Reads     int
+		LastRead  time.Time
+	}
+	Reads []struct {
+		Time                     time.Time
+		User, Through, Statement string
+		DataStore                reportedName
+		Columns                  []string
+		AllColumnsKnown          bool
+	}
+}
+
+func (r *readsReport) print(out io.Writer) error {
+	defer r.coverage.print(out)
+	if r.Audited != nil && !*r.Audited {
+		fmt.Fprintln(out, "the table has no audited tag, so its reads are not kept; `headwater usage` counts them")
+	}
+	if len(r.Readers)+len(r.Reads) == 0 {
+		fmt.Fprintf(out, "no reads of tagged tables are kept since %s\n", r.From.Format(time.RFC3339))
+		return nil
+	}
+	fmt.Fprintf(out, "reads of tagged tables since %s\n", r.From.Format(time.RFC3339))
+	var readers, reads [][]any
+	for _, x := range r.Readers {
+		readers = append(readers, []any{x.User, x.DataStore, strings.Join(x.Tags, ","), x.Reads, x.LastRead})
+	}
+	for _, x := range r.Reads {
+		table := x.DataStore.String()
+		if x.Through != "" {
+			table += " (through " + x.Through + ")"
+		}
+		if !x.AllColumnsKnown {
+			x.Columns = append(x.Columns, "…")
+		}
+		reads = append(reads, []any{x.Time, x.User, table, strings.Join(x.Columns, ","), x.Statement})
+	}
+	if r.Next != "" {
+		defer fmt.Fprintf(out, "more follow: --after %s\n", r.Next)
+	}
+	if err := printTable(out, "USER\tTABLE\tTAGS\tREADS\tLAST", readers); err != nil {
+		return err
+	}
+	return printTable(out, "TIME\tUSER\tTABLE\tCOLUMNS\tSTATEMENT", reads)
+}

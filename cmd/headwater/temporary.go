@@ -1,0 +1,63 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"headwater/ingest/temporary"
+	"headwater/server"
+)
+
+// surveyTimeout limits a request that reads the whole graph.
+const surveyTimeout = 6 * time.Hour
+
+func temporaryCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := clientFlags(f)
+		namespace := f.String("namespace", "", "`pattern` for the namespace of the tables to check")
+		regular := f.Bool("match", false, "the patterns to check are regular expressions")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			switch {
+			case len(args) == 1 && (args[0] == "check" || args[0] == "prune") && *namespace == "" && !*regular:
+			case len(args) < 2 || args[0] != "check":
+				return errUsage
+			}
+			rules := []temporary.Rule{}
+			for _, pattern := range args[1:] {
+				rule := temporary.Rule{Namespace: *namespace, Name: pattern}
+				if *regular {
+					rule.Name, rule.Match = "", pattern
+				}
+				rules = append(rules, rule)
+			}
+			body, err := json.Marshal(rules)
+			if err != nil {
+				return err
+			}
+			c := connect()
+			c.timeout = surveyTimeout
+			var s temporary.Survey
+			if err := c.do(ctx, http.MethodPost, server.TemporaryPath+args[0], body, &s); err != nil {
+				return err
+			}
+			if *asJSON {
+				return printJSON(out, s)
+			}
+			verb := map[string]string{"check": "match", "prune": "pruned"}[args[0]]
+			fmt.Fprintf(out, "%d tables %s; %d processes write only these, and %d others use them\n", s.Tables, verb, s.Writers, s.Others)
+			for _, name := range s.Examples {
+				fmt.Fprintln(out, " ", escapeControls(name))
+			}
+			if more := s.Tables - len(s.Examples); more > 0 {
+				fmt.Fprintf(out, "  … and %d more\n", more)
+			}
+			return nil
+		}
+	}
+}

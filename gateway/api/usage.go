@@ -1,0 +1,194 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/usage"
+)
+
+// maxDays is the longest time that a question about usage may cover.
+const maxDays = 36500
+
+// lastDays returns a question about some days up to today.
+func lastDays(topic usage.Topic, days int) (usage.Question, error) {
+	if days < 1 || days > maxDays {
+		return usage.Question{}, badInput("days: must be between 1 and %d, not %d", maxDays, days)
+	}
+	tomorrow := time.Now().Truncate(24*time.Hour).UTC().AddDate(0, 0, 1)
+	return usage.Question{Topic: topic, From: tomorrow.AddDate(0, 0, -days), To: tomorrow}, nil
+}
+
+// A usageAnswer is what the regions have answered, with the data store that was asked about, if any.
+type usageAnswer struct {
+	usage.Answer
+	node     *view.Node
+	gaps     []*view.Gap
+	complete bool
+}
+
+// askUsage asks the regions a question, about a data store unless of is nil.
+func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeRef) (a usageAnswer, err error) {
+	s := sessionOf(ctx)
+	var unresolved, unanswered []view.Gap
+	if of != nil {
+		v, err := s.view(ctx, view.At{})
+		if err != nil {
+			return a, err
+		}
+		if a.node, unresolved, err = s.findNode(ctx, v, "of", *of, 0); err != nil {
+			return a, err
+		}
+		if a.node.ID.IsColumn() || a.node.Name.Kind != graph.DataStoreKind {
+			return a, badInput("of: must be a data store; the answer has its columns")
+		}
+		question.Names = append([]graph.Name{a.node.Name}, a.node.Aliases...)
+	}
+	if q.options.Usage != nil {
+		ctx, cancel := s.readContext(ctx)
+		defer cancel()
+		if a.Answer, unanswered, err = q.options.Usage(ctx, question); err != nil {
+			return a, fmt.Errorf("usage: %w", err)
+		}
+	}
+	if a.From.Before(question.From) {
+		a.From = question.From
+	}
+	a.gaps = s.gapPointers(unresolved, unanswered)
+	a.complete = len(a.gaps) == 0 && !a.Cut
+	return a, nil
+}
+
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }
+
+// formatNanoseconds formats nanoseconds since 1970. It returns nil for 0.
+func formatNanoseconds(nanoseconds int64) *string {
+	if nanoseconds == 0 {
+		return nil
+	}
+	return new(formatTime(time.Unix(0, nanoseconds)))
+}
+
+// Usage implements the GraphQL field Query.usage.
+func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error) {
+	question, err := lastDays(usage.Counts, days)
+	if err != nil {
+		return nil, err
+	}
+	a, err := q.askUsage(ctx, question, &of)
+	if err != nil {
+		return nil, err
+	}
+	u := &Usage{From: formatTime(a.From), Logged: len(a.Days) > 0, Complete: a.complete, Gaps: a.gaps}
+	var all usage.Count
+	for _, day := range slices.Sorted(maps.Keys(a.Days)) {
+		all.Add(a.Days[day])
+		u.Days = append(u.Days, &DayUsage{Day: day, Reads: a.Days[day].Reads})
+	}
+	u.Reads, u.ReadsOfUnknownColumns, u.Users, u.LastRead = all.Reads, all.Partial, len(all.Users), formatNanoseconds(all.Last)
+	spelled := map[string]string{}
+	for _, field := range a.node.Facts.Columns {
+		spelled[strings.ToLower(field.Path)] = field.Path
+	}
+	for _, column := range all.Columns {
+		u.Columns = append(u.Columns, &ColumnUsage{Path: cmp.Or(spelled[column.Path], column.Path), Reads: column.Reads})
+	}
+	slices.SortStableFunc(u.Columns, func(x, y *ColumnUsage) int { return cmp.Compare(y.Reads, x.Reads) })
+	return u, nil
+}
+
+// Reads implements the GraphQL field Query.reads.
+func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from, to *string, first int, after *string) (_ *Reads, err error) {
+	question := usage.Question{Topic: usage.Reads, To: time.Now().Add(time.Hour), User: deref(user), Tag: deref(tag), After: deref(after)}
+	if question.First, err = checkFirst(&first, 0); err != nil {
+		return nil, err
+	}
+	if question.From = time.Now().AddDate(0, 0, -7); to != nil {
+		if question.To, err = parseTime("to", *to); err != nil {
+			return nil, err
+		}
+		question.From = question.To.AddDate(0, 0, -7)
+	}
+	if from != nil {
+		if question.From, err = parseTime("from", *from); err != nil {
+			return nil, err
+		}
+	}
+	switch _, invalid := hex.DecodeString(question.After); {
+	case question.User == "" && of == nil:
+		return nil, badInput("user: set it, or of, or both")
+	case !question.From.Before(question.To):
+		return nil, badInput("from: must be before to")
+	case invalid != nil:
+		return nil, badInput("after: is not the next of a page of reads")
+	}
+	a, err := q.askUsage(ctx, question, of)
+	if err != nil {
+		return nil, err
+	}
+	reads := &Reads{From: formatTime(a.From), Complete: a.complete, Gaps: a.gaps}
+	if of != nil {
+		reads.Audited = &a.Tagged
+	}
+	if len(a.Reads) > first {
+		a.Reads, reads.Next = a.Reads[:first], &a.Reads[first-1].Position
+	}
+	for _, r := range a.Reads {
+		reads.Reads = append(reads.Reads, &Read{
+			Time: formatTime(r.Time), User: r.User, DataStore: newReportedName(r.Table), Through: optional(r.Through), Tags: r.Tags,
+			Columns: r.Columns, AllColumnsKnown: !r.Partial, Statement: r.Statement,
+		})
+	}
+	for _, r := range a.Readers {
+		reads.Readers = append(reads.Readers,
+			&Reader{User: r.User, DataStore: newReportedName(r.Table), Tags: r.Tags, Reads: r.Reads, LastRead: formatTime(r.Last)})
+	}
+	return reads, nil
+}
+
+// MaterializedViewUsage implements the GraphQL field Query.materializedViewUsage.
+func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*MaterializedViewUsage, error) {
+	question, err := lastDays(usage.Views, days)
+	if err != nil {
+		return nil, err
+	}
+	a, err := q.askUsage(ctx, question, nil)
+	if err != nil {
+		return nil, err
+	}
+	u := &MaterializedViewUsage{From: formatTime(a.From), Complete: a.complete, Gaps: a.gaps}
+	for _, v := range a.Views {
+		u.Views = append(u.Views, &ServingView{View: newReportedName(v.Name), Queries: v.Queries, LastChosen: formatNanoseconds(v.Last)})
+	}
+	return u, nil
+}
+
+// LineageCheck implements the GraphQL field Query.lineageCheck.
+func (q *query) LineageCheck(ctx context.Context, days int) (*LineageCheck, error) {
+	question, err := lastDays(usage.Disagreements, days)
+	if err != nil {
+		return nil, err
+	}
+	a, err := q.askUsage(ctx, question, nil)
+	if err != nil {
+		return nil, err
+	}
+	check := &LineageCheck{From: formatTime(a.From), Jobs: a.Check.Jobs, UnknownFolders: a.Check.UnknownFolders, Complete: a.complete, Gaps: a.gaps}
+	for _, d := range a.Check.Disagreements {
+		kind := DisagreementKindNotInAuditLog
+		if d.Missing {
+			kind = DisagreementKindNotInLineage
+		}
+		check.Disagreements = append(check.Disagreements,
+			&Disagreement{Kind: kind, From: newReportedName(d.From), To: newReportedName(d.To), Jobs: d.Jobs, Job: d.Job})
+	}
+	return check, nil
+}

@@ -1,0 +1,170 @@
+package audit
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/usage"
+)
+
+// A table is what the graph has about a name.
+type table struct {
+	known bool
+	// name is that of its node.
+	name    graph.Name
+	columns []string
+	// tags are those for which reads are kept.
+	tags []string
+	// behind are the tables that a view stands on.
+	behind []*table
+}
+
+// A cache has the analyses of statements, and the tables of the graph at its last revision.
+type cache struct {
+	mu         sync.Mutex // guards the fields below
+	revision   uint64
+	tables     map[graph.Name]*table
+	statements map[statementKey]*analysis
+	bytes      int
+}
+
+type statementKey struct {
+	database database
+	text     string
+}
+
+// An analysis has the statements of a text, and the schemas that they were analyzed with.
+type analysis struct {
+	statements []*statement
+	schemas    map[graph.Name][]string
+}
+
+// The cache starts over when it has more than this. An analysis takes about as many bytes as analysisSize says.
+const (
+	maxTables     = 200_000
+	maxCacheBytes = 128 << 20
+)
+
+func analysisSize(text string) int { return 1024 + 4*len(text) }
+
+// A catalog reads tables from one view of the graph. A failure to read counts as knowing nothing, and is kept in err.
+type catalog struct {
+	*Decoder
+	view     view.View
+	revision uint64
+	err      error
+}
+
+// openCatalog returns a catalog, which the caller closes.
+func (d *Decoder) openCatalog() *catalog {
+	c := &catalog{Decoder: d}
+	if c.view, c.err = d.options.Graph.View(context.Background(), view.At{}); c.err == nil {
+		c.revision = c.view.Marks()[d.options.Region].Revision
+	}
+	return c
+}
+
+func (c *catalog) close() {
+	if c.view != nil {
+		_ = c.view.Close() // it was only read
+	}
+}
+
+// table returns what the graph has about a name.
+func (c *catalog) table(name graph.Name) *table {
+	c.cache.mu.Lock()
+	t, current := c.cache.tables[name], c.cache.revision == c.revision
+	c.cache.mu.Unlock()
+	if t != nil && current {
+		return t
+	}
+	t = &table{name: name}
+	if c.err == nil {
+		c.err = c.read(t)
+	}
+	c.cache.mu.Lock()
+	defer c.cache.mu.Unlock()
+	if c.cache.revision < c.revision || c.cache.tables == nil || len(c.cache.tables) > maxTables {
+		c.cache.revision, c.cache.tables = max(c.cache.revision, c.revision), map[graph.Name]*table{}
+	}
+	if c.err == nil && c.cache.revision == c.revision {
+		c.cache.tables[name] = t
+	}
+	return t
+}
+
+// read fills a table that has only its name.
+func (c *catalog) read(t *table) error {
+	ctx, names := context.Background(), usage.Spellings(t.name)
+	if c.options.Alias != nil {
+		if alias, ok := c.options.Alias(t.name); ok {
+			names = append(usage.Spellings(alias), names...)
+		}
+	}
+	var node view.Node
+	for _, name := range names {
+		if _, err := c.view.Nodes(ctx, []graph.ID{name.ID()}, 0, func(n view.Node) error {
+			node = n
+			return nil
+		}); err != nil || !node.ID.IsZero() {
+			if err != nil {
+				return err
+			}
+			break
+		}
+	}
+	if node.ID.IsZero() {
+		t.name = names[0]
+		return nil
+	}
+	*t = *c.tableOf(node)
+	if node.Facts.Kind != "VIEW" {
+		return nil
+	}
+	return usage.Sources(ctx, c.view, node.ID, func(n view.Node) {
+		if n.Deleted == 0 {
+			t.behind = append(t.behind, c.tableOf(n))
+		}
+	})
+}
+
+func (c *catalog) tableOf(n view.Node) *table {
+	t := &table{known: true, name: n.Name, tags: c.options.Tags.Of(&n.Facts)}
+	for _, column := range n.Facts.Columns {
+		t.columns = append(t.columns, column.Path)
+	}
+	return t
+}
+
+// statements returns the statements of a text, analyzed with the current schemas.
+func (d *Decoder) statements(in database, text string) []*statement {
+	c := d.openCatalog()
+	defer c.close()
+	key := statementKey{in, text}
+	d.cache.mu.Lock()
+	a := d.cache.statements[key]
+	d.cache.mu.Unlock()
+	if a != nil && c.hasSchemas(a.schemas) {
+		return a.statements
+	}
+	a = c.analyze(in, text)
+	d.cache.mu.Lock()
+	defer d.cache.mu.Unlock()
+	if d.cache.bytes += analysisSize(text); d.cache.bytes > maxCacheBytes || d.cache.statements == nil {
+		d.cache.statements, d.cache.bytes = map[statementKey]*analysis{}, analysisSize(text)
+	}
+	d.cache.statements[key] = a
+	return a.statements
+}
+
+func (c *catalog) hasSchemas(schemas map[graph.Name][]string) bool {
+	for name, columns := range schemas {
+		if !slices.Equal(c.table(name).columns, columns) {
+			return false
+		}
+	}
+	return true
+}

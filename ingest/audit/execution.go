@@ -1,0 +1,233 @@
+package audit
+
+import (
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/naming"
+	"headwater/ingest/querylog"
+	"headwater/ingest/redact"
+	"headwater/ingest/task"
+	"headwater/ingest/temporary"
+	"headwater/ingest/usage"
+)
+
+// An execution is a query whose statement has no values. Hash tells it from others of its millisecond.
+type execution struct {
+	querylog.Query
+	Hash uint64
+}
+
+// database returns where the query runs.
+func (e *execution) database() database {
+	schema := e.Schema
+	if e.Database != "" {
+		schema = strings.TrimSuffix(e.Database+"."+cmp.Or(e.Schema, graph.DefaultSchema(naming.PlatformOf(e.Namespace).Scheme)), ".")
+	}
+	return database{graph.Database{Namespace: e.Namespace, Schema: schema}, e.Dialect}
+}
+
+// A turn is the part of a transaction that one query has.
+type turn struct {
+	*Decoder
+	state  ingest.State
+	now    time.Time
+	result ingest.Decoded
+}
+
+func (t *turn) warn(member, reason string) {
+	t.result.Rejected = append(t.result.Rejected, ingest.Rejected{Path: "$.query." + member, Reason: reason})
+}
+
+// handle ends what was running in the session of a query, and then carries out the query, given its statements.
+func (t *turn) handle(e *execution, statements []*statement) {
+	if len(statements) > 0 && t.seen(e) {
+		return
+	}
+	t.updateSession(e, func(s *session) {
+		if running := s.Running; running != nil && !e.Time.Truncate(time.Millisecond).Before(running.Time.Truncate(time.Millisecond)) {
+			s.Running = nil
+			// The error of a statement that could not even begin is not that of the one before.
+			if e.State != querylog.Failed || e.Statement != "" && redact.SQL(e.Statement) != running.Statement {
+				t.execute(running, t.statements(running.database(), running.Statement), s)
+			}
+		}
+		switch {
+		case len(statements) == 0:
+		case e.State == querylog.Started && s.Running == nil:
+			s.Running = new(*e)
+			s.Running.Statement = redact.SQL(e.Statement)
+		default:
+			t.execute(e, statements, s)
+		}
+	})
+}
+
+// seen reports whether a query has been handled before, and records that it has now.
+func (t *turn) seen(e *execution) bool {
+	if e.Time.Before(usage.FirstDay(t.now, max(t.options.Retention.Counts, t.options.Retention.Reads))) {
+		return false // it is not counted, and reporting it again changes nothing
+	}
+	key := binary.BigEndian.AppendUint32([]byte(ingest.DayKey(seenPrefix, e.Time)), uint32(e.Time.UnixMilli()%(24*time.Hour).Milliseconds()))
+	key = binary.BigEndian.AppendUint64(key, e.Hash^uint64(crc32.ChecksumIEEE([]byte(e.Namespace))))
+	if t.state.Get(string(key)) != nil {
+		return true
+	}
+	t.state.Set(string(key), []byte{1})
+	return false
+}
+
+// execute reports and counts a query that has succeeded.
+func (t *turn) execute(e *execution, statements []*statement, s *session) {
+	c := t.openCatalog()
+	defer c.close()
+	var reads []read
+	for i, done := range statements {
+		script, temporaries := s.script(done)
+		if len(script) != len(done.text) || len(statements) > 1 {
+			if all := t.statements(e.database(), script); len(all) > 0 {
+				done = all[len(all)-1]
+			}
+		}
+		if done.problem != "" && len(e.Flows) == 0 {
+			t.warn("statement", "was not understood completely: "+done.problem)
+		}
+		if !s.add(done) {
+			t.warn("session", "has more than 1 MiB of statements for its temporary tables; the oldest are forgotten")
+		}
+		at := e.Time.UnixNano() + int64(i)
+		if len(e.Flows) == 0 || i == len(statements)-1 {
+			t.report(e, done, script, temporaries, at)
+		}
+		reads = append(reads, done.reads...)
+	}
+	if len(e.Flows) > 0 && statements[0].mode != "VIEW" {
+		reads = t.reportedReads(e)
+	}
+	t.count(e, reads, c)
+	if c.err != nil {
+		t.warn("statement", "the tags of its tables could not be read, so it may be missing among the kept reads: "+c.err.Error())
+	}
+}
+
+// folded is the description of the processes.
+const folded = "From a query log. Its strings are replaced by '?', and its numbers by 0."
+
+// report adds the deltas for what a statement writes and changes. script has it behind those that make its temporary tables.
+func (t *turn) report(e *execution, s *statement, script string, temporaries []string, at int64) {
+	in := e.database()
+	content := graph.Content{SQL: script, Dialect: e.Dialect, Database: in.Database, Facts: graph.Facts{Kind: "QUERY", Description: folded}}
+	writes := s.writes
+	if len(e.Flows) > 0 {
+		writes = t.addFlows(e, &content)
+	} else if s.problem != "" {
+		content.Facts.Tags = []graph.Tag{{Name: task.IncompleteTag, Value: s.problem}}
+	}
+	for _, change := range s.changes {
+		if len(writes) == 0 || change.Lifecycle != "CREATE" {
+			t.result.Deltas = append(t.result.Deltas,
+				graph.Delta{Subject: change.Name, Origin: Origin, Time: at, Content: graph.Content{Writes: []graph.Dataset{change}}})
+		}
+	}
+	if len(writes) == 0 {
+		return
+	}
+	for _, r := range s.reads {
+		if t.options.Temporary(r.table) {
+			temporaries = append(temporaries, temporary.ShortName(r.table))
+		}
+	}
+	// A statement that defines a whole table replaces the one that did before. Others are told apart by their text.
+	name := cmp.Or(s.mode, "WRITE") + " " + writes[0].Name
+	if !slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, s.mode) {
+		text := strings.ToLower(temporary.Anonymize(script, temporaries) + in.Schema + fmt.Sprint(e.Flows))
+		name += fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(text)))
+	}
+	t.result.Deltas = append(t.result.Deltas, graph.Delta{
+		Subject: graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name},
+		Origin:  Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
+	})
+}
+
+// minQueryID is the length of the shortest ID that a database has given a query. Shorter ones only count.
+const minQueryID = 16
+
+func (e *execution) runID(at int64) string {
+	if len(e.ID) >= minQueryID {
+		return e.ID
+	}
+	return strconv.FormatUint(e.Hash^uint64(at/int64(time.Millisecond)), 16)
+}
+
+// count records what a query has read: what its statements show, what the database adds, and what is behind views.
+func (t *turn) count(e *execution, reads []read, c *catalog) {
+	for _, name := range slices.Concat(e.Reads, e.MaterializedViews) {
+		if table, ok := t.reportedTable(e, name); ok && !slices.ContainsFunc(reads, func(r read) bool { return r.table.ID() == table.ID() }) {
+			reads = append(reads, read{table: table, partial: true})
+		}
+	}
+	counted, kept := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Counts)), !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Reads))
+	if counted {
+		usage.Cover(t.state, e.Namespace, e.Time)
+		for _, name := range e.MaterializedViews {
+			if view, ok := t.reportedTable(e, name); ok {
+				usage.RecordView(t.state, view, e.Time)
+			}
+		}
+	} else if len(reads) > 0 {
+		t.warn("time", tooOld)
+	}
+	for _, r := range t.resolve(reads, c) {
+		r.Time, r.User = e.Time.Truncate(time.Microsecond), e.User
+		if counted && usage.Record(t.state, &r.Read) && !r.known && c.err == nil {
+			// A table that is only read gets a node, too. The time is before all else that may be reported about it.
+			t.result.Deltas = append(t.result.Deltas,
+				graph.Delta{Subject: r.Table, Origin: Origin + "/read", Time: 1, Content: graph.Content{Writes: []graph.Dataset{{Name: r.Table}}}})
+		}
+		if kept && len(r.Tags) > 0 {
+			r.Statement = redact.SQL(e.Statement)
+			usage.Keep(t.state, r.Read, e.Hash)
+		}
+	}
+}
+
+// A resolvedRead is a read of a table by the name of its node, if that is known.
+type resolvedRead struct {
+	usage.Read
+	known bool
+}
+
+// resolve returns one read for each table, with those behind views.
+func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
+	add := func(of *table, r read, through string) {
+		i := slices.IndexFunc(resolved, func(other resolvedRead) bool { return other.Table == of.name })
+		if i < 0 {
+			resolved = append(resolved, resolvedRead{usage.Read{Table: of.name, Columns: r.columns, Partial: r.partial, Tags: of.tags, Through: through}, of.known})
+			return
+		}
+		same := &resolved[i]
+		same.Columns, same.Partial = slices.Compact(slices.Sorted(slices.Values(slices.Concat(same.Columns, r.columns)))), same.Partial || r.partial
+	}
+	var views []*table
+	for _, r := range reads {
+		if !t.options.Temporary(r.table) {
+			of := c.table(r.table)
+			add(of, r, "")
+			views = append(views, of)
+		}
+	}
+	for _, view := range views {
+		for _, behind := range view.behind {
+			add(behind, read{partial: true}, view.name.Name)
+		}
+	}
+	return resolved
+}

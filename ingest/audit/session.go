@@ -1,0 +1,122 @@
+package audit
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/ingest"
+)
+
+// A session is what later queries of a connection need to know of the earlier ones.
+type session struct {
+	// Running has started, and has not ended yet.
+	Running *execution `json:",omitempty"`
+	// Context has the statements that set the current database or schema.
+	Context []string `json:",omitempty"`
+	// Steps are the statements that have made the temporary tables, in order.
+	Steps []step `json:",omitempty"`
+}
+
+// A step is a statement, and the temporary tables that exist and depend on it, by the last part of their names.
+type step struct {
+	Text   string
+	Tables []string
+}
+
+const (
+	// sessionDays is for how many days after its last change a session is known.
+	sessionDays = 1
+	// maxSessionBytes limits the steps of a session, and maxContext its context.
+	maxSessionBytes = 1 << 20
+	maxContext      = 4
+)
+
+// sessionKey returns the key of a query's session on a day. A log without sessions has one for each user.
+func sessionKey(e *execution, t time.Time) string {
+	return ingest.DayKey(sessionPrefix, t) + e.Namespace + "\x00" + cmp.Or(e.Session, "\x00"+e.User)
+}
+
+// updateSession calls f with the session of a query, and stores what has changed.
+func (t *turn) updateSession(e *execution, f func(*session)) {
+	var s session
+	var stored []byte
+	var storedKey string
+	for age := 0; age <= sessionDays && stored == nil; age++ {
+		storedKey = sessionKey(e, t.now.AddDate(0, 0, -age))
+		stored = t.state.Get(storedKey)
+	}
+	if stored != nil && json.Unmarshal(stored, &s) != nil {
+		s = session{} // a damaged one begins again
+	}
+	f(&s)
+	var next []byte
+	if s.Running != nil || len(s.Context)+len(s.Steps) > 0 {
+		next, _ = json.Marshal(&s) // it has only strings, numbers and a valid time
+	}
+	if key := sessionKey(e, t.now); stored != nil && storedKey != key {
+		t.state.Set(storedKey, nil)
+		t.state.Set(key, next)
+	} else if string(next) != string(stored) {
+		t.state.Set(key, next)
+	}
+}
+
+func overlap(a, b []string) bool {
+	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
+}
+
+// script returns a statement behind those that it needs, and the temporary tables among these.
+func (s *session) script(of *statement) (text string, temporary []string) {
+	texts := slices.Clone(s.Context)
+	for _, earlier := range s.Steps {
+		if overlap(earlier.Tables, of.mentions) {
+			texts, temporary = append(texts, earlier.Text), append(temporary, earlier.Tables...)
+		}
+	}
+	return strings.Join(append(texts, of.text), ";\n"), temporary
+}
+
+// add records a statement that has succeeded. It returns false if the session has too many steps, and has lost the oldest.
+func (s *session) add(done *statement) bool {
+	switch {
+	case done.resets:
+		s.Steps = nil
+		if !strings.Contains(strings.ToLower(done.text), "temp") {
+			s.Context = nil
+		}
+	case done.setsContext:
+		s.Context = append(slices.DeleteFunc(s.Context, func(text string) bool { return text == done.text }), done.text)
+		s.Context = s.Context[max(0, len(s.Context)-maxContext):]
+	}
+	written := slices.Compact(slices.Sorted(slices.Values(slices.Concat(done.makes, done.fills))))
+	if len(written)+len(done.drops) == 0 {
+		return true
+	}
+	// A table that is made does not depend on the one that had its name.
+	sources := slices.DeleteFunc(slices.Clone(done.mentions), func(name string) bool { return slices.Contains(done.makes, name) })
+	repeated, size := false, 0
+	for i := range s.Steps {
+		earlier := &s.Steps[i]
+		needed := overlap(earlier.Tables, sources)
+		repeated = repeated || needed && earlier.Text == done.text && len(done.makes) == 0
+		earlier.Tables = slices.DeleteFunc(earlier.Tables, func(name string) bool {
+			return slices.Contains(done.drops, name) || slices.Contains(written, name)
+		})
+		if needed {
+			earlier.Tables = append(earlier.Tables, written...)
+		}
+	}
+	if s.Steps = slices.DeleteFunc(s.Steps, func(earlier step) bool { return len(earlier.Tables) == 0 }); len(written) > 0 && !repeated {
+		s.Steps = append(s.Steps, step{done.text, written})
+	}
+	for i, kept := range slices.Backward(s.Steps) {
+		if size += len(kept.Text) + len(strings.Join(kept.Tables, "")); size > maxSessionBytes {
+			s.Steps = s.Steps[i+1:]
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,208 @@
+package audit
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/derive"
+	"headwater/ingest/naming"
+	"headwater/ingest/redact"
+	"headwater/ingest/sql"
+)
+
+// A database is where a statement runs.
+type database struct {
+	graph.Database
+	dialect string
+}
+
+// A statement is what one statement of a text does, behind those before it. It must not be modified.
+type statement struct {
+	text string
+	// mentions are the last parts of the names of its tables, in lower case. makes, fills and drops are those of temporary tables.
+	mentions, makes, fills, drops []string
+	// setsContext is set for USE and the like, and resets for what makes a session as good as new.
+	setsContext, resets bool
+
+	// reads has only Table, Columns and Partial.
+	reads []read
+	// writes are the tables into which rows of others flow. mode is that of the first; see sql.Target.
+	writes []graph.Name
+	mode   string
+	// changes are the tables that it creates, drops or renames.
+	changes []graph.Dataset
+	// problem is what was not understood, if that may have hidden a table.
+	problem string
+}
+
+// A read is what a statement reads of a table.
+type read struct {
+	table graph.Name
+	// columns are in lower case. partial is set if there may be others.
+	columns []string
+	partial bool
+}
+
+// analyze analyzes a text.
+func (c *catalog) analyze(in database, text string) *analysis {
+	result := &analysis{schemas: map[graph.Name][]string{}}
+	subject := graph.Name{Kind: graph.ProcessKind, Region: c.options.Region, Namespace: in.Namespace}
+	content := &graph.Content{SQL: redact.SQL(text), Dialect: in.dialect, Database: in.Database}
+	a, names := new(derive.Deriver).Analyze(subject, content, func(n graph.Name) ([]string, bool) {
+		result.schemas[n] = c.table(n).columns
+		return result.schemas[n], len(result.schemas[n]) > 0
+	})
+	var end int32
+	for _, s := range a.Statements {
+		if s.Start >= end || len(result.statements) == 0 { // the others are parts of a block
+			result.statements, end = append(result.statements, &statement{text: strings.TrimRight(s.In(a.Text), "; ")}), s.End
+		}
+		t := translator{statement: result.statements[len(result.statements)-1], analysis: a, names: names}
+		t.add(s)
+	}
+	if a.TimedOut && len(result.statements) > 0 {
+		result.statements[len(result.statements)-1].problem = "its analysis took too long"
+	}
+	return result
+}
+
+// A translator adds the statements of an analysis to a statement.
+type translator struct {
+	*statement
+	analysis *sql.Analysis
+	names    *derive.Names
+}
+
+var (
+	contextStatement = regexp.MustCompile(`(?i)^(use\s|(re)?set\s+(session\s+|local\s+)?(search_path|schema|catalog)\b)`)
+	resetStatement   = regexp.MustCompile(`(?i)^discard\s+(all|temp)`)
+	dataStatement    = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|create\b.*\bas)\b`)
+)
+
+func (t *translator) add(s *sql.Statement) {
+	t.setsContext, t.resets = contextStatement.MatchString(t.text), resetStatement.MatchString(t.text)
+	for _, table := range slices.Concat(s.Inputs, s.Outputs) {
+		t.mentions = append(t.mentions, strings.ToLower(table.Name))
+	}
+	if len(s.Warnings) > 0 && t.problem == "" && dataStatement.MatchString(t.text) {
+		t.problem = s.Warnings[0].Reason
+	}
+	for _, target := range s.Targets {
+		if target.Table.Temporary {
+			t.fills = append(t.fills, strings.ToLower(target.Table.Name))
+		}
+		if target.Mode != "VIEW" {
+			t.addReads(target)
+		}
+	}
+	for _, flow := range t.analysis.Flows {
+		if to, ok := t.table(flow.Table); ok && flow.Statement == s && t.hasSource(flow) {
+			t.writes, t.mode = append(t.writes, to), cmp.Or(t.mode, flow.Mode)
+		}
+	}
+	for i := range t.analysis.Changes {
+		if change := &t.analysis.Changes[i]; change.Statement == s {
+			t.addChange(change)
+		}
+	}
+}
+
+// table returns the name of a table, or false if it is temporary, internal or no data store.
+func (t *translator) table(table *sql.Table) (graph.Name, bool) {
+	name, ok := t.names.DataStore(table)
+	if !ok || len(table.Parts) == 1 && (strings.EqualFold(table.Name, "stdout") || strings.EqualFold(table.Name, "stdin")) {
+		return name, false
+	}
+	return name, name.Check() == nil && !isInternal(name)
+}
+
+func (t *translator) hasSource(flow *sql.Target) bool {
+	return !flow.NoFlow && slices.ContainsFunc(flow.Inputs, func(in *sql.Table) bool {
+		_, ok := t.table(in)
+		return ok
+	})
+}
+
+// addReads adds what a write or a query reads. Rows that are only updated or deleted are not read.
+func (t *translator) addReads(target *sql.Target) {
+	sources := slices.Clone(target.Dependencies)
+	for i := range target.Outputs {
+		sources = append(sources, target.Outputs[i].Sources...)
+	}
+	for _, input := range target.Inputs {
+		name, ok := t.table(input)
+		if !ok {
+			continue
+		}
+		i := slices.IndexFunc(t.reads, func(r read) bool { return r.table == name })
+		if i < 0 {
+			i, t.reads = len(t.reads), append(t.reads, read{table: name})
+		}
+		r := &t.reads[i]
+		for _, s := range sources {
+			if s.Table == input && s.Column != "*" {
+				r.columns = append(r.columns, strings.ToLower(s.Column))
+			} else if s.Table == input || s.Table == nil {
+				r.partial = true
+			}
+		}
+		slices.Sort(r.columns)
+		r.columns, r.partial = slices.Compact(r.columns), r.partial || t.problem != ""
+	}
+}
+
+func (t *translator) addChange(c *sql.Change) {
+	last := strings.ToLower(c.Table.Name)
+	t.mentions = append(t.mentions, last)
+	name, ok := t.table(c.Table)
+	switch {
+	case c.Table.Temporary && c.Verb == "DROP":
+		t.drops = append(t.drops, last)
+	case c.Table.Temporary && c.Verb == "CREATE":
+		t.makes = append(t.makes, last)
+	case c.Table.Temporary && c.Verb == "RENAME":
+		t.makes, t.drops = append(t.makes, strings.ToLower(c.To.Name)), append(t.drops, last)
+	case c.Table.Temporary:
+		t.fills = append(t.fills, last)
+	case !ok:
+	case c.Verb == "DROP" || c.Verb == "CREATE":
+		t.changes = append(t.changes, graph.Dataset{Name: name, Lifecycle: c.Verb})
+	case c.Verb == "RENAME":
+		if to, ok := t.table(c.To); ok {
+			t.changes = append(t.changes, graph.Dataset{Name: to, Lifecycle: graph.LifecycleRename, RenamedFrom: name})
+		}
+	}
+}
+
+// internalSchemas have the tables in which databases describe themselves, by the scheme of the namespace.
+var internalSchemas = map[string][]string{
+	"postgres":   {"pg_catalog", "pg_toast", "pg_temp"},
+	"redshift":   {"pg_catalog", "pg_internal"},
+	"mysql":      {"mysql", "sys", "performance_schema", "__internal_schema", "_statistics_"},
+	"clickhouse": {"system"},
+	"snowflake":  {"account_usage", "organization_usage"},
+	"trino":      {"system"},
+	"mssql":      {"sys"},
+	"oracle":     {"sys"},
+}
+
+// isInternal reports whether a table belongs to the database itself.
+func isInternal(n graph.Name) bool {
+	if naming.IsStorage(n.Namespace) {
+		return false
+	}
+	scheme, parts := naming.PlatformOf(n.Namespace).Scheme, naming.Parts(strings.ToLower(n.Name))
+	last := len(parts) - 1
+	switch {
+	case parts[last] == "dual", (scheme == "postgres" || scheme == "redshift") && strings.HasPrefix(parts[last], "pg_"):
+		return true // these are found without a schema
+	case scheme == "bigquery" && last > 0 && strings.HasPrefix(parts[last-1], "_"):
+		return true // it has results of queries, and temporary tables of scripts
+	}
+	return slices.ContainsFunc(parts[:last], func(part string) bool {
+		return part == "information_schema" || part == "__internal_schema" || slices.Contains(internalSchemas[scheme], part)
+	})
+}

@@ -1,0 +1,71 @@
+package pull
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"headwater/ingest"
+	"headwater/ingest/dbcatalog"
+	"headwater/ingest/querylog"
+	"headwater/internal/usertext"
+)
+
+// AuditLog is the kind of a source that is the audit log of Doris.
+const AuditLog = "audit-log"
+
+const auditPrefix = "audit+"
+
+// IsAuditLog reports whether a URL is that of an audit log.
+func IsAuditLog(from string) bool { return strings.HasPrefix(from, auditPrefix) }
+
+// An AcceptLog appends records of a log, and returns those that are invalid.
+type AcceptLog func(ctx context.Context, records []querylog.Record) ([]ingest.Problem, error)
+
+// logBatch is how many records are passed on at a time.
+const logBatch = 2000
+
+// Open returns the source of an audit log. Its records go to accept, and its listings have only their problems and the cursor.
+func (accept AcceptLog) Open(c Config) (*Source, error) {
+	u, err := url.Parse(strings.TrimPrefix(c.From, auditPrefix))
+	switch {
+	case err != nil || strings.Contains(u.EscapedPath()+u.RawQuery+u.Fragment, "@"):
+		return nil, errors.New("the URL is not valid; write @ / ? # % in a password or an option as %40 %2F %3F %23 %25")
+	case u.Scheme != "doris":
+		return nil, errors.New("only the audit log of Doris can be pulled: audit+doris://user@host:9030")
+	case c.Dialect != "" || len(c.Variables)+len(c.Schemas) > 0 || len(c.Namespaces) > 1:
+		return nil, errors.New("an audit log has no dialect, variables or schemas, and at most one namespace")
+	}
+	namespace := strings.Join(c.Namespaces, "")
+	read := func(ctx context.Context, cursor string) (result Update) {
+		from := *u
+		if c.SecretFile != "" {
+			password, err := usertext.ReadLenient(c.SecretFile)
+			if err != nil {
+				return Update{Err: err}
+			}
+			from.User = url.UserPassword(u.User.Username(), strings.TrimRight(string(password), "\r\n"))
+		}
+		var batch []querylog.Record
+		flush := func() error {
+			problems, err := accept(ctx, batch)
+			result.Problems, batch = append(result.Problems, problems[:min(len(problems), maxProblems-len(result.Problems))]...), batch[:0]
+			return err
+		}
+		newest, _ := strconv.ParseInt(cursor, 10, 64) // without one, all is read
+		newest, result.Err = dbcatalog.ReadAuditLog(ctx, from.String(), namespace, newest, func(r querylog.Record) error {
+			if batch = append(batch, r); len(batch) < logBatch {
+				return nil
+			}
+			return flush()
+		})
+		if result.Err == nil {
+			result.Cursor, result.Err = strconv.FormatInt(newest, 10), flush()
+		}
+		return result
+	}
+	return &Source{Name: cmp.Or(c.Name, auditPrefix+"doris://"+u.Host), Kind: AuditLog, read: read}, nil
+}

@@ -1,0 +1,116 @@
+package querylog
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	// dorisLine matches the beginning of a record of fe.audit.log: its time and its kind.
+	dorisLine = regexp.MustCompile(`^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[,.]\d+)?(?:Z|[+-]\d\d:\d\d)?) .*?\[(\w+)\] ?\|`)
+	// dorisField matches what precedes a value. In the versions in which the statement is not the last one, afterStatement ends it.
+	dorisField     = regexp.MustCompile(`\|([A-Za-z]\w*(?:\(ms\))?)=`)
+	afterStatement = regexp.MustCompile(`\|CpuTimeMS=`)
+	// ownCatalog matches what names the catalog of the tables that Doris stores itself.
+	ownCatalog = regexp.MustCompile("(?i)(^|[^\\w.`])(?:internal|`internal`)\\.((?:\\w+|`[^`]+`)\\.)")
+)
+
+// readDoris reads fe.audit.log, or an export of the table audit_log.
+func (r *reader) readDoris() error {
+	if first := r.lines.peek(); !strings.Contains(first, "|Stmt=") && !dorisLine.MatchString(first) {
+		return r.readTable()
+	}
+	return r.each(func(l line) error {
+		head := dorisLine.FindStringSubmatch(l.text)
+		if head == nil {
+			return r.fault(l, "the record is torn, or not one of fe.audit.log")
+		}
+		text := r.withContinuation(l.text[len(head[0])-1:])
+		if head[2] != "query" { // a slow query is logged twice
+			return nil
+		}
+		before, statement, ok := strings.Cut(text, "|Stmt=")
+		var after string
+		if ends := afterStatement.FindAllStringIndex(statement, -1); len(ends) > 0 {
+			statement, after = statement[:ends[len(ends)-1][0]], statement[ends[len(ends)-1][0]:]
+		}
+		if !ok || after == "" && !afterStatement.MatchString(before) {
+			return r.fault(l, "the record is torn")
+		}
+		var w row
+		w.set(columnOf("eventtime"), head[1]) // the last resort: it is when the query ended
+		w.set(columnOf("stmt"), statement)
+		others := before + after
+		names := dorisField.FindAllStringSubmatchIndex(others, -1)
+		for i, at := range names {
+			end := len(others)
+			if i+1 < len(names) {
+				end = names[i+1][0]
+			}
+			if name := others[at[2]:at[3]]; name != "Time" { // that is a duration
+				w.set(columnOf(name), others[at[1]:end])
+			}
+		}
+		return r.row(l, &w)
+	})
+}
+
+// withContinuation returns the first line of a record with those that follow it up to the next record.
+func (r *reader) withContinuation(first string) string {
+	parts, size := []string{first}, 0
+	for l, ok := r.lines.next(); ok; l, ok = r.lines.next() {
+		if size += len(l.text) + lineOverhead; l.tooLong || size > maxRecord || timeText.MatchString(l.text) {
+			r.lines.unread(l)
+			break
+		}
+		parts = append(parts, l.text)
+	}
+	return strings.TrimSpace(strings.Join(parts, "\n"))
+}
+
+// fromDoris names the tables of a query as Doris' clients do: database.table, with a catalog only if that is an external one. It
+// returns that catalog.
+func fromDoris(q *Query, catalog string) string {
+	q.Dialect = "doris"
+	q.User, q.Database = strings.TrimPrefix(q.User, "default_cluster:"), strings.TrimPrefix(q.Database, "default_cluster:")
+	q.Statement = unescape(q.Statement)
+	for _, names := range [][]string{q.Reads, q.MaterializedViews} {
+		for i := range names {
+			names[i] = strings.TrimPrefix(names[i], "internal.")
+		}
+	}
+	if strings.Contains(strings.ToLower(q.Statement), "internal") {
+		q.Statement = ownCatalog.ReplaceAllString(q.Statement, "$1$2")
+	}
+	if catalog == "internal" {
+		return ""
+	}
+	return catalog
+}
+
+// A Table reads rows of a log that come from elsewhere than a file.
+type Table struct {
+	reader  *reader
+	columns []column
+	rows    int
+}
+
+// NewTable returns a reader for rows with these columns, which calls emit with their records.
+func NewTable(o Options, names []string, emit func(Record) error) (*Table, error) {
+	r, err := newReader(o, emit)
+	t := &Table{reader: r}
+	for _, name := range names {
+		t.columns = append(t.columns, columnOf(name))
+	}
+	return t, err
+}
+
+// Row reads a row. Of columns with the same name the first counts.
+func (t *Table) Row(values []string) error {
+	var w row
+	for i, value := range values {
+		w.set(t.columns[i], value)
+	}
+	t.rows++
+	return t.reader.row(line{number: t.rows}, &w)
+}

@@ -1,0 +1,139 @@
+package querylog
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+)
+
+// A postgresRecord has what is needed of a record of PostgreSQL's jsonlog or csvlog.
+type postgresRecord struct {
+	Time      string `json:"timestamp"`
+	User      string `json:"user"`
+	Database  string `json:"dbname"`
+	Session   string `json:"session_id"`
+	Number    int    `json:"line_num"`
+	Severity  string `json:"error_severity"`
+	Message   string `json:"message"`
+	Statement string `json:"statement"`
+}
+
+// The positions of these in a csvlog, which has at least csvFields.
+const (
+	csvTime, csvUser, csvDatabase, csvSession, csvNumber = 0, 1, 2, 5, 6
+	csvSeverity, csvMessage, csvStatement                = 11, 13, 19
+	csvFields                                            = 23
+)
+
+// postgresStatement matches what precedes a statement in a message. With a duration it is logged when it has succeeded, otherwise
+// when it begins. A "fetch from" continues a statement that has been logged.
+var postgresStatement = regexp.MustCompile(`^(duration: [\d.]+ ms  )?(?:statement|execute (fetch from )?[^:]*): `)
+
+// maxRunning is how many sessions with a running statement are remembered for the end of a log.
+const maxRunning = 100_000
+
+// A postgresReader reads a log of PostgreSQL.
+type postgresReader struct {
+	*reader
+	// running has, for each session whose last statement has only begun, what ends that.
+	running map[string]Query
+	records int
+	found   bool
+}
+
+func (r *reader) readPostgres() error {
+	p := postgresReader{reader: r, running: map[string]Query{}}
+	read := p.readCSVLog
+	if strings.HasPrefix(r.lines.peek(), "{") {
+		read = p.readJSONLog
+	}
+	if err := read(); err != nil || r.Endless {
+		return err
+	}
+	end := line{number: r.lines.count, offset: r.lines.offset}
+	for _, session := range slices.Sorted(maps.Keys(p.running)) {
+		if err := r.query(end, new(p.running[session])); err != nil {
+			return err
+		}
+	}
+	if !p.found && p.records >= manyRecords {
+		return r.fault(end, "the log has no statements: set log_min_duration_statement = 0, and lc_messages = 'C'")
+	}
+	return nil
+}
+
+// manyRecords is how many records without a statement are no accident.
+const manyRecords = 1000
+
+func (p *postgresReader) readJSONLog() error {
+	return p.eachObject(func(at line, object jsontext.Value) error {
+		var record postgresRecord
+		if json.Unmarshal(object, &record, lenient) != nil || record.Time == "" || record.Severity == "" {
+			return p.fault(at, "the record is not one of PostgreSQL's jsonlog")
+		}
+		return p.record(at, &record)
+	})
+}
+
+func (p *postgresReader) readCSVLog() error {
+	skipping := false
+	return p.each(func(l line) error {
+		if first, _, _ := strings.Cut(l.text, ","); skipping && !timeText.MatchString(first) {
+			return nil // the rest of a torn record
+		}
+		f, taken, ok := p.lines.csvRecord(l, ',')
+		if skipping = !ok || len(f) < csvFields; skipping {
+			p.lines.unread(taken...)
+			return p.fault(l, "the record is torn, or not one of PostgreSQL's csvlog or jsonlog (see log_destination)")
+		}
+		number, _ := strconv.Atoi(f[csvNumber]) // it only tells records apart
+		return p.record(l, &postgresRecord{
+			Time: f[csvTime], User: f[csvUser], Database: f[csvDatabase], Session: f[csvSession], Number: number,
+			Severity: f[csvSeverity], Message: f[csvMessage], Statement: f[csvStatement],
+		})
+	})
+}
+
+func (p *postgresReader) record(at line, record *postgresRecord) error {
+	p.records++
+	q := &Query{User: record.User, Database: record.Database, Session: record.Session, ID: strconv.Itoa(record.Number)}
+	_, running := p.running[q.Session]
+	running = running || p.Endless
+	switch m := postgresStatement.FindStringSubmatch(record.Message); {
+	case record.Severity == "ERROR" || record.Severity == "FATAL" && record.Statement != "":
+		q.State, q.Statement = Failed, record.Statement
+	case record.Severity != "LOG":
+		return nil
+	case m != nil && m[2] == "":
+		if q.Statement, p.found = record.Message[len(m[0]):], true; m[1] == "" {
+			q.State = Started
+		}
+	case !running || !strings.HasPrefix(record.Message, "disconnection: ") && !isDuration(record.Message):
+		return nil
+	}
+	var err error
+	if q.Time, err = p.parseTime(record.Time); err != nil {
+		return p.fault(at, err.Error())
+	}
+	if q.State == Failed && q.Statement == "" && !running {
+		return nil
+	}
+	if err := p.query(at, q); err != nil {
+		return err
+	}
+	if delete(p.running, q.Session); q.State == Started && len(p.running) < maxRunning {
+		session := strings.Clone(q.Session) // not the whole line
+		p.running[session] = Query{Time: q.Time, Session: session}
+	}
+	return nil
+}
+
+// isDuration reports whether a message has only the duration of the statement before.
+func isDuration(message string) bool {
+	return strings.HasPrefix(message, "duration: ") && strings.HasSuffix(message, " ms") && strings.Count(message, " ") == 2
+}

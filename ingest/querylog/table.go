@@ -1,0 +1,239 @@
+package querylog
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+)
+
+// A field is a column of a log that is a table.
+type field int
+
+const (
+	timeField field = iota
+	userField
+	catalogField
+	databaseField
+	schemaField
+	sessionField
+	idField
+	statementField
+	stateField
+	errorField
+	internalField
+	readsField
+	viewsField
+	upstreamField
+	downstreamField
+	fieldCount
+)
+
+// fieldNames has the names of each field in lower case and without separators, the best first.
+var fieldNames = [fieldCount][]string{
+	timeField:       {"time", "timestamp", "starttime", "querystarttime", "eventtime", "creationtime"},
+	userField:       {"user", "username", "useremail"},
+	catalogField:    {"catalog", "ctl"},
+	databaseField:   {"database", "db", "databasename", "currentdatabase"},
+	schemaField:     {"schema", "schemaname"},
+	sessionField:    {"session", "sessionid", "clientip", "client"},
+	idField:         {"id", "queryid", "jobid"},
+	statementField:  {"statement", "stmt", "query", "querytext", "sql"},
+	stateField:      {"state", "status", "executionstatus"},
+	errorField:      {"error", "failed", "exception"},
+	internalField:   {"isinternal"},
+	readsField:      {"reads", "queriedtablesandviews"},
+	viewsField:      {"materializedviews", "chosenmviews"},
+	upstreamField:   {"upstreamtables"},
+	downstreamField: {"downstreamtables"},
+}
+
+var withoutSeparators = strings.NewReplacer("_", "", " ", "", "-", "")
+
+// A column is the field that a name means, and how well it does: 1 is best, and 0 means none.
+type column struct {
+	field field
+	rank  int
+}
+
+var columns = func() map[string]column {
+	m := map[string]column{}
+	for f, names := range fieldNames {
+		for i, name := range names {
+			m[name] = column{field(f), i + 1}
+		}
+	}
+	return m
+}()
+
+func columnOf(name string) column {
+	return columns[withoutSeparators.Replace(strings.ToLower(strings.TrimSpace(name)))]
+}
+
+// A row has the values of a record by field.
+type row struct {
+	values [fieldCount]string
+	ranks  [fieldCount]int
+}
+
+// set sets a value, unless a column with a better name has one.
+func (w *row) set(c column, value string) {
+	if c.rank > 0 && !isNull(value) && (w.ranks[c.field] == 0 || c.rank < w.ranks[c.field]) {
+		w.values[c.field], w.ranks[c.field] = value, c.rank
+	}
+}
+
+func isNull(value string) bool {
+	return value == "" || value == `\N` || value == "NULL" || value == "null"
+}
+
+// readTable reads a log that is a table: CSV with a header, or JSON objects.
+func (r *reader) readTable() error {
+	if first := r.lines.peek(); strings.HasPrefix(first, "{") || strings.HasPrefix(first, "[") {
+		return r.eachObject(func(at line, text jsontext.Value) error {
+			var members map[string]jsontext.Value
+			if json.Unmarshal(text, &members, lenient) != nil {
+				return r.fault(at, "the record is not a JSON object")
+			}
+			var w row
+			for name, value := range members {
+				c, s := columnOf(name), string(value)
+				if c.rank > 0 && value.Kind() == '"' {
+					_ = json.Unmarshal(value, &s, lenient) // it is a valid string
+				}
+				w.set(c, s)
+			}
+			return r.row(at, &w)
+		})
+	}
+	return r.readCSV()
+}
+
+// maxTitleLines is how many lines may precede a header.
+const maxTitleLines = 10
+
+// readHeader returns the columns of a CSV file and their separator. The line is the first of the file if there are none.
+func (r *reader) readHeader() (header []column, separator byte, at line) {
+	for i := range maxTitleLines {
+		l, _ := r.lines.next()
+		if i == 0 {
+			at = l
+		}
+		for _, separator := range []byte(",;\t|") {
+			header = nil
+			for name := range strings.SplitSeq(l.text, string(separator)) {
+				header = append(header, columnOf(strings.Trim(name, `" `)))
+			}
+			has := func(f field) bool {
+				return slices.ContainsFunc(header, func(c column) bool { return c.rank > 0 && c.field == f })
+			}
+			if has(timeField) && has(statementField) {
+				return header, separator, l
+			}
+		}
+	}
+	return nil, 0, at
+}
+
+func (r *reader) readCSV() error {
+	header, separator, headerLine := r.readHeader()
+	switch {
+	case headerLine.number == 0 || header == nil && r.lines.offset == 0:
+		return nil
+	case header == nil:
+		return r.fault(headerLine, "the file is neither JSON nor CSV with a header that names the columns time and statement")
+	}
+	return r.each(func(l line) error {
+		if l.text == headerLine.text || strings.Trim(l.text, `" `+string(separator)) == "" { // exports that were joined; empty rows
+			return nil
+		}
+		fields, taken, ok := r.lines.csvRecord(l, separator)
+		for len(fields) > len(header) && fields[len(fields)-1] == "" {
+			fields = fields[:len(fields)-1]
+		}
+		if !ok || len(fields) != len(header) {
+			r.lines.unread(taken...)
+			if !ok {
+				return r.fault(l, "the record is torn: a quote is not closed where its field ends")
+			}
+			return r.fault(l, fmt.Sprintf("the record has %d fields, and the header %d", len(fields), len(header)))
+		}
+		var w row
+		for i, value := range fields {
+			if separator == '\t' && header[i].field == statementField {
+				value = unescape(value)
+			}
+			w.set(header[i], value)
+		}
+		return r.row(l, &w)
+	})
+}
+
+var escapes = strings.NewReplacer(`\\`, `\`, `\n`, "\n", `\t`, "\t", `\r`, "\r", `\'`, "'")
+
+// unescape restores a statement that was written as one line, as the clients of MySQL and ClickHouse do.
+func unescape(statement string) string {
+	if strings.Contains(statement, "\n") {
+		return statement
+	}
+	return escapes.Replace(statement)
+}
+
+var failedState = regexp.MustCompile(`(?i)fail|err|abort|cancel|kill|incident|exception`)
+
+func isTrue(value string) bool {
+	return !slices.Contains([]string{"", "0", "false", "no", "f"}, strings.ToLower(strings.TrimSpace(value)))
+}
+
+// row emits the query of a record.
+func (r *reader) row(at line, w *row) error {
+	v := &w.values
+	if isTrue(v[internalField]) {
+		return nil
+	}
+	q := &Query{Statement: v[statementField], Reads: list(v[readsField]), MaterializedViews: list(v[viewsField])}
+	q.User, q.Session, q.ID = strings.TrimSpace(v[userField]), strings.TrimSpace(v[sessionField]), strings.TrimSpace(v[idField])
+	q.Database, q.Schema = strings.TrimSpace(v[databaseField]), strings.TrimSpace(v[schemaField])
+	var err error
+	if q.Time, err = r.parseTime(v[timeField]); v[timeField] == "" || q.Statement == "" {
+		err = errors.New("the record needs a time and a statement")
+	}
+	if err != nil {
+		return r.fault(at, err.Error())
+	}
+	if isTrue(v[errorField]) || failedState.MatchString(v[stateField]) {
+		q.State = Failed
+	}
+	if from := list(v[upstreamField]); len(from) > 0 {
+		for _, to := range list(v[downstreamField]) {
+			flow := Flow{To: Column{Table: to}}
+			for _, table := range from {
+				flow.From = append(flow.From, Column{Table: table})
+			}
+			q.Flows = append(q.Flows, flow)
+		}
+	}
+	catalog := strings.TrimSpace(v[catalogField])
+	if r.Format == "doris" {
+		catalog = fromDoris(q, catalog)
+	}
+	if catalog != "" && q.Schema == "" {
+		q.Database, q.Schema = catalog, cmp.Or(q.Database, r.Schema)
+	}
+	return r.query(at, q)
+}
+
+// list returns the names in a list, which may be in brackets and have them in quotes.
+func list(text string) (names []string) {
+	for name := range strings.SplitSeq(strings.Trim(text, "[] "), ",") {
+		if name = strings.Trim(name, "\"' \t\r\n"); name != "" {
+			names = append(names, name)
+		}
+	}
+	return names
+}

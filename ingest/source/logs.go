@@ -1,0 +1,105 @@
+package source
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/querylog"
+)
+
+// A RecordDecoder decodes a record of a log that was received at a time.
+type RecordDecoder func(r *querylog.Record, now time.Time) ingest.Decoded
+
+// LogBatch is how many records of a log are appended at a time.
+const LogBatch = 2000
+
+// Logs returns the handler of POST, with a part of a log, for paths with {format}. The parameters of the URL are querylog.Options.
+// In its response, an index is the number of a line.
+func (h *HTTP) Logs(decode RecordDecoder) http.Handler {
+	return h.WithBody(func(w http.ResponseWriter, r *http.Request, body []byte) {
+		wait, err := waitRequested(r)
+		o, parameters := querylog.Options{Format: r.PathValue("format")}, r.URL.Query()
+		parameters.Del("wait")
+		if invalid := o.Set(parameters); err == nil && invalid != nil {
+			err = &graph.BadInputError{What: invalid.Error()}
+		}
+		if err != nil {
+			h.writeError(w, r, err)
+			return
+		}
+		var a BatchResponse
+		var lines []int
+		var decoded []ingest.Decoded
+		flush := func(wait bool) error {
+			receipt, err := h.append(r, wait, decoded)
+			for i, d := range decoded {
+				a.add(lines[i], d, receipt)
+			}
+			lines, decoded = lines[:0], decoded[:0]
+			return err
+		}
+		now := time.Now()
+		err = querylog.Read(bytes.NewReader(body), o, func(record querylog.Record) error {
+			if len(decoded) == LogBatch {
+				if err := flush(false); err != nil {
+					return err
+				}
+			}
+			lines, decoded = append(lines, record.Line), append(decoded, decode(&record, now))
+			return nil
+		})
+		if err == nil {
+			err = flush(wait)
+		}
+		if err != nil {
+			h.writeError(w, r, err) // sending the log again counts nothing twice
+			return
+		}
+		a.write(w)
+	})
+}
+
+// LogDecoder returns KafkaOptions.Decode for a topic whose messages each have records of a log.
+func LogDecoder(o querylog.Options, decode RecordDecoder) func(context.Context, []byte, time.Time) ingest.Decoded {
+	return func(_ context.Context, body []byte, now time.Time) (all ingest.Decoded) {
+		var records []ingest.Decoded
+		if err := querylog.Read(bytes.NewReader(body), o, func(record querylog.Record) error {
+			records = append(records, decode(&record, now))
+			return nil
+		}); err != nil {
+			return ingest.Reject("$", err.Error())
+		}
+		all.Resume = func(s ingest.State) (result ingest.Decoded) {
+			for _, record := range records {
+				d := record.Resumed(s)
+				result.Deltas, result.Rejected, result.Valid = append(result.Deltas, d.Deltas...), append(result.Rejected, d.Rejected...), result.Valid || d.Valid
+			}
+			return result
+		}
+		return all
+	}
+}
+
+// SplitLog returns LoadOptions.Split for files of a log.
+func SplitLog(o querylog.Options) func(string, io.Reader, func(RawEvent) error, func(*SyntaxError) error) error {
+	return func(file string, in io.Reader, emit func(RawEvent) error, bad func(*SyntaxError) error) error {
+		index := -1
+		err := querylog.Read(in, o, func(r querylog.Record) error {
+			if r.Fault != "" {
+				return bad(&SyntaxError{Offset: r.Offset, Line: r.Line, DetectedAt: r.Offset, Reason: r.Fault})
+			}
+			index++
+			return emit(RawEvent{Index: index, Offset: r.Offset, Line: r.Line, Body: r.Message()})
+		})
+		if err != nil {
+			return fmt.Errorf("%s: %w", file, err)
+		}
+		return nil
+	}
+}

@@ -1,0 +1,74 @@
+package syntax
+
+import (
+	"regexp"
+	"slices"
+)
+
+// FoldLiterals is Template for a text that will be analyzed: its result has the same lineage. Strings become '?' and numbers 0,
+// which are valid wherever the literal is. What is no value stays: the paths of files, the positions in GROUP BY and ORDER BY, the
+// columns of PIVOT, and the sizes of types.
+func FoldLiterals(text string, d *Dialect) string {
+	return template(text, d, func(l *lexer, i int) string {
+		t := &l.toks[i]
+		switch written := l.text[t.start:t.end]; {
+		case t.kind == tNumber && len(written) <= maxStructural && (l.isPosition(i) || l.isSize(i)), t.kind == tString && l.isName(i):
+			return written
+		case t.kind == tNumber:
+			return "0"
+		case t.ch == '(' && l.isAnyWord(i-3, "FOR"):
+			return l.text[t.end:l.toks[t.closer].start]
+		}
+		return "'?'"
+	})
+}
+
+const (
+	// maxStructural is the length of the longest position or size.
+	maxStructural = 5
+	// maxKeyTokens is how far isPosition looks back for BY.
+	maxKeyTokens = 500
+)
+
+func (l *lexer) isAnyWord(i int, words ...string) bool {
+	return i >= 0 && slices.ContainsFunc(words, func(w string) bool { return l.toks[i].wordIs(l.text, w) })
+}
+
+// isPosition reports whether the number at i is an element of the list after BY.
+func (l *lexer) isPosition(i int) bool {
+	if i == 0 || l.toks[i-1].ch != ',' {
+		return l.isAnyWord(i-1, "BY")
+	}
+	for j, depth := i-1, 0; j >= max(0, i-maxKeyTokens) && depth >= 0; j-- {
+		switch ch := l.toks[j].ch; {
+		case ch == ')':
+			depth++
+		case ch == '(':
+			depth--
+		case depth == 0 && l.isAnyWord(j, "BY", "SELECT", "LIMIT"):
+			return l.isAnyWord(j, "BY")
+		}
+	}
+	return false
+}
+
+// isSize reports whether the number at i is an argument of a type.
+func (l *lexer) isSize(i int) bool {
+	if i >= 2 && l.toks[i-1].ch == ',' && l.toks[i-2].kind == tNumber {
+		i -= 2
+	}
+	return i >= 2 && l.toks[i-1].ch == '(' &&
+		l.isAnyWord(i-2, "DECIMAL", "NUMERIC", "NUMBER", "VARCHAR", "VARCHAR2", "NVARCHAR", "CHAR", "VARYING", "TIMESTAMP", "DATETIME")
+}
+
+var storageURL = regexp.MustCompile(`^.(s3[an]?|gs|gcs|azure|hdfs|viewfs|abfss?|wasbs?|oss|cosn?|obs|file)://`)
+
+// isName reports whether the string at i names a file, a table or a schema.
+func (l *lexer) isName(i int) bool {
+	if l.isAnyWord(0, "SET") && (l.isAnyWord(1, "SEARCH_PATH", "SCHEMA") || l.isAnyWord(min(2, i), "SEARCH_PATH")) {
+		return true
+	}
+	copies := l.isAnyWord(0, "COPY", "UNLOAD")
+	return l.isAnyWord(i-1, "INPATH", "INFILE", "OUTFILE", "LOCATION", "DIRECTORY") || copies && l.isAnyWord(i-1, "FROM", "TO", "INTO") ||
+		i >= 2 && l.toks[i-1].ch == '(' && l.isAnyWord(i-2, "IDENTIFIER", "TABLE", "DICTGET") || storageURL.MatchString(l.text[l.toks[i].start:l.toks[i].end])
+}

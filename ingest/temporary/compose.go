@@ -1,0 +1,166 @@
+package temporary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+)
+
+// A composer replaces temporary tables in lineage by their sources.
+type composer struct {
+	*memory
+	tables tableSet
+	// resolved has the lineage of the tables that have been looked up. It is nil for one that is not known, and empty while that
+	// table is being resolved, which ends cycles.
+	resolved map[graph.ID]*graph.Lineage
+	// unknown are the tables without a known write.
+	unknown []graph.Name
+}
+
+// lineageOf returns the lineage of a temporary table, or nil if no write of it is known.
+func (c *composer) lineageOf(name graph.Name) *graph.Lineage {
+	id := name.ID()
+	if l, ok := c.resolved[id]; ok {
+		return l
+	}
+	t := c.table(name)
+	if len(t.writes) == 0 {
+		c.resolved[id], c.unknown = nil, append(c.unknown, name)
+		return nil
+	}
+	c.resolved[id] = &graph.Lineage{}
+	var all graph.Lineage
+	for _, d := range t.writes {
+		for _, unknown := range d.Content.Reads { // it was not known when this was written
+			c.tables[unknown.Name.ID()] = temporaryTable{pass, unknown.Name}
+		}
+		l := d.Content.Writes[0].Lineage
+		all.Columns, all.Inputs = append(all.Columns, l.Columns...), append(all.Inputs, l.Inputs...)
+	}
+	c.resolved[id] = c.compose(&all)
+	return c.resolved[id]
+}
+
+// maxSources is how many sources an output may have by column. Beyond it they are only known by table.
+const maxSources = 50_000
+
+// compose returns a complete lineage in which only those temporary tables are left that are not known.
+func (c *composer) compose(l *graph.Lineage) *graph.Lineage {
+	result := &graph.Lineage{Complete: true}
+	var passed []*graph.Lineage
+	count := 0
+	expand := func(sources []graph.Source) (expanded []graph.Source) {
+		for _, s := range sources {
+			t := c.tables[s.Name.DataStore().ID()]
+			if t.treatment == ignore {
+				continue
+			}
+			if t.treatment == keep {
+				expanded = append(expanded, s)
+				continue
+			}
+			behind := c.lineageOf(t.name)
+			if behind == nil {
+				s.Name = t.name.Of(s.Name.Column)
+				expanded = append(expanded, s)
+				continue
+			}
+			if !slices.Contains(passed, behind) {
+				passed = append(passed, behind)
+			}
+			if s.Name.Column == "" || count > maxSources {
+				expanded = append(expanded, tablesIn(behind)...)
+			} else {
+				expanded = append(expanded, through(s, behind)...)
+			}
+		}
+		count += len(expanded)
+		return distinct(expanded)
+	}
+	for _, column := range l.Columns {
+		result.Columns = append(result.Columns, graph.ColumnLineage{Column: column.Column, Inputs: expand(column.Inputs)})
+	}
+	result.Inputs = expand(l.Inputs)
+	for _, behind := range passed {
+		result.Inputs = append(result.Inputs, behind.Inputs...)
+	}
+	named := tablesIn(result)
+	for _, behind := range passed { // a table of which no column gets through still decides how many rows there are
+		result.Inputs = append(result.Inputs, slices.DeleteFunc(tablesIn(behind), func(s graph.Source) bool { return slices.Contains(named, s) })...)
+	}
+	result.Inputs = distinct(result.Inputs)
+	return result
+}
+
+// through returns the sources of a temporary column, as sources of what is computed from it.
+func through(s graph.Source, behind *graph.Lineage) (sources []graph.Source) {
+	for _, column := range behind.Columns {
+		if !overlaps(column.Column, s.Name.Column) {
+			continue
+		}
+		for _, first := range column.Inputs {
+			next := graph.Source{Name: first.Name, Kinds: chain(first.Kinds, s.Kinds), Detail: cmp.Or(s.Detail, first.Detail)}
+			if next.Kinds&graph.DirectKinds != 0 {
+				next.Expression, next.Masking = cmp.Or(s.Expression, first.Expression), s.Masking || first.Masking
+				if s.Kinds&graph.DirectKinds == graph.Identity {
+					next.Expression = first.Expression
+				}
+			}
+			sources = append(sources, next)
+		}
+	}
+	return sources
+}
+
+// overlaps reports whether two paths are of one column, or one is a field of the other.
+func overlaps(a, b string) bool {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	return strings.EqualFold(a, b[:len(a)]) && (len(a) == len(b) || b[len(a)] == '.')
+}
+
+// chain returns the kinds of a flow that consists of two. It is direct only if both are, and then as strong as the stronger.
+func chain(first, second graph.Kinds) graph.Kinds {
+	if first == 0 || second == 0 {
+		return (first | second) &^ graph.DirectKinds
+	}
+	kinds := second &^ graph.DirectKinds
+	if second&graph.DirectKinds == 0 {
+		return kinds
+	}
+	if kinds |= first &^ graph.DirectKinds; first&graph.DirectKinds == 0 {
+		return kinds
+	}
+	for _, direct := range [...]graph.Kinds{graph.Aggregation, graph.Transformation} {
+		if (first|second)&direct != 0 {
+			return kinds | direct
+		}
+	}
+	return kinds | graph.Identity
+}
+
+// tablesIn returns the data stores of a lineage as sources.
+func tablesIn(l *graph.Lineage) (tables []graph.Source) {
+	l.EachSource(func(s *graph.Source) {
+		if table := (graph.Source{Name: s.Name.DataStore()}); len(tables) == 0 || tables[len(tables)-1] != table {
+			tables = append(tables, table)
+		}
+	})
+	return distinct(tables)
+}
+
+// distinct removes repeated sources.
+func distinct(sources []graph.Source) []graph.Source {
+	if len(sources) < 2 {
+		return sources
+	}
+	seen := make(map[graph.Source]bool, len(sources))
+	return slices.DeleteFunc(sources, func(s graph.Source) bool {
+		repeated := seen[s]
+		seen[s] = true
+		return repeated
+	})
+}

@@ -1,0 +1,162 @@
+package usage
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/codec"
+	"headwater/graph/view"
+	"headwater/ingest"
+)
+
+// A Read is what one query has read of one data store.
+type Read struct {
+	Time  time.Time
+	User  string
+	Table graph.Name
+	// Columns are in lower case. Partial is set if there may be others.
+	Columns []string
+	Partial bool
+	// Through is the view that the query names instead of the table, or empty.
+	Through string
+	// Tags are those for which the read is kept, as name or name=value.
+	Tags []string
+	// Statement has no values.
+	Statement string
+	// Position orders reads, the newest first.
+	Position string
+}
+
+func codeRead(c *codec.Coder, r *Read) {
+	nanoseconds := r.Time.UnixNano()
+	c.Int64(&nanoseconds)
+	r.Time = time.Unix(0, nanoseconds).UTC()
+	c.String(&r.User)
+	graph.CodeName(c, &r.Table)
+	codec.Strings(c, &r.Columns)
+	c.Bool(&r.Partial)
+	c.String(&r.Through)
+	codec.Strings(c, &r.Tags)
+	c.String(&r.Statement)
+}
+
+func compareReads(a, b Read) int { return strings.Compare(a.Position, b.Position) }
+
+// A Reader sums up the reads of one user of one data store.
+type Reader struct {
+	User  string
+	Table graph.Name
+	Tags  []string
+	Reads int
+	Last  time.Time
+}
+
+// Tags are patterns (see graph.Matches) of names of tags. Case is ignored.
+type Tags []string
+
+// Of returns the tags of a data store and of its columns that match, as name or name=value.
+func (t Tags) Of(facts *graph.Facts) (found []string) {
+	for _, tag := range facts.Tags {
+		if slices.ContainsFunc(t, func(pattern string) bool { return graph.Matches(strings.ToLower(pattern), strings.ToLower(tag.Name)) }) {
+			found = append(found, strings.TrimSuffix(tag.Name+"="+tag.Value, "="))
+		}
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+// maxStatement is how many bytes of a statement are kept with a read.
+const maxStatement = 2000
+
+// Keep stores a read on its own. query tells its query from others of that time.
+func Keep(s ingest.State, r Read, query uint64) {
+	if len(r.Statement) > maxStatement {
+		r.Statement = strings.ToValidUTF8(r.Statement[:maxStatement], "") + " …"
+	}
+	table := idKey(r.Table)
+	position := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, uint64(math.MaxInt64-r.Time.UnixNano())), query)
+	value, prefix := graph.Encode(nil, &r, codeRead), ingest.DayKey(readPrefix, r.Time)
+	s.Set(prefix+"t/"+table+"/"+string(position)+table, value)
+	s.Set(prefix+"u/"+userKey(r.User)+"/"+string(position)+table, value)
+}
+
+func userKey(user string) string {
+	hash := sha256.Sum256([]byte(strings.ToLower(user)))
+	return string(hash[:12])
+}
+
+// selects reports whether a question asks for a read, given the keys of its names.
+func (q *Question) selects(r *Read, tables []string) bool {
+	hasTag := func(tag string) bool {
+		name, _, _ := strings.Cut(tag, "=")
+		return strings.EqualFold(q.Tag, tag) || strings.EqualFold(q.Tag, name)
+	}
+	return !r.Time.Before(q.From) && r.Time.Before(q.To) && (len(tables) == 0 || slices.Contains(tables, idKey(r.Table))) &&
+		(q.Tag == "" || slices.ContainsFunc(r.Tags, hasTag))
+}
+
+func (s *Store) reads(ctx context.Context, q *Question, days []time.Time, a *Answer) error {
+	tables := idKeys(q.Names)
+	indexes := []string{"u/" + userKey(q.User) + "/"}
+	if q.User == "" {
+		indexes = nil
+		for _, table := range tables {
+			indexes = append(indexes, "t/"+table+"/")
+		}
+	}
+	readers := map[[2]string]*Reader{}
+	for _, t := range days {
+		for _, index := range indexes {
+			listed := 0
+			if err := s.scan(ctx, ingest.DayKey(readPrefix, t)+index, func(position string, value []byte) error {
+				r, err := graph.Decode(value, "read", codeRead)
+				if err != nil || !q.selects(&r, tables) {
+					return err
+				}
+				if r.Position = hex.EncodeToString([]byte(position)); listed <= q.First && r.Position > q.After {
+					a.Reads, listed = append(a.Reads, r), listed+1
+				}
+				a.Cut = !addReader(readers, &r) || a.Cut
+				return nil
+			}); err != nil {
+				return err
+			}
+			slices.SortFunc(a.Reads, compareReads)
+			a.Reads = a.Reads[:min(len(a.Reads), q.First+1)]
+		}
+	}
+	for _, r := range readers {
+		a.Readers = append(a.Readers, *r)
+	}
+	ids := make([]graph.ID, len(q.Names))
+	for i, n := range q.Names {
+		ids[i] = n.ID()
+	}
+	_, err := s.Graph.Nodes(ctx, ids, 0, func(n view.Node) error {
+		a.Tagged = a.Tagged || len(s.Tags.Of(&n.Facts)) > 0
+		return nil
+	})
+	return err
+}
+
+// addReader counts a read. It returns false if there are too many readers.
+func addReader(readers map[[2]string]*Reader, r *Read) bool {
+	key := [2]string{strings.ToLower(r.User), idKey(r.Table)}
+	reader := readers[key]
+	if reader == nil {
+		if len(readers) == MaxList {
+			return false
+		}
+		reader = &Reader{User: r.User, Table: r.Table, Tags: r.Tags, Last: r.Time} // the newest comes first
+		readers[key] = reader
+	}
+	reader.Reads++
+	return true
+}

@@ -1,0 +1,106 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"headwater/graph/view"
+	"headwater/ingest"
+	"headwater/ingest/audit"
+	"headwater/ingest/querylog"
+	"headwater/ingest/usage"
+)
+
+// A UsageConfig says what a region keeps of query logs.
+type UsageConfig struct {
+	UsageRetention Duration `yaml:"usageRetention"`
+	AuditRetention Duration `yaml:"auditRetention"`
+	// AuditTags has patterns, separated by commas.
+	AuditTags string `yaml:"auditTags"`
+}
+
+const defaultUsageRetention = Duration(90 * 24 * time.Hour)
+
+func defaultUsageConfig() UsageConfig {
+	return UsageConfig{UsageRetention: defaultUsageRetention, AuditRetention: defaultUsageRetention, AuditTags: "*"}
+}
+
+func (c *UsageConfig) settings() []setting {
+	return []setting{
+		{"usage-retention", "how long the counts of reads are kept, as a `duration`", &c.UsageRetention},
+		{"audit-retention", "how long the single reads of tagged tables are kept, as a `duration`", &c.AuditRetention},
+		{"audit-tags", "`tags` whose tables' reads are kept one by one, separated by commas; * at the end matches anything", (*Text)(&c.AuditTags)},
+	}
+}
+
+func (c *UsageConfig) check() error {
+	switch {
+	case c.UsageRetention <= 0:
+		return fmt.Errorf("usage-retention: must be positive, not %s", c.UsageRetention.String())
+	case c.AuditRetention <= 0:
+		return fmt.Errorf("audit-retention: must be positive, not %s", c.AuditRetention.String())
+	}
+	return nil
+}
+
+func (c *UsageConfig) retention() usage.Retention {
+	return usage.Retention{
+		Counts: time.Duration(cmp.Or(c.UsageRetention, defaultUsageRetention)), Reads: time.Duration(cmp.Or(c.AuditRetention, defaultUsageRetention)),
+	}
+}
+
+func (c *UsageConfig) tags() (patterns usage.Tags) {
+	for pattern := range strings.SplitSeq(c.AuditTags, ",") {
+		patterns = append(patterns, strings.TrimSpace(pattern))
+	}
+	return patterns
+}
+
+func (s *Region) newQueryDecoder() *audit.Decoder {
+	rules := s.config.NamingRules()
+	return audit.NewDecoder(audit.Options{
+		Region: s.config.Region, Graph: recoveredStore{s}, Retention: s.config.retention(), Tags: s.config.tags(),
+		Alias: rules.Resolve, Temporary: s.splicer.Rules.Match,
+	})
+}
+
+// acceptLog implements pull.AcceptLog.
+func (s *Region) acceptLog(ctx context.Context, records []querylog.Record) (problems []ingest.Problem, err error) {
+	decoded, now := make([]ingest.Decoded, len(records)), time.Now()
+	for i := range records {
+		decoded[i] = s.queries.Record(&records[i], now)
+	}
+	receipt, err := s.intake.Accept(ctx, decoded)
+	for _, d := range decoded {
+		if d.Fatal() {
+			problems = append(problems, ingest.Problem{Reason: d.Rejected[0].Error()})
+		}
+	}
+	if err != nil || receipt.Region == "" {
+		return problems, err
+	}
+	return problems, s.Node.WaitApplied(ctx, receipt) // so that a long log does not overload the region
+}
+
+// usage answers a question about usage.
+func (s *Region) usage(ctx context.Context, q usage.Question) (a usage.Answer, err error) {
+	v, err := s.Node.View(ctx, view.At{})
+	if err != nil {
+		return a, err
+	}
+	failed := s.Node.ReadState(func(state ingest.StateReader) {
+		store := usage.Store{Retention: s.config.retention(), Tags: s.config.tags(), State: state, Graph: v}
+		a, err = store.Answer(ctx, q, time.Now())
+	})
+	return a, errors.Join(err, failed, v.Close())
+}
+
+// usageForClient is usage for a client of the region itself.
+func (s *Region) usageForClient(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error) {
+	a, err := s.usage(ctx, q)
+	return a, nil, err
+}
