@@ -40,7 +40,7 @@ func tokensForRoles(t *testing.T) (file string, tokens map[string]string) {
 	return file, tokens
 }
 
-var columns = []string{"nobody", "reader", "producer", "editor", "monitor", "admin", "shared"}
+var columns = []string{"nobody", "reader", "producer", "editor", "monitor", "auditor", "admin", "shared"}
 
 // tableOf returns a line for each row with what may returns for each column.
 func tableOf(rows []string, may func(row, column string) string) string {
@@ -92,7 +92,7 @@ func routeTable(t *testing.T, s *router, tokens map[string]string) string {
 		if !ok {
 			method, path = http.MethodGet, pattern
 		}
-		path = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs").Replace(path)
+		path = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{format}", "queries").Replace(path)
 		if wildcard.MatchString(path) {
 			t.Fatalf("the test has no value for a wildcard in %s", pattern)
 		}
@@ -192,8 +192,8 @@ func TestRights(t *testing.T) {
 		for _, o := range []object{answer.Data.Schema.QueryType, answer.Data.Schema.MutationType, answer.Data.Schema.SubscriptionType} {
 			for _, f := range o.Fields {
 				fields = append(fields, o.Name+"."+f.Name)
-				// The cache serves answers to everybody who may read.
-				if o.Name == "Query" && fieldRights[o.Name+"."+f.Name] != access.Read {
+				// The cache serves answers to everybody who may read. TestReadsAreForAuditors shows that it has none of reads.
+				if o.Name == "Query" && f.Name != "reads" && fieldRights[o.Name+"."+f.Name] != access.Read {
 					t.Errorf("Query.%s needs another right than read", f.Name)
 				}
 			}

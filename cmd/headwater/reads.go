@@ -43,7 +43,7 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			if day, err := time.Parse(time.DateOnly, *to); err == nil {
 				v["to"] = day.AddDate(0, 0, 1)
 			}
-			return ask(ctx, connect(), out, *asJSON, readsQuery, v, &readsReport{})
+			return printAnswer(ctx, connect(), out, *asJSON, readsQuery, v, &readsReport{})
 		}
 	}
 }

@@ -61,8 +61,8 @@ func printTable(out io.Writer, header string, rows [][]any) error {
 // A report is an answer that can be printed.
 type report interface{ print(out io.Writer) error }
 
-// ask sends a query whose only field has the alias answer, and prints that.
-func ask(ctx context.Context, c client, out io.Writer, asJSON bool, query string, variables map[string]any, into report) error {
+// printAnswer sends a query whose only field has the alias answer, and prints that.
+func printAnswer(ctx context.Context, c client, out io.Writer, asJSON bool, query string, variables map[string]any, into report) error {
 	var data struct{ Answer json.RawMessage }
 	if err := c.graphql(ctx, query, variables, &data); err != nil {
 		return err
@@ -87,12 +87,12 @@ func usageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			switch {
 			case len(args) == 2:
 				v["of"] = map[string]any{"namespace": args[0], "name": args[1], "region": *region, "kind": "DATASTORE"}
-				return ask(ctx, connect(), out, *asJSON, usageQuery, v, &usageReport{})
+				return printAnswer(ctx, connect(), out, *asJSON, usageQuery, v, &usageReport{})
 			case len(args) != 1 || *region != "":
 			case args[0] == "views":
-				return ask(ctx, connect(), out, *asJSON, viewsQuery, v, &viewsReport{})
+				return printAnswer(ctx, connect(), out, *asJSON, viewsQuery, v, &viewsReport{})
 			case args[0] == "check":
-				return ask(ctx, connect(), out, *asJSON, checkQuery, v, &checkReport{})
+				return printAnswer(ctx, connect(), out, *asJSON, checkQuery, v, &checkReport{})
 			}
 			return errUsage
 		}

@@ -5305,7 +5305,7 @@ type Query {
     of: NodeRef
     "Only the reads that were kept for this tag, written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
     tag: String
-    "The beginning of the time range. Default: seven days before ` + "`" + `to` + "`" + `."
+    "The beginning of the time range. Default: seven days before ` + "`" + `to` + "`" + `, or without that, before today began in UTC."
     from: DateTime
     "Its end. Default: now."
     to: DateTime

@@ -60,6 +60,11 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete gaps { region reason } }
 	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete gaps { region reason } }
 	recentChanges(first: 1) { changes { node { id } time kind } complete gaps { region reason } }
+	usage(of: $ds) { from logged reads readsOfUnknownColumns users lastRead days { day reads } columns { path reads } complete gaps { region } }
+	reads(of: $ds) { from audited readers { user dataStore { id } tags reads lastRead } next complete gaps { region }
+		reads { time user dataStore { id } through tags columns allColumnsKnown statement } }
+	materializedViewUsage { from views { view { id } queries lastChosen } complete gaps { region } }
+	lineageCheck { from jobs unknownFolders disagreements { kind from { id } to { id } jobs job } complete gaps { region } }
 	serviceMap { services { service { id } handled { ...numbers } } dataStores { id } edges { from to use traffic { ...numbers } } complete gaps { region reason } }
 	regions { name healthy problem revision position lagSeconds
 		sources { name kind pulled lastAttempt lastSuccess error items problemCount problems { where line reason unread } } }

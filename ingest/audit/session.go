@@ -20,10 +20,11 @@ type session struct {
 	Steps []step `json:",omitempty"`
 }
 
-// A step is a statement, and the temporary tables that exist and depend on it, by the last part of their names.
+// A step is a statement that has written temporary tables.
 type step struct {
-	Text   string
-	Tables []string
+	Text string
+	// Written are these, and Tables those that exist and depend on it, both by the last part of their names.
+	Written, Tables []string
 }
 
 const (
@@ -73,7 +74,7 @@ func (s *session) script(of *statement) (text string, temporary []string) {
 	texts := slices.Clone(s.Context)
 	for _, earlier := range s.Steps {
 		if overlap(earlier.Tables, of.mentions) {
-			texts, temporary = append(texts, earlier.Text), append(temporary, earlier.Tables...)
+			texts, temporary = append(texts, earlier.Text), append(temporary, earlier.Written...)
 		}
 	}
 	return strings.Join(append(texts, of.text), ";\n"), temporary
@@ -110,7 +111,7 @@ func (s *session) add(done *statement) bool {
 		}
 	}
 	if s.Steps = slices.DeleteFunc(s.Steps, func(earlier step) bool { return len(earlier.Tables) == 0 }); len(written) > 0 && !repeated {
-		s.Steps = append(s.Steps, step{done.text, written})
+		s.Steps = append(s.Steps, step{done.text, written, slices.Clone(written)})
 	}
 	for i, kept := range slices.Backward(s.Steps) {
 		if size += len(kept.Text) + len(strings.Join(kept.Tables, "")); size > maxSessionBytes {

@@ -64,10 +64,13 @@ func (s *lines) next() (line, bool) {
 		}
 		break
 	}
+	if s.offset == l.offset {
+		return line{}, false
+	}
 	if s.count++; !l.tooLong {
 		l.text = strings.TrimRight(strings.TrimPrefix(text.String(), "\ufeff"), "\r\n")
 	}
-	return l, s.offset > l.offset
+	return l, true
 }
 
 // unread takes lines back, so that the first of them is the next.

@@ -34,7 +34,7 @@ func (c *composer) lineageOf(name graph.Name) *graph.Lineage {
 	var all graph.Lineage
 	for _, d := range t.writes {
 		for _, unknown := range d.Content.Reads { // it was not known when this was written
-			c.tables[unknown.Name.ID()] = temporaryTable{pass, unknown.Name}
+			c.tables[unknown.Name.ID()] = temporaryTable{treatment: pass, name: unknown.Name}
 		}
 		l := d.Content.Writes[0].Lineage
 		all.Columns, all.Inputs = append(all.Columns, l.Columns...), append(all.Inputs, l.Inputs...)

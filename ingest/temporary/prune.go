@@ -14,6 +14,9 @@ import (
 	"headwater/ingest"
 )
 
+// Origin is that of the reports which mark pruned tables as deleted.
+const Origin = "temporary"
+
 // A Survey counts what a graph has of the tables that rules match.
 type Survey struct {
 	// Tables counts those that reports name, whether they have been dropped or not. Examples are the first of them.
@@ -130,7 +133,8 @@ func (s *Splicer) prune(ctx context.Context, sink Sink, keys []graph.Key) error 
 	receipt, err := sink.Update(ctx, func(state ingest.State) (d ingest.Delivery, _ error) {
 		for _, key := range keys {
 			if v, ok := stored[key]; ok {
-				d.Events = append(d.Events, s.replacement(state, v))
+				derived := stored[graph.Key{Subject: key.Subject, Origin: graph.DerivedOrigin(key.Origin)}]
+				d.Events = append(d.Events, slices.Concat(s.replacement(state, v), s.deletions(v), s.deletions(derived)))
 			}
 		}
 		return d, nil
@@ -154,4 +158,18 @@ func (s *Splicer) replacement(state ingest.State, v plan.Version) []graph.Delta 
 		x.result = append(x.result, graph.Delta{Subject: d.Subject, Origin: d.Origin, State: graph.Deleting, Time: d.Time})
 	}
 	return x.result
+}
+
+// deletions returns the deltas that mark the temporary tables of a contribution as deleted: a name that was reported once stays a
+// node. v may be zero.
+func (s *Splicer) deletions(v plan.Version) (deltas []graph.Delta) {
+	if v.Content == nil {
+		return nil
+	}
+	last, _ := v.Record.LastEvents()
+	for _, t := range s.Rules.tablesOf(v.Content) {
+		gone := graph.Content{Writes: []graph.Dataset{{Name: t.key, Lifecycle: graph.LifecycleDrop}}}
+		deltas = append(deltas, graph.Delta{Subject: t.key, Origin: Origin, Time: last + 1, Content: gone})
+	}
+	return deltas
 }

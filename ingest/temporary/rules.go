@@ -110,6 +110,8 @@ type temporaryTable struct {
 	treatment treatment
 	// name is the one under which it is remembered: that of the table rather than of its folder.
 	name graph.Name
+	// key is the name under which it is in the set.
+	key graph.Name
 }
 
 // tablesOf returns the temporary tables of a content, or nil. A table's folder is temporary if the table is, and so is a table in a
@@ -120,16 +122,17 @@ func (rules Rules) tablesOf(c *graph.Content) (set tableSet) {
 			if set == nil {
 				set = tableSet{}
 			}
-			set[n.DataStore().ID()] = t
+			t.key = n
+			set[n.ID()] = t
 		}
 	}
 	for _, list := range [...][]graph.Dataset{c.Reads, c.Writes} {
 		for i := range list {
 			d := &list[i]
-			t := temporaryTable{rules.treat(d.Name), d.Name}
+			t := temporaryTable{treatment: rules.treat(d.Name), name: d.Name}
 			for _, a := range d.Aliases {
 				if a.From == d.Name {
-					t = temporaryTable{max(t.treatment, rules.treat(a.To)), a.To}
+					t = temporaryTable{treatment: max(t.treatment, rules.treat(a.To)), name: a.To}
 				}
 			}
 			if t.treatment == keep && d.Facts.Kind == Kind {
@@ -137,7 +140,7 @@ func (rules Rules) tablesOf(c *graph.Content) (set tableSet) {
 			}
 			add(d.Name, t)
 			add(t.name, t)
-			add(d.RenamedFrom, temporaryTable{rules.treat(d.RenamedFrom), d.RenamedFrom})
+			add(d.RenamedFrom, temporaryTable{treatment: rules.treat(d.RenamedFrom), name: d.RenamedFrom})
 		}
 	}
 	if len(rules) == 0 {
@@ -148,7 +151,7 @@ func (rules Rules) tablesOf(c *graph.Content) (set tableSet) {
 		c.Writes[i].Lineage.EachSource(func(s *graph.Source) {
 			if n := s.Name.DataStore(); n != last {
 				if last = n; set[n.ID()].treatment == keep {
-					add(n, temporaryTable{rules.treat(n), n})
+					add(n, temporaryTable{treatment: rules.treat(n), name: n})
 				}
 			}
 		})

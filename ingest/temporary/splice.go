@@ -41,7 +41,8 @@ func (s *Splicer) Concerns(deltas []graph.Delta) bool {
 
 // isReport reports whether a delta comes from a producer, and not from a person or the region.
 func isReport(d *graph.Delta) bool {
-	return d.Task == graph.Report && graph.System(d.Origin) != "declared"
+	system := graph.System(d.Origin)
+	return d.Task == graph.Report && system != "declared" && system != Origin
 }
 
 // continuesRun reports whether an event may leave temporary tables to an earlier one of its run.

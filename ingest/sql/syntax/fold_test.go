@@ -1,0 +1,19 @@
+package syntax
+
+import "testing"
+
+func TestFoldLiterals(t *testing.T) {
+	for text, want := range map[string]string{
+		"select a, 7 from t where b = 'ann' and c in (1, 2) -- ann":  "select a, 0 from t where b = '?' and c in ('?')",
+		"select f(a, 7), b from t group by 1, g(b, 7), 2 limit 7, 7": "select f(a, 0), b from t group by 1, g(b, 0), 2 limit 0, 0",
+		"select cast(7 as decimal(10, 2)), date '2026-01-01'":        "select cast(0 as decimal(10, 2)), date '?'",
+		"copy t from '/data/t.csv' delimiter ';'":                    "copy t from '/data/t.csv' delimiter '?'",
+		"select trim('x' from 'ann'), * from read_csv('s3://b/k')":   "select trim('?' from '?'), * from read_csv('s3://b/k')",
+		"set search_path = 'eu', public":                             "set search_path = 'eu', public",
+		"alter user ann password 'secret'":                           "alter user ann password '?'",
+	} {
+		if got := FoldLiterals(text, Lookup("postgres")); got != want {
+			t.Errorf("%s\ngot  %s\nwant %s", text, got, want)
+		}
+	}
+}
