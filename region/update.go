@@ -50,7 +50,7 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 
 // ReadState calls f with the state as it has been committed. It waits for no transaction.
 func (n *Node) ReadState(f func(ingest.StateReader)) error {
-	state := n.log.Begin()
+	state := n.log.BeginReading()
 	f(state)
 	return state.Err()
 }

@@ -65,6 +65,6 @@ func findLogs(paths []string) (files, skipped []string, err error) {
 // apply makes a load read its files as logs, if they are.
 func (o *logOptions) apply(load *source.LoadOptions) {
 	if o.Format != "" {
-		load.Split, load.BatchEvents = source.SplitLog(o.Options), source.LogBatch
+		load.ReadLogs(o.Options)
 	}
 }

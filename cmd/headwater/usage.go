@@ -9,6 +9,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
+
+	"headwater/ingest/usage"
 )
 
 // A coverage is what all answers about usage say about themselves.
@@ -123,7 +125,11 @@ func (r *usageReport) print(out io.Writer) error {
 		_, err := fmt.Fprintf(out, "not known: no query log covers it %s\n", r.since())
 		return err
 	}
-	fmt.Fprintf(out, "%d reads by %d users %s; logs cover %d days", r.Reads, r.Users, r.since(), len(r.Days))
+	about := ""
+	if r.Users >= usage.ExactUsers {
+		about = "about "
+	}
+	fmt.Fprintf(out, "%d reads by %s%d users %s; logs cover %d days", r.Reads, about, r.Users, r.since(), len(r.Days))
 	if r.Reads > 0 {
 		fmt.Fprintf(out, "; last at %s", r.LastRead.Format(time.RFC3339))
 	}

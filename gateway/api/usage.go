@@ -93,7 +93,7 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 		all.Add(a.Days[day])
 		u.Days = append(u.Days, &DayUsage{Day: day, Reads: a.Days[day].Reads})
 	}
-	u.Reads, u.ReadsOfUnknownColumns, u.Users, u.LastRead = all.Reads, all.Partial, len(all.Users), formatNanoseconds(all.Last)
+	u.Reads, u.ReadsOfUnknownColumns, u.Users, u.LastRead = all.Reads, all.Partial, all.Users(), formatNanoseconds(all.Last)
 	spelled := map[string]string{}
 	for _, field := range a.node.Facts.Columns {
 		spelled[strings.ToLower(field.Path)] = field.Path

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -40,6 +41,8 @@ type statementKey struct {
 type analysis struct {
 	statements []*statement
 	schemas    map[graph.Name][]string
+	// checked is 1 more than the last revision that had these schemas.
+	checked atomic.Uint64
 }
 
 // The cache starts over when it has more than this. An analysis takes about as many bytes as analysisSize says.
@@ -147,7 +150,8 @@ func (d *Decoder) statements(in database, text string) []*statement {
 	d.cache.mu.Lock()
 	a := d.cache.statements[key]
 	d.cache.mu.Unlock()
-	if a != nil && c.hasSchemas(a.schemas) {
+	if a != nil && (a.checked.Load() == c.revision+1 || c.hasSchemas(a.schemas)) {
+		a.checked.Store(c.revision + 1)
 		return a.statements
 	}
 	a = c.analyze(in, text)

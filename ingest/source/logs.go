@@ -17,7 +17,7 @@ import (
 type RecordDecoder func(r *querylog.Record, now time.Time) ingest.Decoded
 
 // LogBatch is how many records of a log are appended at a time.
-const LogBatch = 2000
+const LogBatch = 10_000
 
 // Logs returns the handler of POST, with a part of a log, for paths with {format}. The parameters of the URL are querylog.Options.
 // In its response, an index is the number of a line.
@@ -86,9 +86,13 @@ func LogDecoder(o querylog.Options, decode RecordDecoder) func(context.Context, 
 	}
 }
 
-// SplitLog returns LoadOptions.Split for files of a log.
-func SplitLog(o querylog.Options) func(string, io.Reader, func(RawEvent) error, func(*SyntaxError) error) error {
-	return func(file string, in io.Reader, emit func(RawEvent) error, bad func(*SyntaxError) error) error {
+// logBatchBytes limits a batch of records of a log. The larger it is, the more of its reads are counted with one write.
+const logBatchBytes = 8 << 20
+
+// ReadLogs makes a load read its files as logs.
+func (load *LoadOptions) ReadLogs(o querylog.Options) {
+	load.BatchEvents, load.BatchBytes = LogBatch, logBatchBytes
+	load.Split = func(file string, in io.Reader, emit func(RawEvent) error, bad func(*SyntaxError) error) error {
 		index := -1
 		err := querylog.Read(in, o, func(r querylog.Record) error {
 			if r.Fault != "" {

@@ -1,9 +1,12 @@
 package usage
 
 import (
+	"bytes"
 	"context"
-	"hash/crc32"
+	"encoding/binary"
+	"math"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -19,8 +22,8 @@ type Count struct {
 	Reads, Partial int
 	// Last is the time of the last one, in nanoseconds since 1970.
 	Last int64
-	// Users has the hashes of their users, sorted; at most MaxUsers for a day.
-	Users []uint32
+	// UserHashes has the smallest hashes of their users, sorted: at most ExactUsers, of four bytes each.
+	UserHashes []byte
 	// Columns are sorted by their paths, which are in lower case.
 	Columns []ColumnCount
 }
@@ -31,17 +34,30 @@ type ColumnCount struct {
 	Reads int
 }
 
-// The limits of the count of a day.
-const (
-	MaxUsers   = 1000
-	maxColumns = 2000
-)
+// maxColumns limits the columns of a day's count.
+const maxColumns = 2000
+
+// ExactUsers is up to how many users are counted exactly. A count is rewritten with each batch of a log, so it has to stay small.
+const ExactUsers = 64
+
+const hashSize = 4
+
+// Users returns the number of users. From ExactUsers on, it is estimated by how close the smallest hashes are to 0, with a standard
+// error of 13%.
+func (c *Count) Users() int {
+	kept := len(c.UserHashes) / hashSize
+	if kept < ExactUsers {
+		return kept
+	}
+	largest := float64(binary.BigEndian.Uint32(c.UserHashes[(kept-1)*hashSize:]))
+	return max(ExactUsers, min(c.Reads, int(float64(kept-1)*math.MaxUint32/largest)))
+}
 
 func codeCount(c *codec.Coder, v *Count) {
 	c.Int(&v.Reads)
 	c.Int(&v.Partial)
 	c.Int64(&v.Last)
-	codec.List(c, &v.Users, 1, codec.Small[uint32])
+	c.Bytes(&v.UserHashes)
 	codec.List(c, &v.Columns, 2, func(c *codec.Coder, column *ColumnCount) {
 		c.String(&column.Path)
 		c.Int(&column.Reads)
@@ -51,9 +67,11 @@ func codeCount(c *codec.Coder, v *Count) {
 // Add adds another count.
 func (c *Count) Add(o *Count) {
 	c.Reads, c.Partial, c.Last = c.Reads+o.Reads, c.Partial+o.Partial, max(c.Last, o.Last)
-	for _, user := range o.Users {
-		if i, found := slices.BinarySearch(c.Users, user); !found {
-			c.Users = slices.Insert(c.Users, i, user)
+	for user := range slices.Chunk(o.UserHashes, hashSize) {
+		i, found := sort.Find(len(c.UserHashes)/hashSize, func(i int) int { return bytes.Compare(user, c.UserHashes[i*hashSize:][:hashSize]) })
+		if !found && i < ExactUsers {
+			c.UserHashes = slices.Concat(c.UserHashes[:i*hashSize], user, c.UserHashes[i*hashSize:]) // it may be a part of a stored value
+			c.UserHashes = c.UserHashes[:min(len(c.UserHashes), ExactUsers*hashSize)]
 		}
 	}
 	for _, column := range o.Columns {
@@ -81,8 +99,8 @@ func Record(s ingest.State, r *Read) (first bool) {
 		count, _ = graph.Decode(stored, "count", codeCount) // a damaged one begins again; queries report it until then
 	}
 	one := Count{Reads: 1, Last: r.Time.UnixNano()}
-	if r.User != "" && len(count.Users) < MaxUsers {
-		one.Users = []uint32{crc32.ChecksumIEEE([]byte(strings.ToLower(r.User)))}
+	if r.User != "" {
+		one.UserHashes = []byte(userKey(r.User)[:hashSize])
 	}
 	if r.Partial || len(count.Columns) > maxColumns {
 		one.Partial = 1

@@ -37,8 +37,9 @@ func (r *suite) queryLog(ctx context.Context) error {
 				return err
 			}
 			began := time.Now()
-			split := source.SplitLog(querylog.Options{Format: "postgres", Namespace: logNamespace})
-			p, err := source.Load(ctx, []string{file}, source.LoadOptions{Server: s.URL, Wait: true, Split: split, BatchEvents: source.LogBatch})
+			o := source.LoadOptions{Server: s.URL, Wait: true}
+			o.ReadLogs(querylog.Options{Format: "postgres", Namespace: logNamespace})
+			p, err := source.Load(ctx, []string{file}, o)
 			if err == nil && (p.Sent != logLines || p.Warned > 0) {
 				err = fmt.Errorf("%d lines were accepted, %d with warnings", p.Sent, p.Warned)
 			}

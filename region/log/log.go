@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/graph"
@@ -67,6 +68,8 @@ type Log struct {
 	timelines []timeline
 	positions positions
 
+	stateCache stateCache
+
 	buffers sync.Pool // of *[]byte, for the binary form of requests
 }
 
@@ -95,7 +98,12 @@ func Open(dir string, o Options) (*Log, error) {
 	if o.Log == nil {
 		o.Log = slog.Default()
 	}
-	db, err := disk.Open(dir, &pebble.Options{FS: o.FS, MemTableSize: 32 << 20}, o.Log)
+	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
+	options := &pebble.Options{FS: o.FS, MemTableSize: 32 << 20, CacheSize: 128 << 20}
+	for i := range options.Levels {
+		options.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
+	}
+	db, err := disk.Open(dir, options, o.Log)
 	if err != nil {
 		return nil, fmt.Errorf("open log in %s: %w", dir, err)
 	}

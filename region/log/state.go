@@ -19,22 +19,23 @@ const statePrefix = "S"
 // as a part of a [Delivery]. They are stored in that entry too, so a copy of the log makes them as well. Making them twice is the
 // same as making them once.
 //
-// A Txn sees its own changes and all that have been committed. It must not be used concurrently, and the caller sees to it that
-// only one at a time makes changes.
+// A Txn sees its own changes and all that have been committed. It must not be used concurrently.
 type Txn struct {
 	log *Log
 	// deleted are ranges of keys. set has what was stored after that, with nil for a deleted key.
 	deleted [][2]string
 	set     map[string][]byte
-	// read caches stored values, with nil for missing ones: the messages of a batch ask for the same keys again and again.
-	read map[string][]byte
-	err  error
+	cache   *stateCache
+	err     error
 	// acquired is set while the database is.
 	acquired bool
 }
 
-// Begin returns a transaction. It needs no closing.
-func (l *Log) Begin() *Txn { return &Txn{log: l, set: map[string][]byte{}, read: map[string][]byte{}} }
+// Begin returns a transaction. It needs no closing, but the one before must have been appended or abandoned.
+func (l *Log) Begin() *Txn { return &Txn{log: l, set: map[string][]byte{}, cache: &l.stateCache} }
+
+// BeginReading returns a transaction that is only read, and may run beside others.
+func (l *Log) BeginReading() *Txn { return &Txn{log: l, cache: &stateCache{}} }
 
 // Err returns the first error of reading.
 func (t *Txn) Err() error { return t.err }
@@ -51,13 +52,15 @@ func (t *Txn) Get(key string) []byte {
 	if value, ok := t.set[key]; ok || t.err != nil || t.inDeletedRange(key) {
 		return value
 	}
-	value, ok := t.read[key]
+	value, ok := t.cache.get(key)
 	if !ok {
 		t.withDB(func() (err error) {
 			value, err = t.log.getAcquired([]byte(statePrefix + key))
 			return err
 		})
-		t.read[key] = value
+		if t.err == nil {
+			t.cache.put(key, value)
+		}
 	}
 	return value
 }

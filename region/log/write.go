@@ -80,6 +80,9 @@ func (l *Log) AppendDelivery(ctx context.Context, d Delivery) (uint64, error) {
 	l.mu.Unlock()
 	l.wakeWriter()
 	<-r.done
+	if d.State.Changed() {
+		l.stateCache.update(d.State, r.err)
+	}
 	return r.last, r.err
 }
 
