@@ -1,0 +1,195 @@
+package atlas
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+)
+
+// A run is one execution of a process, or its definition if it has no ID.
+type run struct {
+	name       graph.Name
+	origin, id string
+	// ended is in milliseconds since 1970, or 0 if the entity does not say.
+	ended   int64
+	content graph.Content
+	// reportedAs identifies the entity if the name does not follow from its qualified name.
+	reportedAs string
+	// live are the tables among the data sets that are neither temporary nor deleted.
+	live []graph.Name
+}
+
+// readProcesses reads the processes of a message, with their executions and the lineage of their columns.
+func (b *builder) readProcesses() {
+	executions, lineages := map[*entity]*entity{}, map[*entity][]*entity{}
+	var processes []*entity
+	for _, e := range b.list {
+		of := b.ref(e, "process", "query")
+		switch role := e.role(); {
+		case e.deleted:
+		case role == process:
+			processes = append(processes, e)
+		case role == execution && of != nil:
+			if last := executions[of]; last == nil || millis(e.attributes["endTime"]) >= millis(last.attributes["endTime"]) {
+				executions[of] = e
+			}
+		case role == columnLineage && of != nil && of.defined:
+			lineages[of] = append(lineages[of], e)
+		case role == columnLineage:
+			processes = append(processes, e)
+		}
+	}
+	// Spark's processes list their lineages, which need not refer back.
+	for _, p := range processes {
+		for _, e := range b.refs(p, "columnLineages") {
+			if e.defined && !e.deleted && b.ref(e, "process", "query") == nil {
+				lineages[p], b.used[e] = append(lineages[p], e), true
+			}
+		}
+	}
+	for _, p := range processes {
+		if !b.used[p] {
+			b.readProcess(p, cmp.Or(executions[p], p), lineages[p])
+		}
+	}
+}
+
+// A runBuilder collects the inputs and outputs of a run.
+type runBuilder struct {
+	*builder
+	run
+	// cluster is that of the last data set which has one.
+	cluster  string
+	hasPaths bool
+	// outputDeleted is when the first output was deleted, or 0.
+	outputDeleted int64
+}
+
+func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
+	r := runBuilder{builder: b, run: run{origin: Origin}}
+	inputs, outputs := r.dataSets(p, "inputs"), r.dataSets(p, "outputs")
+	if len(inputs)+len(outputs) == 0 {
+		return // it must not replace what an earlier message has reported
+	}
+	r.addColumns(p, inputs, outputs)
+	for _, e := range lineages {
+		r.addColumns(e, r.dataSets(e, "inputs"), r.dataSets(e, "outputs"))
+	}
+
+	info, named := types[p.typeName], false
+	if r.name, named = b.Clusters.process(p.typeName, p.qualifiedName()); !named {
+		verb := cmp.Or(p.text("operationType"), info.scheme, p.typeName)
+		r.name = b.Clusters.processByData(verb, cmp.Or(p.text("clusterName"), r.cluster), inputs, outputs)
+		r.reportedAs = processIdentity(p)
+	}
+	if r.name.Region = b.region; !b.check(p, r.name) {
+		return
+	}
+	c := &r.content
+	c.Facts = graph.Facts{
+		Kind: strings.ToUpper(strings.TrimSuffix(p.typeName, "_process")), Description: p.text("userDescription", "description"), Tags: p.tags,
+	}
+	if owner := p.text("owner"); owner != "" {
+		c.Facts.Owners = []string{owner}
+	}
+	if c.SQL = queryOf(p, execution); c.SQL != "" {
+		c.Dialect = info.scheme
+	}
+	for i := range c.Writes {
+		switch w := &c.Writes[i]; {
+		case r.hasPaths:
+			// Nothing is derived. The SQL has paths in lower case and without their file system, so they would be other nodes.
+			w.Lineage = cmp.Or(w.Lineage, &graph.Lineage{})
+		case w.Lineage != nil:
+			w.Lineage.BySQL = c.SQL != "" // for the columns that the hook leaves out, and for joins and filters
+		}
+	}
+
+	r.ended = cmp.Or(millis(execution.attributes["endTime"]), p.updated)
+	if r.outputDeleted > 0 { // a later write would bring it back
+		r.ended = max(1, min(r.ended, r.outputDeleted-1))
+	}
+	r.id = cmp.Or(execution.text("queryId"), p.text("queryId"))
+	switch id, ok := p.attributes["executionId"]; {
+	case r.id != "" || info.role != process:
+	case ok && id != nil:
+		r.id = fmt.Sprintf("%s-%s", p.qualifiedName(), strings.Trim(string(marshal(id)), `"`))
+	case r.ended > 0:
+		r.id = fmt.Sprint(r.ended)
+	}
+	b.runs = append(b.runs, r.run)
+}
+
+func processIdentity(p *entity) string { return digest(p.typeName + " " + p.qualifiedName()) }
+
+func queryOf(p, execution *entity) string {
+	query := cmp.Or(execution.text("queryText"), p.text("queryText"))
+	if recent := elements(p.attributes["recentQueries"]); query == "" && len(recent) > 0 {
+		query, _ = recent[len(recent)-1].(string)
+	}
+	return query
+}
+
+// dataSets returns the inputs or the outputs of an entity, and adds their data stores to those of the run.
+func (r *runBuilder) dataSets(p *entity, attribute string) (names []graph.Name) {
+	list := &r.content.Reads
+	if attribute == "outputs" {
+		list = &r.content.Writes
+	}
+	for _, e := range r.refs(p, attribute) {
+		n := r.nameOf(e)
+		if n.Column != "" && e.deleted || e.role() == database || !r.check(e, n) {
+			continue
+		}
+		names, r.used[e] = append(names, n), true
+		if n = n.DataStore(); indexOf(*list, n) >= 0 {
+			continue
+		}
+		d := graph.Dataset{Name: n}
+		switch {
+		case isTemporary(e, n):
+			d.Facts.Kind, d.SQLName = temporaryKind, session.ReplaceAllString(n.Name, "")
+		case e.role() == path:
+			r.hasPaths = true
+		case !e.deleted:
+			r.live = append(r.live, n)
+		}
+		if e.deleted && e.updated > 0 && attribute == "outputs" {
+			r.outputDeleted = min(cmp.Or(r.outputDeleted, e.updated), e.updated)
+		}
+		if _, cluster := cutCluster(e.qualifiedName()); cluster != "" && !strings.Contains(cluster, "/") && e.role() != unknown {
+			r.cluster = cluster
+		}
+		*list = append(*list, d)
+	}
+	return names
+}
+
+func indexOf(list []graph.Dataset, n graph.Name) int {
+	return slices.IndexFunc(list, func(d graph.Dataset) bool { return d.Name == n })
+}
+
+// dependencyKinds has the kinds of flows by the dependency types of Hive. Others, such as Impala's PROJECTION, do not say whether
+// the value is changed.
+var dependencyKinds = map[string]graph.Kinds{"SIMPLE": graph.Identity, "EXPRESSION": graph.Transformation, "SCRIPT": graph.Transformation}
+
+// addColumns adds flows from all inputs of an entity to those of its outputs that are columns.
+func (r *runBuilder) addColumns(e *entity, inputs, outputs []graph.Name) {
+	var sources []graph.Source
+	for _, n := range inputs {
+		sources = append(sources, graph.Source{
+			Name: n, Kinds: dependencyKinds[e.text("depenendencyType", "dependencyType")], Expression: e.text("expression"),
+		})
+	}
+	for _, n := range outputs {
+		if n.Column == "" || len(sources) == 0 {
+			continue
+		}
+		w := &r.content.Writes[indexOf(r.content.Writes, n.DataStore())]
+		w.Lineage = cmp.Or(w.Lineage, &graph.Lineage{})
+		w.Lineage.Columns = append(w.Lineage.Columns, graph.ColumnLineage{Column: n.Column, Inputs: slices.Clone(sources)})
+	}
+}
