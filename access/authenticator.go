@@ -50,6 +50,19 @@ func (a *Authenticator) Identify(r *http.Request) (*Identity, error) {
 	if !strings.EqualFold(scheme, "Bearer") {
 		return nil, Refuse(ErrUnauthenticated, "the Authorization header must be Bearer TOKEN")
 	}
+	return a.identifyToken(r, token)
+}
+
+// IdentifyBasic is like Identify, but also takes a token as the password of Basic authentication, whatever the user is. It is for
+// the clients of other systems' APIs. Other routes must not use it: browsers send such credentials without being asked.
+func (a *Authenticator) IdentifyBasic(r *http.Request) (*Identity, error) {
+	if _, password, ok := r.BasicAuth(); ok && !a.Open {
+		return a.identifyToken(r, password)
+	}
+	return a.Identify(r)
+}
+
+func (a *Authenticator) identifyToken(r *http.Request, token string) (*Identity, error) {
 	i, err := a.byToken(r, strings.TrimSpace(token))
 	switch {
 	case errors.Is(err, errUnavailable):

@@ -47,6 +47,8 @@ type RegionConfig struct {
 	FromKafka  KafkaSources `yaml:"fromKafka"`
 	KafkaGroup string       `yaml:"kafkaGroup"`
 	TraceTopic string       `yaml:"traceTopic"`
+	// AtlasClusters has the namespaces of the clusters in Atlas' qualified names.
+	AtlasClusters AtlasClusters `yaml:"atlasClusters"`
 	// Sources are pulled periodically.
 	Sources []SourceConfig `yaml:"sources"`
 	// Aliases become region.AliasRules, Naming becomes region.NamingRules, JobNames becomes jobname.Rules, and SQL becomes
@@ -176,6 +178,7 @@ func (c *RegionConfig) settings() []setting {
 		{"trace-expiry", "how long the flows of applications stay that no trace shows any more, as a `duration`", &c.TraceExpiry},
 		{"from-kafka", "read events from Kafka, as `BROKERS/TOPIC`, like kafka-1:9092,kafka-2:9092/lineage, or a log with ?log=FORMAT&namespace=… after it; can be repeated", &c.FromKafka},
 		{"kafka-group", "consumer `group` that reads these events; each region needs its own (default: headwater-REGION-TOPIC)", (*Text)(&c.KafkaGroup)},
+		c.AtlasClusters.setting(),
 		{"trace-kafka", "Kafka `brokers` to read OTLP traces from, as host:port separated by commas", (*Text)(&c.TraceKafka)},
 		{"trace-topic", "`topic` of the traces in Kafka, with messages in OTLP protobuf or JSON", (*Text)(&c.TraceTopic)},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},

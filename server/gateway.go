@@ -133,6 +133,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	members := s.Gateway.MembersHandler(authorOf)
 	s.router.handle("GET "+gateway.MembersPath, access.Read, members)
 	s.router.handle("POST "+gateway.MembersPath, access.Edit, members)
+	s.routeAtlas()
 	s.router.handle("/metrics", access.Observe, s.metrics.handler())
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	s.router.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, _ *http.Request) {

@@ -27,6 +27,8 @@ type GatewayConfig struct {
 	Patience      Duration  `yaml:"patience"`
 	LogLevel      string    `yaml:"logLevel"`
 
+	AtlasClusters AtlasClusters `yaml:"atlasClusters"`
+
 	KafkaConfig   `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
@@ -52,6 +54,7 @@ func (c *GatewayConfig) settings() []setting {
 		{"timeout", "time limit of a query, as a `duration`", &c.Timeout},
 		originsSetting(&c.AllowOrigin),
 		introspectionSetting(&c.Introspection),
+		c.AtlasClusters.setting(),
 		{"patience", "how long to wait for a region, as a `duration`, before it becomes a gap in the answer", &c.Patience},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
 	}...)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"headwater/access"
+	"headwater/gateway/atlasapi"
 	"headwater/graph"
 	"headwater/member"
 )
@@ -47,7 +48,11 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				return
 			}
 		default:
-			who, err := s.auth.Identify(r)
+			identify := s.auth.Identify
+			if strings.Contains(pattern, atlasapi.Prefix) {
+				identify = s.auth.IdentifyBasic
+			}
+			who, err := identify(r)
 			if err == nil {
 				err = checkRight(who, needs)
 			}
@@ -84,6 +89,9 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 		w.Header().Set("Content-Type", "application/grpc")
 		w.Header().Set("Grpc-Status", grpc)
 		w.Header().Set("Grpc-Message", url.PathEscape(err.Error()))
+		return
+	case strings.HasPrefix(r.URL.Path, atlasapi.Prefix):
+		atlasapi.WriteError(w, status, err.Error())
 		return
 	case r.URL.Path == "/graphql":
 		body = map[string]any{"errors": []any{map[string]any{"message": err.Error(), "extensions": map[string]string{"code": code}}}, "data": nil}
