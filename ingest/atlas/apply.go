@@ -28,8 +28,8 @@ const (
 //  1. Reports have the time of their message, so a message that is late or repeated does not undo a newer one. It changes no
 //     description.
 //  2. Messages of the same millisecond, and those without a time, count in the order of their arrival.
-//  3. The state changes only for data stores that the deltas change. So if a token may not change one, the transaction is refused.
-//     That is why the inputs of a process are described under inputOrigin, without the state.
+//  3. The inputs of a process are described under inputOrigin, without the state. A token that may not change them has these deltas
+//     left out rather than the transaction refused, and what it has sent must not surface with a later report.
 type applier struct {
 	*notification
 	state ingest.State
@@ -58,7 +58,7 @@ func (n *notification) apply(s ingest.State) ingest.Decoded {
 		case c.action == dropDatabase:
 			a.dropDatabase(c)
 		case c.temporary: // the processes that use it report it
-		case len(n.runs) > 0 && !written[c.name.ID()] && c.from.IsZero():
+		case len(n.runs) > 0 && !written[c.name.ID()]:
 			a.describeInput(c)
 		default:
 			a.describe(c)
@@ -263,6 +263,9 @@ func (a *applier) report(r run) {
 		d.State = graph.Completed
 	}
 	a.result.Deltas = append(a.result.Deltas, d)
+	if r.definesView {
+		a.retract(r.name, viewOrigin, d.Time)
+	}
 	for _, n := range r.live { // so that they are deleted with their database
 		if a.state.Get(tableKey(n)) == nil {
 			a.save(n, &description{Seen: min(d.Time, a.timeOf(0))})

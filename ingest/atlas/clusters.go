@@ -164,7 +164,10 @@ func (l Clusters) Entity(n graph.Name, kind string) (typeName, qualifiedName str
 		return scheme + "_table", n.Name + at
 	case scheme == kafkaScheme:
 		return "kafka_topic", n.Name + at
-	case scheme == hdfsScheme && !strings.Contains(at, "://"):
+	case scheme == hdfsScheme && strings.HasPrefix(n.Name, "/") && !strings.Contains(n.Name, "@"):
+		if !slices.ContainsFunc(l, func(c Cluster) bool { return c.Namespace == n.Namespace }) {
+			at = "" // the cluster is not known, and the URL does not need it
+		}
 		return "hdfs_path", n.Namespace + n.Name + at
 	}
 	return "DataSet", n.Name + "@" + n.Namespace
@@ -193,6 +196,9 @@ func (l Clusters) Names(typeName, qualifiedName string) (names []graph.Name) {
 		}
 		switch {
 		case info.role == column: // the path of a nested column has dots, too
+			if info.scheme == rdbmsScheme { // a namespace such as bigquery looks like a cluster
+				withColumns('.')
+			}
 			n.Namespace = l.namespace(info.scheme, n.Namespace)
 			withColumns('.')
 		case typeName == "Column":
@@ -202,7 +208,7 @@ func (l Clusters) Names(typeName, qualifiedName string) (names []graph.Name) {
 			names = append(names, n)
 		case typeName == "DataSet":
 			names = append(names, n, l.DataStore("hive_table", qualifiedName), l.DataStore("kafka_topic", qualifiedName))
-		case info.role == table && strings.Contains(n.Namespace, "://"):
+		case info.role == table && (info.scheme == rdbmsScheme || strings.Contains(n.Namespace, "://")):
 			names = append(names, n)
 		}
 	}

@@ -134,7 +134,7 @@ func (b *builder) readEntities(m object) {
 			if main[e] && !e.has("hiveDb") || len(e.tags) > 0 {
 				b.readTable(e)
 			}
-		case role == ddl && !b.imported:
+		case role == ddl && !b.imported && len(b.runs) == 0:
 			b.readDDL(e)
 		case role == column && !b.used[e]:
 			b.readColumn(e, e)

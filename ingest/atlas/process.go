@@ -18,6 +18,8 @@ type run struct {
 	content graph.Content
 	// reportedAs identifies the entity if the name does not follow from its qualified name.
 	reportedAs string
+	// definesView is set if the run creates or alters a view. It replaces the report of that view's query.
+	definesView bool
 	// live are the tables among the data sets that are neither temporary nor deleted.
 	live []graph.Name
 }
@@ -108,6 +110,7 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 		}
 	}
 
+	r.definesView = strings.Contains(p.text("operationType"), "VIEW")
 	r.ended = cmp.Or(millis(execution.attributes["endTime"]), p.updated)
 	if r.outputDeleted > 0 { // a later write would bring it back
 		r.ended = max(1, min(r.ended, r.outputDeleted-1))

@@ -46,11 +46,15 @@ func Read(ctx context.Context, in io.Reader, to Receiver) (err error) {
 		return fmt.Errorf("read an export of Atlas: %w", err)
 	}
 	defer func() { err = errors.Join(err, x.close()) }()
-	r := reader{index: x, to: to, source: &recordingReader{in: in}}
+	r, whole := reader{index: x, source: &recordingReader{in: in}}, true
+	r.fault = func(reason string) error {
+		whole = false
+		return to.Fault(reason)
+	}
 	if err := r.readEntries(ctx); err != nil {
 		return err
 	}
-	return x.messages(ctx, to)
+	return x.messages(ctx, to, whole)
 }
 
 // A recordingReader keeps the error of its source, which is no fault of the archive.
@@ -70,7 +74,7 @@ func (r *recordingReader) Read(p []byte) (int, error) {
 // A reader fills an index.
 type reader struct {
 	*index
-	to     Receiver
+	fault  func(reason string) error
 	source *recordingReader
 	// isExport is set once an entry has shown that the zip file comes from Atlas.
 	isExport bool
@@ -94,11 +98,11 @@ func (r *reader) readEntries(ctx context.Context) error {
 		case err == io.EOF:
 			return r.checkWhole()
 		case errors.Is(err, io.ErrUnexpectedEOF):
-			return r.to.Fault(fmt.Sprintf("the archive is cut after %d entries; only these are loaded, so export it again", entries))
+			return r.fault(fmt.Sprintf("the archive is cut after %d entries; only these are loaded, so export it again", entries))
 		case err != nil:
-			return r.to.Fault(fmt.Sprintf("the archive is damaged at entry %d %.200q: %v; only those before are loaded", entries+1, name, err))
+			return r.fault(fmt.Sprintf("the archive is damaged at entry %d %.200q: %v; only those before are loaded", entries+1, name, err))
 		case invalid != nil:
-			if err := r.to.Fault(fmt.Sprintf("entry %.200q of the archive: %v", name, invalid)); err != nil {
+			if err := r.fault(fmt.Sprintf("entry %.200q of the archive: %v", name, invalid)); err != nil {
 				return err
 			}
 		}
@@ -108,13 +112,13 @@ func (r *reader) readEntries(ctx context.Context) error {
 // checkWhole reports the entities that the archive lists, but does not have.
 func (r *reader) checkWhole() error {
 	if !r.isExport && r.entities == 0 {
-		return r.to.Fault("the zip file is no export of Atlas: it has neither entities nor " + infoEntry)
+		return r.fault("the zip file is no export of Atlas: it has neither entities nor " + infoEntry)
 	}
 	n, first, err := r.missing()
 	if err != nil || n == 0 {
 		return err
 	}
-	return r.to.Fault(fmt.Sprintf("the archive lacks %d of the entities that %s lists, such as %.80q", n, orderEntry, first))
+	return r.fault(fmt.Sprintf("the archive lacks %d of the entities that %s lists, such as %.80q", n, orderEntry, first))
 }
 
 // readEntry returns the entity in an entry, if it has one. Those of an entry with many go to the index at once.

@@ -185,9 +185,9 @@ func liveKey(e object) string {
 // references are the attributes with references that package atlas follows.
 var references = []string{"inputs", "outputs", "columns", "partitionKeys", "sd", "table", "query", "process", "columnLineages", "hiveDb"}
 
-// messages passes the messages to a receiver.
-func (x *index) messages(ctx context.Context, to Receiver) error {
-	return each(x, recordPrefix, func(r record) error {
+// messages passes the messages to a receiver. whole is set if nothing is missing from the archive.
+func (x *index) messages(ctx context.Context, to Receiver, whole bool) error {
+	send := func(r record) error {
 		if isDeleted(r.Entity) {
 			var live stub
 			deleted, _ := r.Entity["updateTime"].(float64)
@@ -210,6 +210,16 @@ func (x *index) messages(ctx context.Context, to Receiver) error {
 			return err
 		}
 		return to.Message(r.Entry, body)
+	}
+	if err := each(x, recordPrefix, send); err != nil || !whole {
+		return err
+	}
+	// An export that began at a column has the lineage of columns without its process.
+	return each(x, childPrefix, func(r record) error {
+		if x.get(stubPrefix+guidOf(r.Entity, "query", "process"), &stub{}) {
+			return nil
+		}
+		return send(r)
 	})
 }
 
