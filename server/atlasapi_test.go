@@ -136,7 +136,8 @@ func TestAtlasAPI(t *testing.T) {
 				if e.GUID != guid || e.Attributes.QualifiedName != header.Attributes.QualifiedName || l.GUIDEntityMap[guid].GUID != guid {
 					t.Errorf("%+v has the entity %+v and the lineage %s", header, e, l)
 				}
-				if r := e.RelationshipAttributes; strings.HasSuffix(e.TypeName, "_lineage") && fmt.Sprint(r.Inputs, r.Outputs) != "[{mail}] [{mail}]" {
+				r := e.RelationshipAttributes
+				if strings.HasSuffix(e.TypeName, "_lineage") && fmt.Sprint(r.Inputs, r.Outputs) != "[{mail}] [{mail}]" {
 					t.Errorf("the lineage of the column has %+v", r)
 				}
 			}
@@ -148,7 +149,8 @@ func TestAtlasAPI(t *testing.T) {
 			t.Errorf("the table has %s", got)
 		}
 		p := askAtlas(t, s.region.router, "entity/"+byAtlasName("hive_process", copies+"@hive://c")).Entity
-		if r := p.RelationshipAttributes; fmt.Sprint(r.Inputs, r.Outputs) != "[{d}] [{e}]" || !strings.HasPrefix(p.Attributes.QueryText, "insert") {
+		r := p.RelationshipAttributes
+		if fmt.Sprint(r.Inputs, r.Outputs) != "[{d}] [{e}]" || !strings.HasPrefix(p.Attributes.QueryText, "insert") {
 			t.Errorf("the process is %+v", p)
 		}
 	})
@@ -201,7 +203,7 @@ func TestAtlasAPIRefusesAnswersThatAreNotWhole(t *testing.T) {
 
 func TestAtlasAPIAtGatewayWithBasicAuthentication(t *testing.T) {
 	file, tokens := tokensForRoles(t)
-	d, _ := declarerAtGateway(t, file, tokens["editor"])
+	d, regions := declarerAtGateway(t, file, tokens["editor"])
 	d.send(d.intake, eventOf("job", "a", "b"))
 	get := func(path, password string) (a atlasAnswer, challenge string) {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, d.url+path, nil)
@@ -228,6 +230,11 @@ func TestAtlasAPIAtGatewayWithBasicAuthentication(t *testing.T) {
 	} {
 		untilAnswered(t, want, func() string { a, _ := get(path, tokens["reader"]); return a.String() + a.ErrorMessage })
 	}
+	d.send(regions["eu"], eventOf("job", "a", "b"))
+	untilAnswered(t, `in region "eu"`, func() string {
+		a, _ := get(prefix+"lineage/"+byAtlasName("Process", "job@jobs"), tokens["reader"])
+		return a.ErrorMessage
+	})
 	if a, challenge := get(lineage, "wrong"); a.ErrorCode != "ATLAS-401-00-001" || !strings.HasPrefix(challenge, "Basic ") {
 		t.Errorf("with a wrong password: %s, %q", a, challenge)
 	}

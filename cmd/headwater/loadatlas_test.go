@@ -21,7 +21,8 @@ import (
 // atlasProcess returns an entity that fills the table db.TO from db.FROM.
 func atlasProcess(from, to string) string {
 	const table = `[{"typeName": "hive_table", "uniqueAttributes": {"qualifiedName": "db.%s@c"}}]`
-	return fmt.Sprintf(`{"typeName": "spark_process", "attributes": {"qualifiedName": "app", "inputs": `+table+`, "outputs": `+table+`}}`, from, to)
+	return fmt.Sprintf(`{"typeName": "spark_process", "attributes": {"qualifiedName": "app", "inputs": `+table+`, "outputs": `+table+`}}`,
+		from, to)
 }
 
 // atlasSources returns the tables that a table of Atlas is directly made from, by their qualified names, or the code of the error.

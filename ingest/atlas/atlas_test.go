@@ -147,6 +147,7 @@ const (
 
 func TestMessages(t *testing.T) {
 	a, b := ref("hive_table", "db.a@c"), ref("hive_table", "db.b@c")
+	columns := strings.Repeat(","+ref("hive_column", "db.a.x@c"), 1001)[1:]
 	table := at(1, create(tableOf("db.t", true)))
 	rename := update("hive_table", "db.t@c", `"qualifiedName": "db.u@c"`)
 	renameDDL := create(def("hive_table_ddl", "db.u@c:1", `, "queryText": "ALTER TABLE t RENAME TO u", "table": `+ref("hive_table", "db.u@c")))
@@ -195,7 +196,8 @@ func TestMessages(t *testing.T) {
 			[]string{table, at(2, update("hive_table", "db.t@c", `"owner": "bob"`))}, "db.t: " + strings.Replace(described, "ann", "bob", 1),
 		},
 		"version_1_partial_update": {
-			[]string{v1, `{"type": "ENTITY_PARTIAL_UPDATE", ` + v1Target + `, "entity": {"typeName": "hive_table", "values": {"owner": "bob"}}}`},
+			[]string{v1, `{"type": "ENTITY_PARTIAL_UPDATE", ` + v1Target + `,
+				"entity": {"typeName": "hive_table", "values": {"owner": "bob"}}}`},
 			"db.t: owners=[bob] id:int #Gold/level=2",
 		},
 		"rename_column": {
@@ -222,7 +224,8 @@ func TestMessages(t *testing.T) {
 				def("hive_process", "QUERY:db.a@c:1->:INSERT_OVERWRITE:db.b@c:2", flow(a, b)),
 				def("hive_process_execution", "x", `, "queryId": "q7", "queryText": "q",
 					"process": {"guid": "QUERY:db.a@c:1->:INSERT_OVERWRITE:db.b@c:2"}`),
-				def("hive_column_lineage", "y", `, "depenendencyType": "EXPRESSION", "query": {"guid": "QUERY:db.a@c:1->:INSERT_OVERWRITE:db.b@c:2"}`+
+				def("hive_column_lineage", "y", `, "depenendencyType": "EXPRESSION",
+					"query": {"guid": "QUERY:db.a@c:1->:INSERT_OVERWRITE:db.b@c:2"}`+
 					flow(ref("hive_column", "db.a.x@c"), ref("hive_column", "db.b.y@c"))),
 			)},
 			"query db.a -> db.b: run=q7 reads db.a writes db.b y<db.a#x(TRANSFORMATION) sql=q",
@@ -254,6 +257,11 @@ func TestMessages(t *testing.T) {
 		"dangling_reference": {
 			[]string{create(def("etl", "e", flow(`{"typeName": "hive_table", "guid": "7"}`, b)))},
 			"atlas://etl e: writes db.b\nwarning: hive_table \"7\" has no qualifiedName, and the message has no entity with its GUID",
+		},
+		"too_many_flows": {
+			[]string{create(def("etl", "e", flow(columns, columns)))},
+			"atlas://etl e: reads db.a writes db.a\n" +
+				`warning: the columns of etl "e" are ignored: the message has more than 1000000 flows between columns`,
 		},
 		"half_a_process": {
 			[]string{update("etl", "e", `"inputs": [`+a+`]`)}, `rejected: a partial update of etl "e" must have both its inputs and its outputs`,

@@ -36,6 +36,8 @@ type builder struct {
 	rejected []ingest.Rejected
 	// used has the entities that others have taken in: as their columns, inputs and so on.
 	used map[*entity]bool
+	// flows counts the flows into columns.
+	flows int
 }
 
 // maxWarnings is how many faults of one message are named.

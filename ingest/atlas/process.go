@@ -179,8 +179,21 @@ func indexOf(list []graph.Dataset, n graph.Name) int {
 // the value is changed.
 var dependencyKinds = map[string]graph.Kinds{"SIMPLE": graph.Identity, "EXPRESSION": graph.Transformation, "SCRIPT": graph.Transformation}
 
+// maxFlows limits the flows into columns in one message. Their number can be the square of its size.
+const maxFlows = 1_000_000
+
 // addColumns adds flows from all inputs of an entity to those of its outputs that are columns.
 func (r *runBuilder) addColumns(e *entity, inputs, outputs []graph.Name) {
+	outputs = slices.DeleteFunc(slices.Clone(outputs), func(n graph.Name) bool { return n.Column == "" })
+	flows := len(inputs) * len(outputs)
+	if flows == 0 {
+		return
+	}
+	if r.flows+flows > maxFlows {
+		r.warn("the columns of %s are ignored: the message has more than %d flows between columns", e, maxFlows)
+		return
+	}
+	r.flows += flows
 	var sources []graph.Source
 	for _, n := range inputs {
 		sources = append(sources, graph.Source{
@@ -188,9 +201,6 @@ func (r *runBuilder) addColumns(e *entity, inputs, outputs []graph.Name) {
 		})
 	}
 	for _, n := range outputs {
-		if n.Column == "" || len(sources) == 0 {
-			continue
-		}
 		w := &r.content.Writes[indexOf(r.content.Writes, n.DataStore())]
 		w.Lineage = cmp.Or(w.Lineage, &graph.Lineage{})
 		w.Lineage.Columns = append(w.Lineage.Columns, graph.ColumnLineage{Column: n.Column, Inputs: slices.Clone(sources)})
