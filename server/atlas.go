@@ -17,7 +17,7 @@ import (
 
 // atlasFormats returns the decoders of the messages of Atlas' hooks.
 func (s *Region) atlasFormats() ingest.Formats {
-	return atlas.Formats(atlas.Options{Clusters: atlas.Clusters(s.config.AtlasClusters)})
+	return atlas.Formats(atlas.Options{Clusters: atlas.Clusters(s.config.AtlasClusters), Transient: s.splicer.Rules.Match})
 }
 
 // routeAtlas adds the routes of Atlas' API, and the expiry of what its messages leave in the state. catalog may be nil.

@@ -159,3 +159,24 @@ func TestPruneTemporaryTables(t *testing.T) {
 		s.wantOnlyPermanent()
 	}
 }
+
+func TestTemporaryTablesOfAtlas(t *testing.T) {
+	s := serveWithTemporary(t, temporary.Rule{Name: "tmp.*"})
+	for night := range 3 {
+		ruled := fmt.Sprint("tmp.t", night)
+		s.send(atlasCreate(atlasTable(ruled, "etl"), atlasCopy("ods.a", ruled)), atlasCreate(atlasCopy(ruled, "dw.out")), atlasDrop("hive_table", ruled))
+	}
+	s.wantLineage("hive://c dw.out#mail", "dw.out#mail", "ods.a#mail")
+	if got := fmt.Sprint(s.names("DATASTORE"), s.names("PROCESS")); got != "[dw.out ods.a] [query tmp.{temporary} -> dw.out]" {
+		t.Errorf("the nodes are %s", got)
+	}
+}
+
+// The hook knows the columns of a star, although no schema does.
+func TestStarAddsNothingToReportedColumns(t *testing.T) {
+	s := serveNames(t, regionConfigForTest(t))
+	process := strings.Replace(atlasCopy("ods.a", "dw.out"), "id, mail", "*", 1)
+	s.send(atlasCreate(`{"guid": "-1", `+process[1:], fmt.Sprintf(`{"typeName": "hive_column_lineage", "attributes": {"qualifiedName": "c",
+		"query": {"guid": "-1"}, "inputs": [%s], "outputs": [%s]}}`, atlasRef("hive_column", "ods.a.id"), atlasRef("hive_column", "dw.out.id"))))
+	s.want(`{ lineage(of: `+refTo("hive://c dw.out#id")+`, direction: UPSTREAM) { edges { coarse } } }`, `"edges":[{"coarse":false}]`)
+}

@@ -56,6 +56,11 @@ var layout = map[string][]string{
 	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
 	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext"},
 
+	// Apache Atlas.
+	"ingest/atlas":        {"graph", "ingest", "ingest/naming", "ingest/redact"},
+	"ingest/atlas/export": {"graph/pebble/disk", "ingest/atlas"},
+	"gateway/atlasapi":    {"gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/atlas", "ingest/naming"},
+
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext"},
 	"ingest/audit":     {"graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
@@ -135,7 +140,7 @@ var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest",
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":    {"graph/pebble", "graph/pebble/disk", "internal/release", "region", "region/log"},
+	"github.com/cockroachdb/pebble/v2":    {"graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/release", "region", "region/log"},
 	"github.com/dgraph-io/ristretto/v2":   {"gateway/cache", "graph/pebble"},
 	"github.com/jackc/pgx/v5":             {"ingest/dbcatalog", "internal/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":  {"graph/nebula", "internal/nebulatest"},
@@ -145,7 +150,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/raft-boltdb/v2": {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":       {"gateway/catalog"},
 	"go.etcd.io/bbolt":                    {"gateway/catalog"},
-	"github.com/go-json-experiment/json":  {"ingest", "ingest/application", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
+	"github.com/go-json-experiment/json":  {"ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/nikolalohinski/gonja/v2":  {"ingest/dbt"},
 	"go.yaml.in/yaml/v3":                  {"ingest/dbt", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "server"},
 	"github.com/prometheus/client_golang": {"server"},

@@ -44,6 +44,9 @@ func (m *contentBuilder) reconcile() {
 				if len(l.Inputs) > 0 {
 					w.Lineage.Inputs = nil
 				}
+				if m.stars[w.Name] { // the process knows the columns of the star
+					w.Lineage.Inputs = slices.DeleteFunc(w.Lineage.Inputs, func(s graph.Source) bool { return s.Name.Column == "" && mentions(l, s.Name) })
+				}
 			}
 			if r.Overruled != nil && m.stars[w.Name] {
 				m.addReported(w, r.Overruled)

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"headwater/internal/usertext"
@@ -107,6 +108,8 @@ type loader struct {
 	progress   Progress
 	batch      []RawEvent
 	batchBytes int
+	// bytesRead may be counted while a batch is sent.
+	bytesRead atomic.Int64
 	// method and timeout are those of requests. answer, unless nil, also gets the body of a response that reports success.
 	method  string
 	timeout time.Duration
@@ -151,7 +154,8 @@ func (l *loader) sendFile(ctx context.Context, name string) error {
 	if split == nil {
 		split = SplitFile
 	}
-	err := split(name, &countingReader{in, &l.progress.BytesRead}, func(raw RawEvent) error {
+	defer func() { l.progress.BytesRead = l.bytesRead.Load() }()
+	err := split(name, &countingReader{in, &l.bytesRead}, func(raw RawEvent) error {
 		if len(l.batch) > 0 && l.batchBytes+len(raw.Body) > l.options.BatchBytes {
 			if err := l.flush(ctx); err != nil {
 				return err
@@ -177,12 +181,12 @@ func SplitFile(_ string, in io.Reader, emit func(RawEvent) error, bad func(*Synt
 
 type countingReader struct {
 	io.Reader
-	n *int64
+	n *atomic.Int64
 }
 
 func (c *countingReader) Read(p []byte) (int, error) {
 	n, err := c.Reader.Read(p)
-	*c.n += int64(n)
+	c.n.Add(int64(n))
 	return n, err
 }
 
@@ -207,7 +211,7 @@ func (l *loader) flush(ctx context.Context) error {
 	if err := l.send(ctx, batch); err != nil {
 		return fmt.Errorf("send events of %s: %w", l.progress.File, err)
 	}
-	if l.options.OnProgress != nil {
+	if l.progress.BytesRead = l.bytesRead.Load(); l.options.OnProgress != nil {
 		l.options.OnProgress(l.progress)
 	}
 	return nil

@@ -64,12 +64,13 @@ var benchmarks = []benchmark{
 	{"regions", "a platform in three regions, compared with a single one", (*suite).regions},
 	{"cache", "queries over regions with and without the answer cache", (*suite).cache},
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
+	{"temporary", "a week of Atlas' messages, two thirds about temporary tables (20 minutes)", (*suite).temporary},
 	{"replay", "freshness during a day of changes, replayed 100 times as fast (15 minutes)", (*suite).replay},
 	{"postgres", "the same queries in PostgreSQL (needs the Debian package postgresql)", (*suite).postgres},
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"replay", "postgres"}
+var optional = []string{"temporary", "replay", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")
