@@ -5,6 +5,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/application"
+	"headwater/ingest/dashboard"
 	"headwater/ingest/metadata"
 	"headwater/ingest/openlineage"
 	"headwater/ingest/pull"
@@ -18,6 +19,7 @@ func (s *Region) newDecoder() ingest.Decoder {
 		metadata.Member: metadata.Decode,
 		task.Member:     task.NewDecoder(func(t *task.Task) task.Parsed { return parser.ParseWith(s.known(), t) }),
 	}
+	maps.Copy(formats, dashboard.Formats())
 	maps.Copy(formats, s.atlasFormats())
 	maps.Copy(formats, s.queries.Formats())
 	return formats.Decoder(application.NewDecoder(openlineage.NewDecoder()))

@@ -35,10 +35,12 @@ const scanHelp = `
 A SOURCE is one of these:
 
   a folder or a file                SQL, shell scripts, dbt projects, jobs of DataX, Sqoop, SeaTunnel, Flink CDC and Kafka
-                                    Connect, flows of Azkaban and DolphinScheduler, tracking plans, metadata
+                                    Connect, flows of Azkaban and DolphinScheduler, tracking plans, metadata,
+                                    exports of Superset, Metabase and Grafana
   postgres://user@host/database     the catalog of a database; also mysql, mariadb, doris, starrocks and hive (the metastore)
   tasks+https://host/path           a task manager
   registry+https://host             a schema registry, with --namespace kafka://broker:9092
+  superset+https://user@host        dashboards, charts and metrics; also metabase+ and grafana+
 
 Nothing in a source is run or changed. Without --server, the command serves what it has found until it is interrupted.`
 
@@ -53,7 +55,7 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 		f.StringVar(&o.Dialect, "dialect", "", "`dialect` of the SQL files, guessed by default: "+strings.Join(dialectNames(), ", "))
 		f.Func("var", "value of a variable in the files, as `NAME=VALUE`; can be repeated", setIn(o.Variables))
 		f.Func("schema", "`pattern` for the schemas of a database that are read, all by default; can be repeated", appendTo(&o.Schemas))
-		f.StringVar(&o.SecretFile, "secret-file", "", "`file` with the password of the database, or the bearer token for the URL")
+		f.StringVar(&o.SecretFile, "secret-file", "", "`file` with the password of the user in the URL, or else the token for it")
 		f.StringVar(&o.listen, "listen", server.DefaultRegionConfig().Listen, "`address` to serve on, without --server")
 		f.StringVar(&o.data, "data", "", "`folder` to keep the graph in, without --server; by default it is deleted at the end")
 		f.BoolVar(&o.dryRun, "dry-run", false, "only print what is understood")

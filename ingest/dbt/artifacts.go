@@ -38,6 +38,9 @@ type Manifest struct {
 	Sources   map[string]Node     `json:"sources"`
 	Exposures map[string]Exposure `json:"exposures"`
 	Groups    map[string]Group    `json:"groups"`
+	// Metrics and SemanticModels are the semantic layer.
+	Metrics        map[string]Definition `json:"metrics"`
+	SemanticModels map[string]Definition `json:"semantic_models"`
 	// Latest and Problems are set by Compile: the table of the latest version of each model that has versions, and files that could
 	// not be read.
 	Latest   map[string]string `json:"-"`

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+
+	"headwater/ingest/dashboard"
 )
 
 // producer identifies headwater in the events.
@@ -54,7 +56,7 @@ type converter struct {
 	events          []event
 }
 
-// Events returns the events, one a line. namespace is that of the datasets, and jobs that of the jobs.
+// Events returns the events, and then the messages of the metrics, one a line. namespace is that of the datasets, and jobs that of the jobs.
 func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
 	c := &converter{Artifacts: a, namespace: namespace, jobs: jobs, tests: map[string][]object{}, status: map[string]string{}, ended: map[string]time.Time{}}
 	for _, r := range a.Results.Results {
@@ -94,6 +96,9 @@ func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
 			return nil, err
 		}
 		b = append(append(b, line...), '\n')
+	}
+	for _, m := range a.Manifest.ListMetrics(namespace, a.Manifest.Metadata.AdapterType) {
+		b = append(append(b, m.Message(dashboard.Metric)...), '\n')
 	}
 	return b, nil
 }
@@ -276,7 +281,7 @@ func (c *converter) run(id string) *run {
 	return &run{uuid.NewSHA1(uuid.NameSpaceURL, []byte(c.Results.Metadata.InvocationID+"/"+id)).String()}
 }
 
-// inputs returns the tables that a node depends on, also those behind ephemeral models.
+// inputs returns the tables and metrics that a node depends on, also those behind ephemeral models.
 func (c *converter) inputs(on DependsOn) (inputs []dataset) {
 	seen := map[string]bool{}
 	var add func(DependsOn)
@@ -288,6 +293,8 @@ func (c *converter) inputs(on DependsOn) (inputs []dataset) {
 			seen[id] = true
 			if s, ok := c.Manifest.Sources[id]; ok {
 				inputs = append(inputs, c.table(&s))
+			} else if metric, ok := c.Manifest.MetricStore(id); ok {
+				inputs = append(inputs, dataset{Namespace: metric.Namespace, Name: metric.Name})
 			} else if n := c.Manifest.Nodes[id]; isTable(&n) {
 				inputs = append(inputs, c.table(&n))
 			} else {

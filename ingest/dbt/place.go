@@ -99,6 +99,7 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 			m.Sources[id] = n
 		}
 	}
+	m.placeDefinitions(compiled)
 	for id, n := range compiled.Nodes {
 		if n.PackageName != m.Metadata.ProjectName {
 			m.Nodes[id] = n

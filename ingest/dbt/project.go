@@ -94,7 +94,7 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 	}
 	p.manifest = &Manifest{
 		Nodes: make(map[string]Node), Sources: make(map[string]Node), Exposures: make(map[string]Exposure), Groups: make(map[string]Group),
-		Latest: make(map[string]string),
+		Latest: make(map[string]string), Metrics: make(map[string]Definition), SemanticModels: make(map[string]Definition),
 	}
 	p.manifest.Metadata.ProjectName = p.Name
 	vars := map[string]any{}
@@ -121,6 +121,7 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 			if err := p.addProperties(files[file], env); err != nil {
 				p.manifest.Problems = append(p.manifest.Problems, Problem{file, err.Error()})
 			}
+			p.addDefinitions(file, files[file])
 		}
 	}
 	for _, file := range paths {
@@ -198,10 +199,12 @@ func (p *project) addProperties(text string, env func(string) (string, bool)) er
 	for _, x := range y.Exposures {
 		x.Exposure.PackageName = p.Name
 		for _, d := range x.Depends {
-			// Each is a call: ref('model'), ref('package', 'model') or source('source', 'table').
+			// Each is a call: ref('model'), ref('package', 'model'), source('source', 'table') or metric('metric').
 			names := strings.FieldsFunc(d, func(c rune) bool { return !isNameRune(c) })
 			if len(names) > 2 && names[0] == "source" {
 				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("source", p.Name, names[1], names[2]))
+			} else if len(names) > 1 && names[0] == "metric" {
+				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("metric", p.Name, names[1]))
 			} else if len(names) > 1 {
 				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("model", p.Name, names[len(names)-1]))
 			}

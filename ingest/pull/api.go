@@ -1,6 +1,7 @@
 package pull
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"encoding/json"
@@ -47,7 +48,7 @@ func hasStatus(err error, status int) bool {
 	return ok && e.status == status
 }
 
-// get decodes the answer for a URL. It retries while the service is down or asks for a pause.
+// get decodes the answer for a URL.
 func (a *api) get(ctx context.Context, u *url.URL, into any) error {
 	header := http.Header{"Accept": {"application/json"}}
 	if a.tokenFile != "" {
@@ -57,18 +58,39 @@ func (a *api) get(ctx context.Context, u *url.URL, into any) error {
 		}
 		header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
 	}
+	r := request{client: http.DefaultClient, method: http.MethodGet, url: u, header: header}
+	body, err := a.do(ctx, r)
+	if err == nil && json.Unmarshal(usertext.Convert(body), into) != nil {
+		return r.failure(errors.New("the answer is not the JSON that was expected"))
+	}
+	return err
+}
+
+// A request is one that may be sent again.
+type request struct {
+	client *http.Client
+	method string
+	url    *url.URL
+	header http.Header
+	body   []byte
+}
+
+// failure returns an error that names the request without what may be secret.
+func (r *request) failure(err error) error {
+	return fmt.Errorf("%s %s://%s/%s: %w", r.method, r.url.Scheme, r.url.Host, strings.TrimPrefix(r.url.Path, "/"), err)
+}
+
+// do returns the answer to a request. It retries while the service is down or asks for a pause.
+func (a *api) do(ctx context.Context, r request) ([]byte, error) {
 	deadline := time.Now().Add(a.patience)
 	for pause := 100 * time.Millisecond; ; pause = min(2*pause, maxPause) {
-		body, err := getOnce(ctx, u, header)
+		body, err := r.send(ctx)
 		if err == nil {
-			if err = json.Unmarshal(usertext.Convert(body), into); err == nil {
-				return nil
-			}
-			err = errors.New("the answer is not the JSON that was expected")
-		} else if wait, ok := retryAfter(err, pause); ok && time.Until(deadline) > wait && sleep(ctx, wait) == nil {
-			continue
+			return body, nil
 		}
-		return fmt.Errorf("GET %s://%s%s: %w", u.Scheme, u.Host, u.Path, err)
+		if wait, ok := retryAfter(err, pause); !ok || time.Until(deadline) <= wait || sleep(ctx, wait) != nil {
+			return nil, r.failure(err)
+		}
 	}
 }
 
@@ -78,20 +100,20 @@ func retryAfter(err error, usual time.Duration) (time.Duration, bool) {
 		return max(usual, e.retryAfter), e.status == http.StatusTooManyRequests || e.status >= http.StatusInternalServerError
 	}
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-	return usual, !untrusted && !errors.Is(err, errTooLarge) && !errors.Is(err, http.ErrSchemeMismatch)
+	return usual, !untrusted && !errors.Is(err, errTooLarge) && !errors.Is(err, http.ErrSchemeMismatch) && !errors.Is(err, errRedirect)
 }
 
 var errTooLarge = fmt.Errorf("the answer is larger than %d MiB", maxAnswer>>20)
 
-func getOnce(ctx context.Context, u *url.URL, header http.Header) ([]byte, error) {
+func (r *request) send(ctx context.Context) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, u.String(), nil)
+	req, err := http.NewRequestWithContext(ctx, r.method, r.url.String(), bytes.NewReader(r.body))
 	if err != nil {
 		return nil, errors.New("the URL is not valid")
 	}
-	req.Header = header
-	res, err := http.DefaultClient.Do(req)
+	req.Header = r.header
+	res, err := r.client.Do(req)
 	if e, ok := errors.AsType[*url.Error](err); ok {
 		return nil, e.Err // without the URL, whose parameters may be secret
 	} else if err != nil {

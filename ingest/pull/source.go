@@ -9,13 +9,14 @@ import (
 	"strings"
 	"time"
 
+	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/dbcatalog"
 	"headwater/ingest/naming"
 	"headwater/ingest/scan"
 	"headwater/internal/usertext"
 )
 
-// The kinds of sources.
+// The kinds of sources. That of Superset, Metabase or Grafana is its name in package tool.
 const (
 	Folder         = "folder"
 	Database       = "database"
@@ -25,13 +26,13 @@ const (
 
 // A Config describes a source. Only From is required.
 type Config struct {
-	// From is a folder, the URL of a database, or an HTTP URL after tasks+ or registry+.
+	// From is a folder, the URL of a database, or an HTTP URL after tasks+, registry+, superset+, metabase+ or grafana+.
 	From string
 	// Options say how a folder is read. Name and Namespaces also apply to the other kinds.
 	scan.Options
 	// Schemas are patterns for the schemas of a database.
 	Schemas []string
-	// SecretFile has the password of a database, or the bearer token for an HTTP URL. It is read for each pull.
+	// SecretFile has the password of a database or of the user of a tool, or else the token for an HTTP URL. It is read for each pull.
 	SecretFile string
 	// Patience is how long an HTTP request is retried.
 	Patience time.Duration
@@ -48,6 +49,9 @@ func (c Config) Applicable() Config {
 	}
 	platform := naming.PlatformOf(strings.Replace(c.From, "registry+", "kafka:", 1))
 	c.Dialect, c.Variables = "", nil
+	if name, _ := tool.Server(c.From); name != "" { // it may read any of the databases
+		return c
+	}
 	c.Namespaces = slices.DeleteFunc(slices.Clone(c.Namespaces), func(n string) bool {
 		return naming.PlatformOf(n).Scheme != platform.Scheme
 	})
@@ -77,22 +81,25 @@ func Open(c Config) (*Source, error) {
 		return openFolder(c)
 	}
 	u, err := url.Parse(strings.TrimPrefix(c.From, "jdbc:"))
+	toolName, server := tool.Server(c.From)
 	switch {
 	case c.Dialect != "" || len(c.Variables) > 0:
 		return nil, errors.New("a dialect and variables only apply to a folder")
-	case len(c.Namespaces) > 1:
-		return nil, errors.New("only a folder can have several namespaces")
+	case len(c.Namespaces) > 1 && toolName == "":
+		return nil, errors.New("only a folder can have several namespaces, or a tool for dashboards")
 	case err != nil || strings.Contains(u.EscapedPath()+u.RawQuery+u.Fragment, "@"): // parts of a password would become a name
 		return nil, errors.New("the URL is not valid; write @ / ? # % in a password or an option as %40 %2F %3F %23 %25")
 	case dbcatalog.IsURL(c.From):
 		return openDatabase(c, u), nil
 	case len(c.Schemas) > 0:
 		return nil, errSchemas
+	case toolName != "":
+		return openTool(c, toolName, server), nil
 	}
 	kind, scheme, _ := strings.Cut(u.Scheme, "+")
 	if scheme != "http" && scheme != "https" || kind != "tasks" && kind != "registry" {
 		return nil, errors.New("the URL must begin with postgres, mysql, mariadb, doris, starrocks, hive or thrift, " +
-			"or with tasks+ or registry+ before http or https")
+			"or with tasks+, registry+, superset+, metabase+ or grafana+ before http or https")
 	}
 	u.Scheme = scheme
 	a := &api{url: u, tokenFile: c.SecretFile, patience: c.Patience}

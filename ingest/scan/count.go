@@ -70,6 +70,7 @@ func (s *scanner) countLineage() {
 			tables[n] = true
 		}
 	}
+	s.countReports(tables)
 	sourced, traced := map[graph.Name]bool{}, map[graph.Name]map[string]bool{}
 	write := func(n graph.Name, hasSource bool) map[string]bool {
 		if tables[n], sourced[n] = true, sourced[n] || hasSource; traced[n] == nil {

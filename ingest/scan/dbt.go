@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"headwater/ingest"
+	"headwater/ingest/dashboard"
 	"headwater/ingest/dbt"
 	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
@@ -218,6 +219,7 @@ func (s *scanner) addNodes(p *project) {
 			p.jobs = append(p.jobs, p.modelJob(s.name, &n))
 		}
 	}
+	s.addMetrics(p)
 	for _, id := range slices.Sorted(maps.Keys(m.Exposures)) {
 		x := m.Exposures[id]
 		ref := task.Ref{Namespace: "dbt://" + cmp.Or(x.PackageName, m.Metadata.ProjectName), Name: cmp.Or(x.Label, x.Name)}
@@ -227,6 +229,20 @@ func (s *scanner) addNodes(p *project) {
 		j := &job{Task: task.Task{Namespace: s.name, ID: p.root + id, Type: "dbt", Owners: x.Owner.Names(), Settings: task.Settings{File: p.file("")}}}
 		j.steps = []task.Step{{Inputs: p.datasets(x.DependsOn.Nodes, false), Outputs: []task.Dataset{{Ref: ref}}}}
 		p.jobs = append(p.jobs, j)
+	}
+}
+
+// addMetrics adds the metrics of a project.
+func (s *scanner) addMetrics(p *project) {
+	for _, m := range p.manifest.ListMetrics(p.database.Namespace, p.dialect) {
+		file := p.file(m.File)
+		if m.URL = s.link(file, 0); len(m.Owners) == 0 {
+			m.Owners = s.owners.of(s.prefix + file)
+		}
+		for _, reason := range m.Summarize(dashboard.Metric).Problems {
+			p.problems = append(p.problems, ingest.Problem{Where: file, Reason: "the metric " + m.ID + ": " + reason})
+		}
+		s.reports = append(s.reports, ingest.Item{Where: file, Body: m.Message(dashboard.Metric)})
 	}
 }
 
@@ -271,8 +287,10 @@ func (p *project) datasets(ids []string, bySQLName bool) (list []task.Dataset) {
 		if !ok {
 			n = p.manifest.Sources[ids[i]]
 		}
-		switch {
+		switch metric, isMetric := p.manifest.MetricStore(ids[i]); {
 		case slices.Contains(ids[:i], ids[i]):
+		case isMetric:
+			list = append(list, task.Dataset{Ref: metric})
 		case !p.isTable(&n) || n.Config.Materialized == "ephemeral" && !bySQLName && len(n.DependsOn.Nodes) > 0:
 			ids = append(ids, n.DependsOn.Nodes...)
 		case bySQLName && n.SourceName != "":

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/sql"
 	"headwater/ingest/task/parser"
 )
@@ -71,6 +72,8 @@ func recognize(file, text string) string {
 		return ""
 	case isMetadata(file, text):
 		return metadataKind
+	case tool.Recognize(file, text) != "":
+		return exportKind
 	}
 	if kind := parser.Recognize(file, text); kind != "" {
 		return kind

@@ -37,7 +37,7 @@ func (s *scanner) list(projects []*project) {
 			l.Items = append(l.Items, ingest.Item{Where: j.File, Body: t.Message()})
 		}
 	}
-	l.Items = append(l.Items, s.messages...)
+	l.Items = slices.Concat(l.Items, s.messages, s.reports)
 	s.countTasks(tasks)
 	s.countFiles(projects)
 	s.countLineage()

@@ -13,19 +13,21 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"headwater/ingest"
+	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 )
 
 // leadingMessage matches the beginning of a file of messages, which may be in an array.
-var leadingMessage = regexp.MustCompile(`\A(?:\s|//.*|#.*)*\[?\s*\{\s*("\$schema"\s*:\s*"[^"]*"\s*,\s*)?"(` + metadata.Member + `|` + task.Member + `)"\s*:\s*\{`)
+var leadingMessage = regexp.MustCompile(`\A(?:\s|//.*|#.*)*\[?\s*\{\s*("\$schema"\s*:\s*"[^"]*"\s*,\s*)?"(` +
+	metadata.Member + `|` + task.Member + `|dashboard|chart|metric)"\s*:\s*\{`)
 
-// isMetadata reports whether a file has messages with tasks and data stores, or is a sheet of data stores.
+// isMetadata reports whether a file has messages with tasks, data stores and dashboards, or is a sheet of data stores.
 func isMetadata(file, text string) bool {
 	if hasExtension(file, ".csv", ".tsv") {
 		return metadata.IsSheet(text)
 	}
-	return leadingMessage.MatchString(text) && strings.Contains(text, `"namespace"`)
+	return leadingMessage.MatchString(text) && strings.Contains(text, `"namespace"`) && tool.Recognize(file, text) == ""
 }
 
 // readMetadata adds the data stores of sheets and messages to the catalog, and keeps the other messages as they are.
@@ -84,6 +86,8 @@ func (s *scanner) readMessages(f *file) (problems []ingest.Problem) {
 				s.describe(f, d, line)
 			}
 			valid = d != nil
+		} else if m != nil && string(m[2]) != task.Member {
+			rejected, valid = s.readReport(f, body)
 		} else {
 			var t *task.Task
 			if t, rejected = task.Unmarshal(body); t != nil {

@@ -7,7 +7,8 @@
 //  3. Platforms that are used without a host get one (servers.go).
 //  4. The DDL of all files makes a catalog (catalog.go). The files whose parsers asked for it are read again.
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
-//  6. Tables and tasks become the items of a listing (listing.go). The region derives the lineage of their SQL itself.
+//  6. Tables and tasks become the items of a listing (listing.go), with the dashboards in the exports of tools (dashboards.go). The
+//     region derives the lineage of their SQL itself.
 package scan
 
 import (
@@ -48,6 +49,8 @@ type scanner struct {
 	// defined are the tasks that files have as messages. messages describe data stores that the catalog has from another file.
 	defined  []*root
 	messages []ingest.Item
+	// reports are the messages with dashboards, charts and metrics.
+	reports []ingest.Item
 	// keepSchemas is set if no current schema is guessed. The guess may differ between two revisions.
 	keepSchemas bool
 	// summaries caches what is known of scripts without schemas.
@@ -84,6 +87,7 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 	projects := s.findProjects()
 	s.recognizeFiles(projects)
 	s.readMetadata()
+	s.readExports()
 	s.readJobs(s.readProjects(projects))
 	s.analyze()
 	s.list(projects)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
@@ -25,7 +26,7 @@ func isName(variable, value string) bool {
 // mainNamespace returns the first namespace that may have tables, or an empty string.
 func mainNamespace(namespaces []string) string {
 	for _, n := range namespaces {
-		if !naming.IsStorage(n) && naming.PlatformOf(n).Kind == "" {
+		if name, _ := tool.Server(n); name == "" && !naming.IsStorage(n) && naming.PlatformOf(n).Kind == "" {
 			return n
 		}
 	}

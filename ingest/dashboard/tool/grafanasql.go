@@ -1,0 +1,106 @@
+package tool
+
+import (
+	"regexp"
+	"strings"
+
+	"headwater/ingest/dashboard"
+)
+
+var (
+	// variable matches $name, ${name:format} and [[name:format]], with the name in one of three groups.
+	variable = regexp.MustCompile(`\$([A-Za-z_]\w*)|\$\{(\w+)[^}]*\}|\[\[([A-Za-z_]\w*)(?::\w+)?\]\]`)
+	// beforeValue matches the end of SQL after which a value follows, and not a name.
+	beforeValue = regexp.MustCompile(`(?i)(\bin\s*\(?|\b(any|all)\s*\(|array\s*\[|[=<>]|\b(i?like|limit|offset|interval|between))\s*\z`)
+	identifier  = regexp.MustCompile(`^[\pL_][\pL\d_.]*$`)
+	startsQuery = regexp.MustCompile(`(?i)^\s*(select|with)\s`)
+	macro       = regexp.MustCompile(`\$(__\w+|timeFilter\w*|timeSeries\w*)(\s*\()?`)
+)
+
+// expandVariables replaces a dashboard's variables in SQL: by their current value where that is the name of a table or a column,
+// and otherwise by ${name}, which the SQL parser takes for a value.
+func (b *board) expandVariables(chart *dashboard.Item, sql string) string {
+	const lookBehind = 40
+	var out strings.Builder
+	end, inString := 0, false
+	for _, at := range variable.FindAllStringIndex(sql, -1) {
+		text := sql[at[0]:at[1]]
+		out.WriteString(sql[end:at[0]])
+		inString, end = inString != (strings.Count(sql[end:at[0]], "'")%2 == 1), at[1]
+		m := variable.FindStringSubmatch(text)
+		name := m[1] + m[2] + m[3]
+		v := named(b.model.Get("templating.list"), "name", name)
+		value := v.Text("current.value")
+		if v.Text("type") == "constant" {
+			value = v.Text("query", "current.value")
+		}
+		switch {
+		case inString || v == nil && macro.MatchString(text):
+			out.WriteString(text)
+		case identifier.MatchString(value) && !beforeValue.MatchString(sql[max(0, at[0]-lookBehind):at[0]]):
+			if out.WriteString(value); v.Text("type") != "constant" {
+				problem(chart, "the variable %s chooses a table or a column; it is taken to be %s", name, value)
+			}
+		default:
+			out.WriteString("${" + name + "}")
+		}
+	}
+	return out.String() + sql[end:]
+}
+
+// expandMacros replaces Grafana's macros by SQL that uses the same columns in the same way.
+func expandMacros(sql, dialect string, depth int) string {
+	var out strings.Builder
+	for {
+		at := macro.FindStringSubmatchIndex(sql)
+		if at == nil || depth > maxDepth {
+			return out.String() + sql
+		}
+		name, rest := strings.TrimPrefix(sql[at[2]:at[3]], "__"), sql[at[1]:]
+		out.WriteString(sql[:at[0]])
+		var arguments []string
+		if at[4] >= 0 {
+			arguments, rest = splitArguments(rest)
+		}
+		sql = rest
+		if len(arguments) == 0 || arguments[0] == "" {
+			out.WriteString("${" + name + "}")
+			continue
+		}
+		column := expandMacros(arguments[0], dialect, depth+1)
+		switch {
+		case name == "time":
+			out.WriteString(aliased(dialect, column, "time"))
+		case name == "timeEpoch" || strings.HasSuffix(name, "Alias"):
+			out.WriteString(aliased(dialect, strings.TrimSuffix(name, "Alias")+"("+column+")", "time"))
+		case name == "dateTimeFilter" && len(arguments) == 2:
+			out.WriteString(name + "(" + column + ", " + arguments[1] + ")")
+		case strings.Contains(name, "Filter"):
+			out.WriteString(column + " BETWEEN ${from} AND ${to}")
+		default: // the other arguments are intervals like 5m, which are no SQL
+			out.WriteString(name + "(" + column + ")")
+		}
+	}
+}
+
+// splitArguments returns the arguments of a call whose opening parenthesis precedes a text, and what follows the call.
+func splitArguments(text string) (arguments []string, rest string) {
+	depth, start, inString := 0, 0, false
+	for i, c := range text {
+		switch {
+		case c == '\'':
+			inString = !inString
+		case inString:
+		case c == '(':
+			depth++
+		case c == ')' && depth > 0:
+			depth--
+		case c == ')' || c == ',' && depth == 0:
+			arguments, start = append(arguments, strings.TrimSpace(text[start:i])), i+1
+			if c == ')' {
+				return arguments, text[start:]
+			}
+		}
+	}
+	return []string{text}, ""
+}

@@ -1,0 +1,220 @@
+package tool
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest"
+	"headwater/ingest/dashboard"
+	"headwater/ingest/naming"
+	"headwater/ingest/redact"
+	"headwater/ingest/sql/syntax"
+	"headwater/ingest/task/parser"
+	"headwater/ingest/task/parser/config"
+)
+
+// A lister adds the items of one tool to a listing.
+type lister struct {
+	listing *ingest.Listing
+	options Options
+	tool    string
+	// namespace is that of the items. base precedes the paths in links, and is empty if the server is not known.
+	namespace, base string
+	// general has the problems that are listed once, though many items have them.
+	general map[string]bool
+	guessed bool
+}
+
+func newLister(to *ingest.Listing, tool string, server *url.URL, o Options) *lister {
+	l := &lister{listing: to, options: o, tool: tool, namespace: parser.StandIn(tool, o.Name), general: map[string]bool{}}
+	if server != nil {
+		place := strings.ToLower(server.Host) + strings.TrimRight(server.EscapedPath(), "/")
+		l.namespace, l.base = tool+"://"+place, server.Scheme+"://"+place
+	}
+	return l
+}
+
+// A document is an object of a tool, with the part of the source that it comes from.
+type document struct {
+	*config.Value
+	where string
+}
+
+// sorted returns the documents of a map in the order of their keys.
+func sorted(documents map[string]document) (list []document) {
+	for _, key := range slices.Sorted(maps.Keys(documents)) {
+		list = append(list, documents[key])
+	}
+	return list
+}
+
+// link returns the URL for a path that ends with an ID, or an empty string if the server or the ID is not known.
+func (l *lister) link(path, id string) string {
+	if l.base == "" || id == "" {
+		return ""
+	}
+	return l.base + path + url.PathEscape(id)
+}
+
+// emit lists an item, and returns the reference to it.
+func (l *lister) emit(where string, kind dashboard.Kind, it *dashboard.Item) dashboard.Item {
+	if l.base == "" && !l.guessed {
+		l.guessed = true
+		const guess = "no file names the server of %s, so it is called %s and there are no links (--namespace %[1]s+https://HOST)"
+		l.listing.Guesses = append(l.listing.Guesses, fmt.Sprintf(guess, l.tool, l.namespace))
+	}
+	it.Namespace, it.SQL = l.namespace, redact.SQL(it.SQL)
+	summary := it.Summarize(kind)
+	it.Problems = summary.Problems
+	for _, reason := range summary.Problems {
+		if !l.general[reason] {
+			reason = fmt.Sprintf("the %s %q: %s", kind, cmp.Or(it.Title, it.ID), reason)
+			l.listing.Problems = append(l.listing.Problems, ingest.Problem{Where: where, Reason: reason})
+		}
+	}
+	l.listing.Items = append(l.listing.Items, ingest.Item{Where: where, Body: it.Message(kind)})
+	return it.Reference(summary.Columns)
+}
+
+// unread lists a part of the source whose items are missing. Those that it had before then stay.
+func (l *lister) unread(where, format string, args ...any) {
+	p := ingest.Problem{Where: where, Reason: redact.Text(fmt.Sprintf(format, args...)), Unread: true}
+	l.listing.Problems = append(l.listing.Problems, p)
+}
+
+// problem adds a problem to an item.
+func problem(it *dashboard.Item, format string, args ...any) {
+	if reason := fmt.Sprintf(format, args...); !slices.Contains(it.Problems, reason) {
+		it.Problems = append(it.Problems, reason)
+	}
+}
+
+// generalProblem adds a problem to an item that has the same cause for many.
+func (l *lister) generalProblem(it *dashboard.Item, format string, args ...any) {
+	reason := redact.Text(fmt.Sprintf(format, args...))
+	if problem(it, "%s", reason); !l.general[reason] {
+		l.general[reason] = true
+		l.listing.Problems = append(l.listing.Problems, ingest.Problem{Reason: reason})
+	}
+}
+
+// connect sets the database of an item to what a tool knows of a connection with a name. If that lacks the server, it is the one
+// that the options have for the platform, or for any platform if that is not known either.
+func (l *lister) connect(it *dashboard.Item, name string, c dashboard.Connection) dashboard.Connection {
+	for _, n := range l.options.Namespaces {
+		given := dashboard.ParseConnection(n)
+		tool, _ := Server(n)
+		fits := given.Scheme == c.Scheme || c.Scheme == "" && tool == "" && !naming.IsStorage(n) && naming.PlatformOf(n).Kind == ""
+		if fits && given.Namespace != "" && (c.Namespace == "" || c.Namespace == given.Namespace) {
+			c.Namespace, c.Scheme, c.Path, c.Dialect = given.Namespace, given.Scheme, cmp.Or(c.Path, given.Path), cmp.Or(c.Dialect, given.Dialect)
+		}
+	}
+	if c.Namespace == "" {
+		c.Namespace = parser.StandIn(cmp.Or(c.Scheme, "sql"), l.options.Name)
+		l.generalProblem(it, "the server of the database %s is not known, so it is called %s (--namespace)", name, c.Namespace)
+	}
+	c.Dialect = cmp.Or(c.Dialect, "ansi")
+	it.Database, it.Dialect = c.URL(), c.Dialect
+	return c
+}
+
+// address returns the URL of a connection from its parts, or only its platform if the host is not known.
+func address(platform, host, port, database string) dashboard.Connection {
+	if port != "" && host != "" {
+		host += ":" + port
+	}
+	c := dashboard.ParseConnection(platform + "://" + host + "/" + database)
+	if c.Namespace == "" && !strings.Contains(database, "$") {
+		c.Path = database
+	}
+	return c
+}
+
+// maxSQL limits the text of a query, since queries that refer to each other can multiply it.
+const maxSQL = 1 << 20
+
+// A query is a SELECT statement in parts. Each part is SQL.
+type query struct {
+	items, where, groupBy, having, orderBy []string
+	from                                   string
+}
+
+func (q *query) String() string {
+	var b strings.Builder
+	clause := func(keyword, separator string, parts ...string) {
+		if len(parts) > 0 {
+			b.WriteString(keyword + strings.Join(parts, separator))
+		}
+	}
+	clause("SELECT ", ", ", q.items...)
+	clause("\nFROM ", "", q.from)
+	clause("\nWHERE ", " AND ", q.where...)
+	clause("\nGROUP BY ", ", ", q.groupBy...)
+	clause("\nHAVING ", " AND ", q.having...)
+	clause("\nORDER BY ", ", ", q.orderBy...)
+	return b.String()
+}
+
+// aliased returns an item of a SELECT with a name.
+func aliased(dialect, expression, name string) string {
+	if quoted := dashboard.Quote(dialect, name); quoted != expression {
+		return expression + " AS " + quoted
+	}
+	return expression
+}
+
+// tableName returns the SQL for the parts of a table's name that are known.
+func tableName(dialect string, parts ...string) string {
+	var quoted []string
+	for _, p := range parts {
+		if p != "" {
+			quoted = append(quoted, dashboard.Quote(dialect, p))
+		}
+	}
+	return strings.Join(quoted, ".")
+}
+
+// foldsToUpper reports whether a dialect stores the names in upper case that have no quotes.
+func foldsToUpper(dialect string) bool {
+	d := syntax.Lookup(dialect)
+	return d != nil && d.Fold == syntax.FoldUpper
+}
+
+var lastSemicolon = regexp.MustCompile(`;(\s|;|--[^\n']*)*\z`)
+
+// enclosed returns a query or an expression in parentheses, also if it ends with a semicolon or a comment.
+func enclosed(sql string) string {
+	return "(" + closed(lastSemicolon.ReplaceAllString(strings.TrimSpace(sql), "")) + ")"
+}
+
+// closed returns SQL after which more can follow, also if it ends with a comment.
+func closed(sql string) string {
+	if last := sql[strings.LastIndexByte(sql, '\n')+1:]; strings.Contains(last, "--") || strings.Contains(last, "#") {
+		return sql + "\n"
+	}
+	return sql
+}
+
+// tags returns the tags with some names.
+func tags(names []string) map[string]string {
+	m := map[string]string{}
+	for _, name := range names {
+		if name != "" {
+			m[name] = ""
+		}
+	}
+	return m
+}
+
+// person returns the e-mail address of a user, or else the name.
+func person(user *config.Value) []string {
+	if name := cmp.Or(user.Text("email"), strings.TrimSpace(user.Text("first_name")+" "+user.Text("last_name"))); name != "" {
+		return []string{name}
+	}
+	return nil
+}

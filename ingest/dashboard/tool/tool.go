@@ -1,0 +1,186 @@
+// Package tool reads Superset, Metabase and Grafana, from the files that they export or from their APIs.
+//
+// Each reader collects the tool's documents, writes the query of each chart and metric as SQL over the tables of the database, and
+// lists the messages of package dashboard. Data sets, models and saved questions become subqueries, and so no nodes of the graph.
+package tool
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"headwater/ingest"
+	"headwater/ingest/task/parser/config"
+)
+
+// The tools, as the schemes of their namespaces.
+const (
+	Superset = "superset"
+	Metabase = "metabase"
+	Grafana  = "grafana"
+)
+
+// Options say what a tool's documents may leave out.
+type Options struct {
+	// Name is that of the source. It takes the place of hosts that are not known.
+	Name string
+	// Namespaces are URLs of databases, and of tools as [Server] takes them.
+	Namespaces []string
+}
+
+// Server takes apart a URL like superset+https://bi.example. The tool is empty if the URL is no such one.
+func Server(text string) (tool string, server *url.URL) {
+	tool, rest, _ := strings.Cut(text, "+")
+	server, err := url.Parse(rest)
+	if readers[tool] == nil || err != nil || server.Scheme != "http" && server.Scheme != "https" || server.Host == "" {
+		return "", nil
+	}
+	return tool, server
+}
+
+// A reader collects the documents of one tool, in any order.
+type reader interface {
+	// add adds the document in a file. where is its path.
+	add(where string, document *config.Value)
+	// pull adds the documents of an API. After an error, the reader has only items that are complete.
+	pull(ctx context.Context, api API) error
+	// list lists the items.
+	list()
+}
+
+var readers = map[string]func(*lister) reader{Superset: newSuperset, Metabase: newMetabase, Grafana: newGrafana}
+
+// An API returns the answer for a path below a tool's URL. It has signed in.
+type API func(ctx context.Context, path string, query url.Values) ([]byte, error)
+
+// ErrRefused is wrapped by the errors of an API for what does not exist, or what the user may not see.
+var ErrRefused = errors.New("it does not exist, or the user may not read it")
+
+func (api API) get(ctx context.Context, path string, query url.Values) (*config.Value, error) {
+	body, err := api(ctx, path, query)
+	if err != nil {
+		return nil, err
+	}
+	v, err := config.JSON(string(body))
+	if err != nil || !v.IsObject() && !v.IsList() {
+		return nil, errors.New("the answer for " + path + " is not the JSON that was expected")
+	}
+	return v, nil
+}
+
+// optional is get for what may be refused. It then returns nil.
+func (api API) optional(ctx context.Context, path string) (*config.Value, error) {
+	v, err := api.get(ctx, path, nil)
+	if errors.Is(err, ErrRefused) {
+		return nil, nil
+	}
+	return v, err
+}
+
+// maxPages ends a list of which a server keeps sending pages.
+const maxPages = 10_000
+
+// pages returns the elements of a list, which are told apart by a member. page returns the elements of a page, counted from 0, and
+// the size of the list or -1. The tools page by offset, so an element is skipped if another one is deleted meanwhile: a list that
+// does not add up is an error.
+func pages(what, key string, page func(number, offset int) (elements []*config.Value, total int, err error)) ([]*config.Value, error) {
+	var all []*config.Value
+	seen, first := map[string]bool{}, 0
+	for number := range maxPages {
+		elements, total, err := page(number, len(all))
+		if err != nil {
+			return nil, err
+		}
+		if number == 0 {
+			first = total
+		}
+		for _, e := range elements {
+			seen[e.Text(key)] = true
+		}
+		switch all = append(all, elements...); {
+		case total != first || len(seen) != len(all) || len(elements) == 0 && len(all) < total:
+			return nil, errors.New("the list of " + what + " has changed while it was read")
+		case len(elements) == 0 || total >= 0 && len(all) >= total:
+			return all, nil
+		}
+	}
+	return nil, errors.New("the list of " + what + " does not end")
+}
+
+// Pull reads a tool through its API. If it returns an error, the listing is partial.
+func Pull(ctx context.Context, tool string, server *url.URL, api API, o Options) (ingest.Listing, error) {
+	var listing ingest.Listing
+	r := readers[tool](newLister(&listing, tool, server, o))
+	err := r.pull(ctx, api)
+	r.list()
+	listing.Partial = err != nil
+	return listing, err
+}
+
+// signatures tell the documents of the tools. All expressions of one must match.
+var signatures = []struct {
+	tool  string
+	match []*regexp.Regexp
+}{
+	{Superset, expressions(`(?m)^(slice_name|dashboard_title|database_uuid|sqlalchemy_uri):`, `(?m)^(uuid|params|position|table_name):`)},
+	{Metabase, expressions(`(?m)^serdes/meta:`)},
+	{Metabase, expressions(`\A\s*[\[{]`, `"(dataset_query|dashcards|ordered_cards|is_full_sync|db_id)"\s*:`, `"(created_at|entity_id)"`)},
+	{Grafana, expressions(`\A\s*\{`, `"(panels|rows|elements)"\s*:`, `"(schemaVersion|gridPos|templating|timeSettings)"\s*:`)},
+	{Grafana, expressions(`(?m)^datasources:`, `(?m)^[\s-]+(access|url|uid|jsonData):`, `(?m)^[\s-]+type:`)},
+}
+
+func expressions(patterns ...string) (list []*regexp.Regexp) {
+	for _, p := range patterns {
+		list = append(list, regexp.MustCompile(p))
+	}
+	return list
+}
+
+// Recognize returns the tool whose export a file belongs to, or an empty string.
+func Recognize(path, text string) string {
+	if !isJSON(path) && !strings.HasSuffix(path, ".yaml") && !strings.HasSuffix(path, ".yml") {
+		return ""
+	}
+next:
+	for _, s := range signatures {
+		for _, e := range s.match {
+			if !e.MatchString(text) {
+				continue next
+			}
+		}
+		return s.tool
+	}
+	return ""
+}
+
+func isJSON(path string) bool { return strings.HasSuffix(strings.ToLower(path), ".json") }
+
+// A File is one that Recognize has recognized.
+type File struct{ Path, Text string }
+
+// Read adds the items in the files of one tool to a listing.
+func Read(to *ingest.Listing, tool string, files []File, o Options) {
+	var server *url.URL
+	for _, n := range o.Namespaces {
+		if t, u := Server(n); t == tool && server == nil {
+			server = u
+		}
+	}
+	l := newLister(to, tool, server, o)
+	r := readers[tool](l)
+	for _, f := range files {
+		parse := config.YAML
+		if isJSON(f.Path) {
+			parse = config.JSON
+		}
+		document, err := parse(f.Text)
+		if e, ok := errors.AsType[*config.Error](err); ok {
+			to.Problems = append(to.Problems, ingest.Problem{Where: f.Path, Line: e.Line, Reason: "the file is broken: " + e.Reason, Unread: true})
+			continue
+		}
+		r.add(f.Path, document)
+	}
+	r.list()
+}

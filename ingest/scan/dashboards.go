@@ -1,0 +1,131 @@
+package scan
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"io"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/dashboard"
+	"headwater/ingest/dashboard/tool"
+	"headwater/ingest/naming"
+	"headwater/internal/usertext"
+)
+
+// exportKind is the kind of the files that Superset, Metabase and Grafana export.
+const exportKind = "export"
+
+// maxArchive limits what is unpacked of one archive.
+const maxArchive = 256 << 20
+
+// readExports lists the dashboards, charts and metrics in the exports of tools. The files of a tool that have the same namespaces
+// are read together, since they refer to each other.
+func (s *scanner) readExports() {
+	groups := map[string][]tool.File{}
+	add := func(file string, f tool.File) bool {
+		name := tool.Recognize(f.Path, f.Text)
+		if name != "" {
+			key := strings.Join(append([]string{name}, s.settings.of(file).Namespaces...), "\n")
+			groups[key] = append(groups[key], f)
+		}
+		return name != ""
+	}
+	for _, f := range s.files {
+		if f.kind == exportKind {
+			add(f.path, tool.File{Path: f.path, Text: f.text})
+		}
+	}
+	for _, archive := range s.all.Paths {
+		if !hasExtension(archive, ".zip") {
+			continue
+		}
+		used := false
+		err := s.unpack(archive, func(f tool.File) { used = add(archive, f) || used })
+		if used {
+			s.files = append(s.files, &file{path: archive, kind: exportKind})
+		}
+		if err != nil && (used || len(s.all.Paths) == 1 || strings.Contains(strings.ToLower(archive), "export")) {
+			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: archive, Reason: err.Error(), Unread: true})
+		}
+	}
+	var found ingest.Listing
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		parts := strings.Split(key, "\n")
+		tool.Read(&found, parts[0], groups[key], tool.Options{Name: s.name, Namespaces: parts[1:]})
+	}
+	for _, guess := range found.Guesses {
+		s.guess("%s", guess)
+	}
+	s.reports, s.listing.Problems = append(s.reports, found.Items...), append(s.listing.Problems, found.Problems...)
+}
+
+// unpack calls f for the files of YAML and JSON in an archive.
+func (s *scanner) unpack(archive string, f func(tool.File)) error {
+	b, err := s.all.Read(archive)
+	if err != nil {
+		return fmt.Errorf("the archive can't be read: %w", err)
+	}
+	r, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
+	if err != nil {
+		return fmt.Errorf("the archive is broken: %w", err)
+	}
+	left := uint64(maxArchive)
+	for _, entry := range r.File {
+		if !hasExtension(entry.Name, ".yaml", ".yml", ".json") || IsForeign(entry.Name) {
+			continue
+		}
+		if entry.UncompressedSize64 > min(left, MaxFile) { // the reader fails if an entry is larger than it says
+			return fmt.Errorf("the archive has a file of more than %d MiB, or more than %d MiB in all", MaxFile>>20, maxArchive>>20)
+		}
+		left -= entry.UncompressedSize64
+		opened, err := entry.Open()
+		if err == nil {
+			b, err = io.ReadAll(opened)
+			_ = opened.Close()
+		}
+		if err != nil {
+			return fmt.Errorf("the archive is broken: %w", err)
+		}
+		// Superset names the top folder after the time of the export.
+		name := entry.Name
+		if top, rest, ok := strings.Cut(name, "/"); ok && strings.Contains(top, "_export_") {
+			name = rest
+		}
+		text, _ := decode(usertext.Convert(b))
+		f(tool.File{Path: archive + path.Clean("/"+name), Text: text})
+	}
+	return nil
+}
+
+// readReport keeps a message with a dashboard, a chart or a metric, unless it is invalid.
+func (s *scanner) readReport(f *file, body []byte) (rejected []ingest.Rejected, valid bool) {
+	decoded := dashboard.Decode(ingest.Message{Body: body})
+	if !decoded.Fatal() {
+		s.reports = append(s.reports, ingest.Item{Where: f.path, Body: body})
+	}
+	return decoded.Rejected, !decoded.Fatal()
+}
+
+// countReports counts dashboards, charts and metrics as tasks, and adds the tables that they read to a set.
+func (s *scanner) countReports(tables map[graph.Name]bool) {
+	kinds, read := make([]dashboard.Kind, len(s.reports)), make([][]graph.Name, len(s.reports))
+	s.each("", len(s.reports), func(i int) {
+		if it, kind, _ := dashboard.Unmarshal(s.reports[i].Body); it != nil {
+			kinds[i], read[i] = kind, it.Summarize(kind).Tables
+		}
+	})
+	for i, kind := range kinds {
+		if kind != "" {
+			s.listing.Counts.Tasks[string(kind)]++
+		}
+		for _, n := range read[i] {
+			tables[naming.Typed(n).Normalized()] = true
+		}
+	}
+}
