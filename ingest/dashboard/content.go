@@ -173,18 +173,16 @@ func (b *contentBuilder) addRead(from graph.Name, columns []string) {
 	}
 }
 
-// addPart adds a chart or a metric, all of whose columns become one of the item.
+// addPart adds a chart or a metric, which becomes one column of the item. Its columns flow there, and so does the part as a whole:
+// that is what filters and joins lead to, and it covers columns that are not known.
 func (b *contentBuilder) addPart(kind Kind, p *part, from graph.Name, columns []string) {
 	how := graph.Identity
 	if kind == Metric {
 		how = graph.Transformation
 	}
-	column := graph.ColumnLineage{Column: cmp.Or(p.As, p.label())}
+	column := graph.ColumnLineage{Column: cmp.Or(p.As, p.label()), Inputs: []graph.Source{{Name: from, Kinds: how}}}
 	for _, c := range columns {
 		column.Inputs = append(column.Inputs, graph.Source{Name: from.Of(c), Kinds: how})
-	}
-	if len(columns) == 0 {
-		column.Inputs = []graph.Source{{Name: from, Kinds: how}}
 	}
 	b.lineage.Columns = append(b.lineage.Columns, column)
 	b.content.Reads = append(b.content.Reads, graph.Dataset{Name: from, Facts: graph.Facts{Kind: strings.ToUpper(string(p.kind))}})

@@ -72,11 +72,12 @@ func recognize(file, text string) string {
 		return ""
 	case isMetadata(file, text):
 		return metadataKind
-	case tool.Recognize(file, text) != "":
-		return exportKind
 	}
 	if kind := parser.Recognize(file, text); kind != "" {
 		return kind
+	}
+	if tool.Recognize(file, text) != "" {
+		return exportKind
 	}
 	if leadingSQL.MatchString(text[:min(len(text), head)]) {
 		return sqlKind

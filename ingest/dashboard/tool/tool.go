@@ -127,6 +127,7 @@ var signatures = []struct {
 	{Superset, expressions(`(?m)^(slice_name|dashboard_title|database_uuid|sqlalchemy_uri):`, `(?m)^(uuid|params|position|table_name):`)},
 	{Metabase, expressions(`(?m)^serdes/meta:`)},
 	{Metabase, expressions(`\A\s*[\[{]`, `"(dataset_query|dashcards|ordered_cards|is_full_sync|db_id)"\s*:`, `"(created_at|entity_id)"`)},
+	{Metabase, expressions(`\A\s*[\[{]`, `"(definition|content)"\s*:`, `"creator_id"`, `"entity_id"`)}, // segments and snippets
 	{Grafana, expressions(`\A\s*\{`, `"(panels|rows|elements)"\s*:`, `"(schemaVersion|gridPos|templating|timeSettings)"\s*:`)},
 	{Grafana, expressions(`(?m)^datasources:`, `(?m)^[\s-]+(access|url|uid|jsonData):`, `(?m)^[\s-]+type:`)},
 }
