@@ -142,7 +142,7 @@ func TestDBTMetricsReachExposures(t *testing.T) {
 	s, _ := startRegion(t, regionConfigForTest(t))
 	problems, _ := s.scan(writeFolder(t, map[string]string{
 		"dbt_project.yml":   "name: shop",
-		"models/orders.sql": "select id, amount, note from raw.orders",
+		"models/orders.sql": "select id, amount, note from raw.sales",
 		"models/orders.yml": `
 semantic_models:
   - {name: orders, model: ref('orders'), measures: [{name: amount, agg: sum}]}
@@ -154,6 +154,6 @@ exposures:
 	if problems != "[]" {
 		t.Error(problems)
 	}
-	s.wantLineage("postgres://db:5432 raw.orders#amount", "raw.orders#amount", "shop.orders#amount", "Revenue (metric revenue)#revenue")
-	s.wantLineage("dbt://shop board", "raw.orders", "shop.orders", "Revenue (metric revenue)", "board")
+	s.wantLineage("postgres://db:5432 raw.sales#amount", "raw.sales#amount", "shop.orders#amount", "Revenue (metric revenue)#revenue")
+	s.wantLineage("dbt://shop board", "raw.sales", "shop.orders", "Revenue (metric revenue)", "board")
 }

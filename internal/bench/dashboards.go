@@ -82,7 +82,7 @@ func loadAll(ctx context.Context, s *benchServer, messages []byte) error {
 // dashboardsOfColumn counts the dashboards downstream of the first measure of the first table.
 func dashboardsOfColumn(ctx context.Context, c *client) (int, error) {
 	body, err := requestBody(`{ lineage(of: {namespace: "`+reportDatabase+`", name: "dw.public.fact_0", column: "m0"}, granularity: COLUMN,
-		direction: DOWNSTREAM, depth: 3) { nodes { node { ... on Column { dataStore { name kind } } } } } }`, nil)
+		direction: DOWNSTREAM, depth: 3) { nodes { node { ... on Column { dataStore { name kind } } } } complete } }`, nil)
 	var raw bytes.Buffer
 	if err == nil {
 		err = c.post(ctx, "/graphql", body, &raw)
