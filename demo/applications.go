@@ -7,17 +7,22 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"time"
 
 	"headwater/demo/shop"
 )
 
-// sendApplications sends what the applications send, each to its region, and waits until it can be queried.
-func (p *Platform) sendApplications(ctx context.Context) error {
+// sendApplications sends what the applications send and a query log, each to its region, and waits until it can be queried.
+func (p *Platform) sendApplications(ctx context.Context, now time.Time) error {
 	requests, err := shop.Requests()
 	if err != nil {
 		return err
 	}
-	for _, r := range requests {
+	queries, err := shop.QueryLog(now)
+	if err != nil {
+		return err
+	}
+	for _, r := range append(requests, queries) {
 		if err := p.send(ctx, r); err != nil {
 			return fmt.Errorf("send the sample applications to region %s: %w", r.Region, err)
 		}

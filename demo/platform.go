@@ -113,7 +113,7 @@ func (p *Platform) open(ctx context.Context, listen string, now time.Time) (even
 	if events, err = p.loadEvents(ctx, now); err != nil {
 		return events, err
 	}
-	if err := p.sendApplications(ctx); err != nil {
+	if err := p.sendApplications(ctx, now); err != nil {
 		return events, err
 	}
 	if err := p.openGateways(ctx, listen, p.handler(ctx)); err != nil {

@@ -13,7 +13,7 @@ import (
 )
 
 // applications has a folder for each region, with what the applications there send: traces in the form of
-// internal/spantext, separated by empty lines, and definitions of pages and APIs as JSON.
+// internal/spantext, separated by empty lines, and definitions of pages, APIs and dashboards as JSON.
 //
 //go:embed applications
 var applications embed.FS
@@ -24,7 +24,7 @@ type Request struct {
 	Body                      []byte
 }
 
-// Requests returns what the applications send: their traces over OTLP, and definitions of pages and APIs.
+// Requests returns what the applications send: their traces over OTLP, and definitions of pages, APIs and dashboards.
 func Requests() (list []Request, err error) {
 	traces := uint64(0)
 	err = fs.WalkDir(applications, ".", func(file string, d fs.DirEntry, err error) error {

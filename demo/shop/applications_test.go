@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/application"
+	"headwater/ingest/dashboard"
 	"headwater/ingest/openlineage"
 )
 
@@ -17,7 +18,7 @@ func TestApplicationRequests(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	decode := application.NewDecoder(openlineage.Decode)
+	decode := dashboard.Formats().Decoder(application.NewDecoder(openlineage.Decode))
 	for _, r := range list {
 		if r.ContentType == "application/json" {
 			var definitions []json.RawMessage

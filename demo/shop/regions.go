@@ -60,14 +60,14 @@ func RegionalEvents(now time.Time) ([]Event, error) {
 	return out, nil
 }
 
-// applicationNamespaces are the namespaces of services and pages, by region.
+// applicationNamespaces are the namespaces of services, pages and dashboards, by region.
 var applicationNamespaces = map[string][]string{
 	Apps: {
 		"https://www.shop.example", "service://shop/storefront", "service://shop/catalog", "service://shop/customers",
 		"service://shop/orders", "service://shop/recommendations", "service://shop/warehouse",
 	},
 	Lake:    {"https://office.shop.example", "service://shop/back-office"},
-	Reports: {"service://shop/data-service"},
+	Reports: {"service://shop/data-service", "metabase://reports.shop.example"},
 }
 
 // NamespaceOwners returns the regions of the shop's namespaces.

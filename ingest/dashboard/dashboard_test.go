@@ -16,7 +16,7 @@ func TestParseConnection(t *testing.T) {
 		"postgresql://bi:s3cret?x=y@db/shop":                      "  postgres",
 		"jdbc:sqlserver://db;databaseName=shop;password=s3cret":   "mssql://db:1433 shop.dbo tsql",
 		"mysql+pymysql://bi:s3cret@db/shop":                       "mysql://db:3306 shop mysql",
-		"doris://bi:s3cret@fe/internal.shop":                      "mysql://fe:9030 shop doris",
+		"doris://bi:s3cret@fe/internal.shop":                      "doris://fe internal.shop doris",
 		"snowflake://bi:s3cret@org-acct/shop/mart?role=r":         "snowflake://org-acct SHOP.MART snowflake",
 		"bigquery://project/mart?credentials_base64=s3cret":       "bigquery project.mart bigquery",
 		"trino://bi@trino:8443/lake/mart":                         "trino://trino:8443 lake.mart trino",

@@ -19,15 +19,6 @@ type Connection struct {
 	Dialect string
 }
 
-// schemes has the platforms for the names that drivers and tools give them, as far as package naming does not know these.
-var schemes = map[string]string{
-	"doris": "mysql", "pydoris": "mysql", "starrocks": "mysql", "clickhousedb": "clickhouse", "presto-jdbc": "presto", "starburst": "trino",
-	"bigquery-cloud-sdk": "bigquery", "sparksql": "hive", "athena": "awsathena",
-}
-
-// dorisPort is where Doris and StarRocks speak the protocol of MySQL.
-const dorisPort = ":9030"
-
 // server matches hosts with their ports. What else may be in their place is the rest of a password.
 var server = regexp.MustCompile(`^((\[[[:xdigit:]:.]+\]|[\pL\d_.\\-]+)(:\d+)?(,|$))+$`)
 
@@ -36,35 +27,27 @@ func ParseConnection(url string) (c Connection) {
 	driver, rest, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(url), "jdbc:"), "://")
 	driver, _, _ = strings.Cut(strings.ToLower(driver), "+")
 	driver, _, _ = strings.Cut(driver, ":")
-	platform := naming.PlatformOf(cmp.Or(schemes[driver], driver))
+	platform := naming.PlatformOf(driver)
 	c.Scheme, c.Dialect = platform.Scheme, platform.Dialect
-	isDoris := schemes[driver] == "mysql"
-	if isDoris {
-		c.Dialect = "doris"
-	} else if d := syntax.Lookup(strings.TrimPrefix(driver, "aws")); d != nil {
+	if d := syntax.Lookup(strings.TrimPrefix(driver, "aws")); d != nil {
 		c.Dialect = d.Name
 	}
 	rest = withoutUser(rest)
-	end := strings.IndexAny(rest+"/", "/?;")
-	host, tail := rest[:end], rest[end:]
+	withoutOptions := rest[:strings.IndexAny(rest+"?", "?;")]
+	host, path, _ := strings.Cut(withoutOptions, "/")
 	switch {
 	case c.Scheme == "bigquery": // it has a project in place of a host
-		path, _, _ := strings.Cut(rest, "?")
-		c.Namespace, c.Path = c.Scheme, strings.ReplaceAll(strings.Trim(path, "/"), "/", ".")
-		return c
+		c.Namespace, path = c.Scheme, withoutOptions
 	case !server.MatchString(host):
 		return c
-	case isDoris && !strings.Contains(host, ":"):
-		host += dorisPort
+	default:
+		c.Namespace, _ = naming.Namespace(c.Scheme + "://" + host)
+		if namespace, database := naming.Namespace(c.Scheme + "://" + rest); database != "" { // the options may name it
+			c.Namespace, path = namespace, database
+		}
 	}
-	c.Namespace, _ = naming.Namespace(c.Scheme + "://" + host)
-	if namespace, path := naming.Namespace(c.Scheme + "://" + host + tail); path != "" {
-		c.Namespace, c.Path = namespace, path
-	} else if !strings.Contains(tail[:strings.IndexAny(tail+"?", "?;")], "=") {
-		c.Path = strings.ReplaceAll(strings.Trim(tail[:strings.IndexAny(tail+"?", "?;")], "/"), "/", ".")
-	}
-	if isDoris {
-		c.Path = strings.TrimPrefix(strings.TrimPrefix(c.Path, "internal."), "default_catalog.")
+	if !strings.ContainsAny(path, "=@") {
+		c.Path = strings.ReplaceAll(strings.Trim(path, "/"), "/", ".")
 	}
 	return c
 }

@@ -107,7 +107,7 @@ func (l *lister) generalProblem(it *dashboard.Item, format string, args ...any) 
 // that the options have for the platform, or for any platform if that is not known either.
 func (l *lister) connect(it *dashboard.Item, name string, c dashboard.Connection) dashboard.Connection {
 	for _, n := range l.options.Namespaces {
-		given := dashboard.ParseConnection(n)
+		given := parseConnection(n)
 		tool, _ := Server(n)
 		fits := given.Scheme == c.Scheme || c.Scheme == "" && tool == "" && !naming.IsStorage(n) && naming.PlatformOf(n).Kind == ""
 		if fits && given.Namespace != "" && (c.Namespace == "" || c.Namespace == given.Namespace) {
@@ -123,12 +123,37 @@ func (l *lister) connect(it *dashboard.Item, name string, c dashboard.Connection
 	return c
 }
 
+// platforms has those for the names that drivers and tools give them, as far as package naming does not know these.
+var platforms = map[string]string{
+	"pydoris": "doris", "starrocks": "doris", "clickhousedb": "clickhouse", "presto-jdbc": "presto", "starburst": "trino",
+	"bigquery-cloud-sdk": "bigquery", "sparksql": "hive", "athena": "awsathena",
+}
+
+// parseConnection returns the connection for a tool's URL. Its tables get the names that a scan of the database gives them.
+func parseConnection(url string) dashboard.Connection {
+	driver, rest, _ := strings.Cut(url, "://")
+	driver, _, _ = strings.Cut(driver, "+")
+	c := dashboard.ParseConnection(cmp.Or(platforms[driver], driver) + "://" + rest)
+	if c.Scheme != "doris" {
+		return c
+	}
+	// Doris and StarRocks speak the protocol of MySQL, and their own catalog is no part of names.
+	if host, ok := strings.CutPrefix(c.Namespace, "doris://"); ok {
+		if !strings.Contains(host, ":") {
+			host += ":9030"
+		}
+		c.Namespace, _ = naming.Namespace("mysql://" + host)
+	}
+	c.Scheme, c.Path = "mysql", strings.TrimPrefix(strings.TrimPrefix(c.Path, "internal."), "default_catalog.")
+	return c
+}
+
 // address returns the URL of a connection from its parts, or only its platform if the host is not known.
 func address(platform, host, port, database string) dashboard.Connection {
 	if port != "" && host != "" {
 		host += ":" + port
 	}
-	c := dashboard.ParseConnection(platform + "://" + host + "/" + database)
+	c := parseConnection(platform + "://" + host + "/" + database)
 	if c.Namespace == "" && !strings.Contains(database, "$") {
 		c.Path = database
 	}

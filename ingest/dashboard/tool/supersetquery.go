@@ -37,7 +37,7 @@ type supersetQuery struct {
 func (s *superset) newQuery(it *dashboard.Item, dataset document) *supersetQuery {
 	database := s.databases[dataset.Text("database_uuid", "database.id")]
 	name := cmp.Or(database.Text("database_name"), dataset.Text("database.database_name", "database_uuid"))
-	c := dashboard.ParseConnection(cmp.Or(database.Text("sqlalchemy_uri"), dataset.Text("database.backend")))
+	c := parseConnection(cmp.Or(database.Text("sqlalchemy_uri"), dataset.Text("database.backend")))
 	if catalog := dataset.Text("catalog"); catalog != "" && c.HasCatalogs() && !strings.HasPrefix(c.Path+".", catalog+".") {
 		c.Path = catalog
 	}

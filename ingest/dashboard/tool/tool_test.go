@@ -116,6 +116,19 @@ func TestRead(t *testing.T) {
 	}
 }
 
+func TestParseConnection(t *testing.T) {
+	for url, want := range map[string]string{
+		"pydoris://bi:s3cret@FE/internal.shop":     "mysql://fe:9030/shop doris",
+		"starrocks://fe:9031/default_catalog.shop": "mysql://fe:9031/shop doris",
+		"clickhousedb+connect://bi@ch:8123/shop":   "clickhouse://ch:8123/shop clickhouse",
+		"bigquery-cloud-sdk://project/":            "bigquery://project bigquery",
+	} {
+		if c := parseConnection(url); c.URL()+" "+c.Dialect != want {
+			t.Errorf("%s is %+v, want %s", url, c, want)
+		}
+	}
+}
+
 func TestPages(t *testing.T) {
 	for name, c := range map[string]struct {
 		pages  []string

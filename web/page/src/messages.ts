@@ -163,6 +163,17 @@ const messages = {
   global: ['Part of a global table', 'グローバルテーブルの一部', '全局表的一部分'],
   deleted: ['Deleted', '削除済み', '已删除'],
   dataStores: ['{0} {table or topic|tables and topics}', 'テーブル・トピック{0}件', '{0} 个表和主题'],
+  dashboards: ['Dashboards', 'ダッシュボード', '仪表板'],
+  openDashboard: ['Open {0}', '{0}を開く', '打开{0}'],
+  usage: ['Usage', '利用状況', '使用情况'],
+  notLogged: ['Not known: no query log covers this.', '不明です。対象のクエリログがありません。', '未知：没有覆盖此表的查询日志。'],
+  noLog: ['no log', 'ログなし', '无日志'],
+  loggedDays: ['A query log covers {0} of the last {1} days.', '直近{1}日のうち{0}日分のクエリログがあります。', '最近 {1} 天中有 {0} 天有查询日志。'],
+  queries: ['Queries', 'クエリ数', '查询次数'],
+  users: ['Users', 'ユーザー数', '用户数'],
+  lastRead: ['Last read', '最終参照', '最近读取'],
+  mostRead: ['Most read', 'よく参照されるカラム', '最常读取'],
+  unknownColumns: ['Not all columns are known of {0} {query|queries}.', '{0}件のクエリは参照カラムの一部が不明です。', '有 {0} 次查询读取的字段不完全已知。'],
 } as const
 
 /** Values of the API in Japanese and Chinese: kinds of nodes and of dependencies, states of runs, reasons for a cut. */
@@ -170,6 +181,7 @@ const terms: Record<string, [string, string]> = {
   TABLE: ['テーブル', '表'], VIEW: ['ビュー', '视图'], MATERIALIZED_VIEW: ['マテリアライズドビュー', '物化视图'], COLUMN: ['カラム', '字段'],
   TOPIC: ['トピック', '主题'], STREAM: ['ストリーム', '流'], KEY_VALUE: ['キーバリュー', '键值存储'], FILE: ['ファイル', '文件'],
   ENDPOINT: ['エンドポイント', '接口'], PAGE: ['ページ', '页面'], EVENT: ['イベント', '事件'], DASHBOARD: ['ダッシュボード', '仪表板'],
+  CHART: ['チャート', '图表'], REPORT: ['レポート', '报表'],
   METRIC: ['指標', '指标'], MODEL: ['モデル', '模型'], SERVICE: ['サービス', '服务'], APPLICATION: ['アプリケーション', '应用'],
   SYNC: ['同期', '同步'], SCRIPT: ['スクリプト', '脚本'], QUERY: ['クエリ', '查询'], UNKNOWN: ['不明', '未知'],
   IDENTITY: ['そのまま', '直接复制'], TRANSFORMATION: ['変換', '转换'], AGGREGATION: ['集計', '聚合'], JOIN: ['結合', '关联'],

@@ -3,7 +3,7 @@ import {execFileSync} from 'node:child_process'
 import {chromium} from 'playwright-core'
 
 const url = process.argv[2] ?? 'http://127.0.0.1:8080'
-const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim()})
+const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--disable-background-networking']})
 
 async function open(options = {}) {
   const page = await browser.newPage({viewport: {width: 1280, height: 760}, locale: 'en-US', deviceScaleFactor: 1.5, ...options})
@@ -38,6 +38,10 @@ await save(page, 'column')
 await search(page, 'crm.users', 'crm.users')
 await page.getByRole('radio', {name: 'Who is affected'}).click()
 await save(page, 'affected')
+await page.goto(url)
+await search(page, 'daily_revenue', 'internal.report.daily_revenue')
+await page.locator('.usage .days').waitFor()
+await save(page, 'dashboards')
 const phone = await open({viewport: {width: 390, height: 760}, colorScheme: 'dark', hasTouch: true})
 await search(phone, 'daily_revenue', 'internal.report.daily_revenue')
 await save(phone, 'phone')

@@ -42,7 +42,7 @@ beforeAll(async () => {
     demo.on('exit', code => reject(new Error(`the demo ended with code ${code}: ${text}`)))
     demo.on('error', reject)
   })
-  browser = await chromium.launch({executablePath: findBrowser()})
+  browser = await chromium.launch({executablePath: findBrowser(), args: ['--disable-background-networking']})
   page = await openPage()
 }, 3 * patience)
 
@@ -89,6 +89,22 @@ test('the SQL of a column shows', async () => {
   await search('daily_revenue', 'internal.report.daily_revenue')
   await page.getByRole('complementary').getByRole('button', {name: /^net_revenue/}).click()
   await page.locator('.sql', {hasText: /sum\(r\.net_amount\)/i}).first().waitFor()
+}, patience)
+
+test('a table lists its dashboards and its usage', async () => {
+  const other = await openPage()
+  await other.goto(url)
+  await other.getByRole('combobox', {name: 'Search'}).fill('daily_revenue')
+  await other.getByRole('option').filter({hasText: 'internal.report.daily_revenue'}).first().click()
+  const dashboards = other.getByRole('region', {name: 'Dashboards'})
+  await dashboards.getByRole('button', {name: 'Countries team:marketing'}).waitFor()
+  expect(await dashboards.getByRole('link', {name: 'Open Countries'}).getAttribute('href')).toBe('https://reports.shop.example/dashboard/2')
+  await other.getByRole('region', {name: 'Usage'}).getByText('A query log covers 14 of the last 30 days.').waitFor()
+  await other.getByRole('complementary').getByRole('button', {name: /^is_holiday/}).click()
+  await dashboards.getByRole('button', {name: /Weekly business review/}).waitFor({state: 'detached'}) // it does not use that column
+  await dashboards.getByRole('button', {name: /Countries/}).click()
+  await other.locator('.card[data-kind=CHART] .near', {hasText: /^Orders by country$/}).waitFor()
+  await other.close()
 }, patience)
 
 test('a link restores the picture', async () => {
@@ -221,6 +237,14 @@ test('the lineage of a column that was cut is marked, also as CSV', () => withAn
     await page.locator('.notes .cut').waitFor()
     await page.getByRole('radio', {name: 'Who is affected'}).click()
     expect(await downloaded(() => page.getByRole('button', {name: 'Download CSV'}).click())).toContain('INCOMPLETE')
+  }), patience)
+
+test('usage without a log is not known, and a cut list of dashboards is marked', () => withAnswers('query Dashboards',
+  route => route.continue({postData: route.request().postData()!.replace(/limit: \d+/, 'limit: 2')}), async () => {
+    await search('crm.users', 'crm.users')
+    await page.getByRole('region', {name: 'Usage'}).getByText('no query log covers this').waitFor()
+    await page.getByRole('region', {name: 'Dashboards'}).locator('.notes .cut').waitFor()
+    await checkAccessibility('dashboards')
   }), patience)
 
 test('a slow server can be asked again', async () => {

@@ -316,6 +316,29 @@ export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boole
       | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
     >, gaps: Array<{ region: string, reason: string }> } };
 
+export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
+
+export type DashboardsQueryVariables = Exact<{
+  of: NodeRef;
+  granularity: Granularity;
+  asOf?: string | null | undefined;
+  unimportant: boolean;
+}>;
+
+
+export type DashboardsQuery = { lineage: { complete: boolean, nodes: Array<{ node:
+        | { __typename: 'Column', id: string, dataStore: { id: string, name: string, kind: string, owners: Array<string>, url: string | null } }
+        | { __typename: 'DataStore', id: string, name: string, kind: string, owners: Array<string>, url: string | null }
+        | { __typename: 'Process' }
+       }>, edges: Array<{ sources: Array<{ process: { name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type UsageQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type UsageQuery = { usage: { from: string, logged: boolean, reads: number, readsOfUnknownColumns: number, users: number, lastRead: string | null, complete: boolean, days: Array<{ day: string, reads: number }>, columns: Array<{ path: string, reads: number }>, gaps: Array<{ region: string, reason: string }> } };
+
 export type SourcesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
@@ -379,6 +402,15 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
   }
 }
     `, {"fragmentName":"NodeSummary"}) as unknown as TypedDocumentString<NodeSummaryFragment, unknown>;
+export const DashboardSummaryFragmentDoc = new TypedDocumentString(`
+    fragment DashboardSummary on DataStore {
+  id
+  name
+  kind
+  owners
+  url
+}
+    `, {"fragmentName":"DashboardSummary"}) as unknown as TypedDocumentString<DashboardSummaryFragment, unknown>;
 export const InputsDocument = new TypedDocumentString(`
     query Inputs($of: NodeRef!, $granularity: Granularity!) {
   lineage(
@@ -1109,6 +1141,81 @@ export const PathsDocument = new TypedDocumentString(`
     type
   }
 }`) as unknown as TypedDocumentString<PathsQuery, PathsQueryVariables>;
+export const DashboardsDocument = new TypedDocumentString(`
+    query Dashboards($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!) {
+  lineage(
+    of: $of
+    direction: DOWNSTREAM
+    granularity: $granularity
+    depth: 100
+    limit: 1000
+    asOf: $asOf
+    filter: {dataStoreKinds: ["DASHBOARD"], showUnimportant: $unimportant}
+  ) {
+    nodes {
+      node {
+        __typename
+        ...DashboardSummary
+        ... on Column {
+          id
+          dataStore {
+            ...DashboardSummary
+          }
+        }
+      }
+    }
+    edges {
+      sources {
+        process {
+          name
+          tags {
+            name
+          }
+        }
+      }
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment DashboardSummary on DataStore {
+  id
+  name
+  kind
+  owners
+  url
+}`) as unknown as TypedDocumentString<DashboardsQuery, DashboardsQueryVariables>;
+export const UsageDocument = new TypedDocumentString(`
+    query Usage($of: NodeRef!) {
+  usage(of: $of) {
+    from
+    logged
+    reads
+    readsOfUnknownColumns
+    users
+    lastRead
+    days {
+      day
+      reads
+    }
+    columns {
+      path
+      reads
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<UsageQuery, UsageQueryVariables>;
 export const SourcesDocument = new TypedDocumentString(`
     query Sources {
   regions {

@@ -1,5 +1,6 @@
 import {
-  AppWindow, Boxes, Braces, ChartColumn, Columns2, File, Layers, Pin, RadioTower, Settings, Sigma, Table2, View as ViewIcon, Zap, type LucideIcon,
+  AppWindow, Boxes, Braces, ChartColumn, Columns2, File, Layers, LayoutDashboard, Pin, RadioTower, Settings, Sigma, Table2,
+  View as ViewIcon, Zap, type LucideIcon,
 } from 'lucide-react'
 import {memo} from 'react'
 import {language, t} from '../messages'
@@ -10,7 +11,8 @@ import {farCountSize, farGroupSize, type Card, type Line, type Row} from './pict
 
 const icons: Record<string, LucideIcon> = {
   TABLE: Table2, VIEW: ViewIcon, MATERIALIZED_VIEW: ViewIcon, TOPIC: RadioTower, STREAM: RadioTower, KEY_VALUE: Zap, FILE: File, API: Braces,
-  ENDPOINT: Braces, PAGE: AppWindow, DASHBOARD: ChartColumn, METRIC: Sigma, MODEL: Sigma, GROUP: Layers, REST: Layers, COLUMN: Columns2, EVENT: Zap,
+  ENDPOINT: Braces, PAGE: AppWindow, DASHBOARD: LayoutDashboard, CHART: ChartColumn, METRIC: Sigma, MODEL: Sigma,
+  GROUP: Layers, REST: Layers, COLUMN: Columns2, EVENT: Zap,
 }
 
 export function KindIcon({kind, size = 15}: {kind: string; size?: number}) {

@@ -73,8 +73,13 @@ export function reach(next: Map<string, Set<string>>, from: Iterable<string>, ho
   return distance
 }
 
-/** The last part of a name, and what comes before it. */
+/** Matches the name of a dashboard, a chart or a metric: its title, and then its kind and its ID. */
+const titled = /^(.+) \((?:dashboard|chart|metric)(?: .+)?\)$/
+
+/** The last part of a name, and what comes before it. Of a name with a title, that is the title alone. */
 export function splitName(name: string): [path: string, last: string] {
+  const title = titled.exec(name)?.[1]
+  if (title) return ['', title]
   if (/[ {]/.test(name) || name.startsWith('/') && name.split('/').length < 3) return ['', name]
   const at = name.includes('/') ? name.lastIndexOf('/') : name.lastIndexOf('.')
   return at > 0 && at < name.length - 1 ? [name.slice(0, at + 1), name.slice(at + 1)] : ['', name]

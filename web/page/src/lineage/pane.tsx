@@ -8,11 +8,13 @@ import {Failure, Loading, Notes, Paged} from '../state'
 import {show, showLineage, useView, type View} from '../view'
 import {KindIcon, ShortName} from './card'
 import {Curation} from './curation'
+import {Dashboards} from './dashboards'
 import {Declarations} from './declarations'
 import {isSensitive, kindOf, nameOf, splitName, valueKinds} from './graph'
 import {expressionOf} from './picture'
 import {Task} from './task'
 import {isWebUrl} from './text'
+import {Usage} from './usage'
 
 const Sql = lazy(() => import('./sql'))
 
@@ -49,7 +51,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
   const column = node.__typename === 'Column' ? node : undefined
   const run = node.__typename === 'Process' ? node.lastRun : null, runTime = run?.endedAt ?? run?.startedAt
   const aliases = node.__typename === 'DataStore' ? node.aliases.filter(a => a !== `${node.namespace} ${node.name}`) : [] // other regions use the same name
-  const tags = node.tags.filter(tag => tag.name !== incompleteTag || node.__typename !== 'Process') // Task shows that one
+  const tags = node.tags.filter(tag => tag.name !== incompleteTag && (tag.name !== 'title' || tag.value !== last))
+  const problem = node.__typename !== 'Process' && node.tags.find(tag => tag.name === incompleteTag) // Task shows that of a process
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]
   return (
@@ -63,6 +66,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
       </p>
       <Curation node={node} />
       {node.description && <p>{node.description}</p>}
+      {problem && <div className="notice" role="note"><b>{t('incomplete')}</b> {problem.value}</div>}
       {tags.length > 0 && (
         <p className="tags">{tags.map(tag => <span key={tag.name} className={isSensitive([tag]) ? 'red' : ''}>{tag.name}{tag.value && `=${tag.value}`}</span>)}</p>
       )}
@@ -86,6 +90,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         {aliases.length > 0 && <Fact name="aliases">{aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
       </dl>
       {node.__typename === 'Process' && <Task node={node} past={view.at !== '' && !view.compare} />}
+      {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Dashboards id={node.id} />}
+      {node.__typename === 'DataStore' && (view.at === '' || view.compare) && <Usage id={node.id} kind={node.storeKind} />}
       <Declarations node={node} editable={view.at === '' || view.compare} />
       {node.__typename === 'DataStore' && <>
         {node.url && !isWebUrl(node.url) && <p>{node.url}</p>}
