@@ -4441,8 +4441,8 @@ type DataStore implements Node {
   "See Node."
   declarations: [Declaration!]!
   """
-  TABLE, VIEW, MATERIALIZED_VIEW, TOPIC, KEY_VALUE, FILE, STREAM, API, ENDPOINT, PAGE, EVENT, DASHBOARD, METRIC, MODEL,
-  or a kind that a producer defines. If no producer reports the kind, it is guessed from the namespace.
+  TABLE, VIEW, MATERIALIZED_VIEW, TOPIC, KEY_VALUE, FILE, STREAM, API, ENDPOINT, PAGE, EVENT, DASHBOARD, CHART, METRIC,
+  MODEL, or a kind that a producer defines. If no producer reports the kind, it is guessed from the namespace.
   """
   kind: String!
   "The system that holds the data, for example ` + "`" + `hive` + "`" + ` or ` + "`" + `kafka` + "`" + `, if known."

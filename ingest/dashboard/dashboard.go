@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -90,7 +91,8 @@ func (it *Item) Store(kind Kind) metadata.Ref {
 
 // label returns the title on one line, or the ID if there is none.
 func (it *Item) label() string {
-	return cmp.Or(fmt.Sprintf("%.*s", maxTitle, strings.Join(strings.Fields(it.Title), " ")), it.ID)
+	words := strings.FieldsFunc(it.Title, func(c rune) bool { return unicode.IsSpace(c) || unicode.IsControl(c) })
+	return cmp.Or(fmt.Sprintf("%.*s", maxTitle, strings.Join(words, " ")), it.ID)
 }
 
 // process returns the name of the process that writes the item's data store. It stays the same if the title changes.

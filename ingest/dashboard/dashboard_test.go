@@ -46,6 +46,7 @@ func TestDecode(t *testing.T) {
 		"long_id":          {`{"chart": {"namespace": "bi://x", "id": "` + strings.Repeat("x", 5000) + `"}}`, "not valid", false},
 		"deep":             {chart + strings.Repeat(`"charts": [{"id": "2", `, 20) + `"sql": ""` + strings.Repeat("}]", 20) + "}}", "too deeply", false},
 		"misspelt_member":  {chart + `"owner": "ann"}}`, "$.chart.owner: is not a known member", true},
+		"nul_in_title":     {chart + `"title": "Sales\u0000"}}`, "[]", true},
 		"script_as_link":   {chart + `"url": "javascript:alert(1)"}}`, "$.chart.url: is ignored", true},
 		"no_database":      {`{"chart": {"namespace": "bi://x", "id": "1", "sql": "select a from t"}}`, "no database", true},
 		"broken_sql":       {chart + `"sql": "select a from t where ((("}}`, "not understood completely", true},

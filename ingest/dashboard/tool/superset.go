@@ -134,7 +134,7 @@ func (s *superset) list() {
 	}
 	for _, d := range sorted(s.datasets) {
 		for _, m := range d.Get("metrics").Items() {
-			if m.Text("metric_name") != "count" { // every data set has this one; it is listed if a chart uses it
+			if !isRowCount(m) {
 				s.listMetric(d, m)
 			}
 		}
@@ -168,13 +168,16 @@ func (s *superset) describe(d document) dashboard.Item {
 	return it
 }
 
+// isRowCount reports whether a metric is the one that Superset gives every data set. It stays a part of the charts that use it:
+// as a node it would depend on its table as a whole, and so lead from every column to all of them.
+func isRowCount(m *config.Value) bool {
+	return m.Text("metric_name") == "count" && strings.EqualFold(m.Text("expression"), "count(*)")
+}
+
 // listMetric lists a metric of a data set, once.
 func (s *superset) listMetric(dataset document, m *config.Value) dashboard.Item {
 	name := m.Text("metric_name")
 	it := dashboard.Item{ID: shortID(dataset) + "/" + name, Title: m.Text("verbose_name", "metric_name"), Description: m.Text("description")}
-	if name == "count" {
-		it.Title = "Rows of " + dataset.Text("table_name")
-	}
 	if _, listed := s.metrics[it.ID]; !listed {
 		it.Owners, it.URL = s.describe(dataset).Owners, s.link("/explore/?datasource_type=table&datasource_id=", dataset.Text("id"))
 		q := s.newQuery(&it, dataset)

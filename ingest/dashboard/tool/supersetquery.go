@@ -224,7 +224,7 @@ func (q *supersetQuery) addMetrics(params *config.Value) (found bool) {
 	for _, v := range both(params, metricParameters...) {
 		expression, name, saved := q.metric(v)
 		switch found = found || expression != ""; {
-		case saved != nil:
+		case saved != nil && !isRowCount(saved):
 			ref := q.listMetric(q.dataset, saved)
 			ref.As = name
 			q.item.Metrics = append(q.item.Metrics, ref)

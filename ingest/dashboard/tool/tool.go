@@ -119,6 +119,9 @@ func Pull(ctx context.Context, tool string, server *url.URL, api API, o Options)
 	return listing, err
 }
 
+// jsonStart matches the beginning of an object or a list, which may follow comments.
+const jsonStart = `\A(?:\s|//.*|#.*)*[\[{]`
+
 // signatures tell the documents of the tools. All expressions of one must match.
 var signatures = []struct {
 	tool  string
@@ -126,9 +129,9 @@ var signatures = []struct {
 }{
 	{Superset, expressions(`(?m)^(slice_name|dashboard_title|database_uuid|sqlalchemy_uri):`, `(?m)^(uuid|params|position|table_name):`)},
 	{Metabase, expressions(`(?m)^serdes/meta:`)},
-	{Metabase, expressions(`\A\s*[\[{]`, `"(dataset_query|dashcards|ordered_cards|is_full_sync|db_id)"\s*:`, `"(created_at|entity_id)"`)},
-	{Metabase, expressions(`\A\s*[\[{]`, `"(definition|content)"\s*:`, `"creator_id"`, `"entity_id"`)}, // segments and snippets
-	{Grafana, expressions(`\A\s*\{`, `"(panels|rows|elements)"\s*:`, `"(schemaVersion|gridPos|templating|timeSettings)"\s*:`)},
+	{Metabase, expressions(jsonStart, `"(dataset_query|dashcards|ordered_cards|is_full_sync|db_id)"\s*:`, `"(created_at|entity_id)"`)},
+	{Metabase, expressions(jsonStart, `"(definition|content)"\s*:`, `"creator_id"`, `"entity_id"`)}, // segments and snippets
+	{Grafana, expressions(jsonStart, `"(panels|rows|elements)"\s*:`, `"(schemaVersion|gridPos|templating|timeSettings)"\s*:`)},
 	{Grafana, expressions(`(?m)^datasources:`, `(?m)^[\s-]+(access|url|uid|jsonData):`, `(?m)^[\s-]+type:`)},
 }
 

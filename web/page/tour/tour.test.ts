@@ -143,7 +143,7 @@ test('what has changed, with its SQL', async () => {
 
 test('a pinned table stays in the picture', async () => {
   await search('crm.users', 'crm.users')
-  await page.getByRole('button', {name: 'Pin'}).click()
+  await page.getByRole('button', {name: 'Pin', exact: true}).click()
   await search('suppliers', 'suppliers')
   await card('users').getByLabel('Pinned').waitFor()
   await page.goto(url)
@@ -221,7 +221,7 @@ test('a side that failed is marked, also in the saved picture', async () => {
     await page.getByRole('button', {name: 'Share'}).click()
     expect(await downloaded(() => page.getByRole('menuitem', {name: 'Save as SVG'}).click())).toContain('out of order')
   })
-  await page.getByRole('button', {name: 'Try again'}).click()
+  await page.getByRole('button', {name: 'Try again'}).first().click() // the list of dashboards has failed too
   await page.locator('.card.down').first().waitFor()
 }, patience)
 
