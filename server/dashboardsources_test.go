@@ -122,7 +122,8 @@ func grafanaAnswers(numbers []int) map[string]string {
 		answers[fmt.Sprint("/api/search?", i+1)] = fmt.Sprintf(`[{"uid": "%d"}]`, n)
 		answers[fmt.Sprint("/api/dashboards/uid/", n)] = fmt.Sprintf(`{"meta": {"createdBy": "Ann"},
 			"dashboard": {"uid": "%d", "title": %q, "panels": [{"id": 1, "libraryPanel": {"uid": "l%[1]d"}}]}}`, n, mockTitles[n])
-		answers[fmt.Sprint("/api/library-elements/l", n)] = `{"result": {"model": {"targets": [{"rawSql": "select ` + mockColumns[n] + ` from t"}]}}}`
+		answers[fmt.Sprint("/api/library-elements/l", n)] = `{"result": {"model":
+			{"targets": [{"rawSql": "select ` + mockColumns[n] + ` from t"}]}}}`
 	}
 	return answers
 }

@@ -29,8 +29,8 @@ func TestDorisEventOfTheManual(t *testing.T) {
 	if got = slices.Compact(got); !slices.Equal(got, want) {
 		t.Errorf("the flows are\n%s", strings.Join(got, "\n"))
 	}
-	answer := s.ask(`{ lineage(of: ` + refTo("mysql://fe.example:9030 mart.city_fees#label") + `, direction: UPSTREAM, dependencies: [TRANSFORMATION]) {
-		edges { sources { expression process { name kind } } } } }`)
+	answer := s.ask(`{ lineage(of: ` + refTo("mysql://fe.example:9030 mart.city_fees#label") + `, direction: UPSTREAM,
+		dependencies: [TRANSFORMATION]) { edges { sources { expression process { name kind } } } } }`)
 	if !strings.Contains(answer, `{"expression":"upper(city)","process":{"name":"insert.mart.city_fees","kind":"DORIS"}}`) {
 		t.Error(answer)
 	}

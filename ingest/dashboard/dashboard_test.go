@@ -35,6 +35,7 @@ func TestParseConnection(t *testing.T) {
 
 func TestDecode(t *testing.T) {
 	const chart = `{"chart": {"namespace": "bi://x", "id": "1", "database": "postgres://db/shop", `
+	nested := strings.Repeat(`"charts": [{"id": "2", `, 20) + `"sql": ""` + strings.Repeat("}]", 20)
 	for name, c := range map[string]struct {
 		message, reason string
 		accepted        bool
@@ -44,7 +45,7 @@ func TestDecode(t *testing.T) {
 		"two_kinds":        {`{"chart": {}, "metric": {}}`, "exactly one", false},
 		"wrong_type":       {`{"chart": {"id": 1}}`, "$.chart.id: must be a string", false},
 		"long_id":          {`{"chart": {"namespace": "bi://x", "id": "` + strings.Repeat("x", 5000) + `"}}`, "not valid", false},
-		"deep":             {chart + strings.Repeat(`"charts": [{"id": "2", `, 20) + `"sql": ""` + strings.Repeat("}]", 20) + "}}", "too deeply", false},
+		"deep":             {chart + nested + "}}", "too deeply", false},
 		"misspelt_member":  {chart + `"owner": "ann"}}`, "$.chart.owner: is not a known member", true},
 		"nul_in_title":     {chart + `"title": "Sales\u0000"}}`, "[]", true},
 		"script_as_link":   {chart + `"url": "javascript:alert(1)"}}`, "$.chart.url: is ignored", true},
