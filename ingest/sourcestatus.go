@@ -5,7 +5,7 @@ import "time"
 // A SourceStatus is the state of a source that a region pulls, or whose listings a client sends.
 type SourceStatus struct {
 	Name string `json:"name"`
-	// Kind is folder, database, tasks, schema-registry or dbt.
+	// Kind is folder, database, tasks, schema-registry, dbt, audit-log, or the name of a tool for dashboards.
 	Kind string `json:"kind"`
 	// Pulled is set if the source is in the region's configuration.
 	Pulled bool `json:"pulled,omitzero"`

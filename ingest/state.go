@@ -2,6 +2,7 @@ package ingest
 
 import (
 	"context"
+	"strconv"
 	"time"
 )
 
@@ -43,7 +44,10 @@ type Expiry func(s State, now time.Time) []Undecoded
 func PrefixEnd(prefix string) string { return prefix[:len(prefix)-1] + "0" }
 
 // DayKey returns the prefix of the keys of a day in UTC. Keys that begin with it expire at no cost: see ExpireDays.
-func DayKey(prefix string, t time.Time) string { return prefix + t.UTC().Format("20060102/") }
+func DayKey(prefix string, t time.Time) string {
+	year, month, day := t.UTC().Date()
+	return prefix + strconv.Itoa(10000*year+100*int(month)+day) + "/"
+}
 
 // ExpireDays deletes the keys of the days that have ended by a time.
 func ExpireDays(s State, prefix string, t time.Time) {

@@ -38,7 +38,7 @@ var layout = map[string][]string{
 	"ingest/jobname":     {"graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
-	"ingest/dbt":         {"ingest/naming", "ingest/sql", "internal/usertext"},
+	"ingest/dbt":         {"ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext"},
 	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext"},
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"ingest/sql/syntax":  {},
@@ -52,9 +52,13 @@ var layout = map[string][]string{
 	"ingest/task/parser/config": {},
 	"ingest/task/shell":         {"ingest/redact"},
 	"ingest/declared":           {"graph"},
-	"ingest/scan":               {"graph", "ingest", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "internal/usertext"},
+	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "internal/usertext"},
 	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
-	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext"},
+	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext"},
+
+	// Dashboards, and the tools that have them.
+	"ingest/dashboard":      {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
+	"ingest/dashboard/tool": {"ingest", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.
 	"ingest/atlas":        {"graph", "ingest", "ingest/naming", "ingest/redact"},

@@ -21,7 +21,7 @@ import (
 func tokenCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		file := f.String("tokens", env("HEADWATER_TOKENS", "tokens.json"), "`file` with the tokens, which servers read with their own --tokens")
-		roles := f.String("role", "", "create: the token's `roles`, separated by commas: reader, producer, editor, monitor or admin")
+		roles := f.String("role", "", "create: the token's `roles`, separated by commas: reader, producer, editor, monitor, auditor or admin")
 		expires := server.Duration(365 * 24 * time.Hour)
 		f.Var(&expires, "expires", "create: how long the token is valid, as a `duration` like 90d")
 		var namespaces, dataStores []string

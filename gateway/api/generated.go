@@ -4633,7 +4633,7 @@ type Usage {
   reads: Int!
   "The number of queries of which not all columns are known, so that ` + "`" + `columns` + "`" + ` may lack them."
   readsOfUnknownColumns: Int!
-  "The number of different users. At most 1,000 are counted for a day."
+  "The number of different users. From 64 on it is an estimate, with a standard error of 13%."
   users: Int!
   "The time of the last query, if there is any."
   lastRead: DateTime

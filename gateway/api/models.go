@@ -701,7 +701,7 @@ type Usage struct {
 	Reads int `json:"reads"`
 	// The number of queries of which not all columns are known, so that `columns` may lack them.
 	ReadsOfUnknownColumns int `json:"readsOfUnknownColumns"`
-	// The number of different users. At most 1,000 are counted for a day.
+	// The number of different users. From 64 on it is an estimate, with a standard error of 13%.
 	Users int `json:"users"`
 	// The time of the last query, if there is any.
 	LastRead *string `json:"lastRead"`

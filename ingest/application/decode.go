@@ -32,7 +32,7 @@ func NewDecoder(decodeEvent ingest.Decoder) ingest.Decoder {
 		case "log":
 			d.decodeHAR()
 		case "none":
-			d.reject("$", "is no event, task, data store, page, API or HAR file: it has none of the members job, dataset, task, dataStore, page, api and log")
+			d.reject("$", "is no event, task, data store, page, API or HAR file: it has none of the members job, dataset, task, dataStore, page, api and log; nor is it a dashboard, a query or a message of Atlas")
 		default:
 			return event
 		}

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"fmt"
@@ -76,12 +77,16 @@ func (t *turn) seen(e *execution) bool {
 	if e.Time.Before(usage.FirstDay(t.now, max(t.options.Retention.Counts, t.options.Retention.Reads))) {
 		return false // it is not counted, and reporting it again changes nothing
 	}
-	key := binary.BigEndian.AppendUint32([]byte(ingest.DayKey(seenPrefix, e.Time)), uint32(e.Time.UnixMilli()%(24*time.Hour).Milliseconds()))
-	key = binary.BigEndian.AppendUint64(key, e.Hash^uint64(crc32.ChecksumIEEE([]byte(e.Namespace))))
-	if t.state.Get(string(key)) != nil {
+	day := ingest.DayKey(seenPrefix, e.Time)
+	millisecond := binary.BigEndian.AppendUint32(nil, uint32(e.Time.UnixMilli()%(24*time.Hour).Milliseconds()))
+	key := day + string(binary.BigEndian.AppendUint64(slices.Clip(millisecond), e.Hash^uint64(crc32.ChecksumIEEE([]byte(e.Namespace)))))
+	// Logs are mostly in order. Not looking for a query that is later than all of its day saves a tenth of the time.
+	if latest := day + "latest " + e.Namespace; bytes.Compare(millisecond, t.state.Get(latest)) > 0 {
+		t.state.Set(latest, millisecond)
+	} else if t.state.Get(key) != nil {
 		return true
 	}
-	t.state.Set(string(key), []byte{1})
+	t.state.Set(key, []byte{1})
 	return false
 }
 

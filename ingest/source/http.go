@@ -275,14 +275,6 @@ func (h *HTTP) append(r *http.Request, wait bool, decoded []ingest.Decoded) (ing
 // response lists.
 const maxEvents, maxListed = 100_000, 1000
 
-// decodeBatch calls f, which decodes a batch, once a core is free for it: more concurrent batches than cores would only
-// slow down queries.
-func (h *HTTP) decodeBatch(f func()) {
-	h.decoding <- struct{}{}
-	defer func() { <-h.decoding }()
-	f()
-}
-
 var errTooManyEvents = fmt.Errorf("a batch may have at most %d events", maxEvents)
 
 // handleBatch appends the valid events of a batch. If the batch is not valid JSON, it appends nothing.
@@ -302,30 +294,8 @@ func (h *HTTP) handleBatch(w http.ResponseWriter, r *http.Request) {
 		h.writeError(w, r, fmt.Errorf("%w: it is empty; send a JSON array of events", errBody))
 		return
 	}
-	now := time.Now()
-	var decoded []ingest.Decoded
-	bad := func(e *SyntaxError) error { return e }
-	decode := func(raw RawEvent) error {
-		if len(decoded) >= maxEvents {
-			return errTooManyEvents
-		}
-		d := h.Decode(r.Context(), raw.Body, now.Add(time.Duration(raw.Index))) // the last of several definitions of one thing counts
-		// splitByBrackets does not validate the JSON. If that is the problem, find its position in the body.
-		if d.Fatal() && !isValidJSON(raw.Body) {
-			if err := splitBytes(body, func(RawEvent) error { return nil }, bad); err != nil {
-				return err
-			}
-		}
-		decoded = append(decoded, d)
-		return nil
-	}
-	h.decodeBatch(func() { err = splitByBrackets(body, decode, bad) })
+	decoded, err := h.decodeBatch(r.Context(), body)
 	if err != nil {
-		for _, d := range decoded {
-			if d.Fatal() {
-				h.Stats.Rejected.Add(1)
-			}
-		}
 		h.writeError(w, r, err)
 		return
 	}
