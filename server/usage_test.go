@@ -153,6 +153,32 @@ func TestUsage(t *testing.T) {
 	})
 }
 
+func TestWhatCountsAsARead(t *testing.T) {
+	s := serveNames(t, regionConfigForTest(t))
+	s.send(customers)
+	for i, c := range []struct {
+		script string
+		reads  int
+	}{
+		{"update customers set city = 'x' where id = 1 returning email", 1},
+		{"delete from customers where id = 1", 0},
+		{"explain (buffers, analyze) select email from customers", 1},
+		{"explain (analyze false) select email from customers", 0},
+		{"prepare p (int) as select email from customers where id = $1|execute p(1)|explain analyze execute p(2)|deallocate p|execute p(3)", 2},
+		{"do $$ begin perform email from customers where id = 7; end $$", 1},
+		{"copy public.customers (id) to stdout", 1},
+		{"begin; set local search_path = eu; select * from customers; commit|select * from customers", 1},
+		{"create temp table customers (id int)|select * from customers|drop table customers|select * from customers", 1},
+		{"select email ))( from customers", 1},
+	} {
+		user := fmt.Sprint("user", i)
+		s.post(s.url+"/api/v1/logs/queries?wait=applied&namespace="+shop, queryLog(0, strings.Split(user+": "+strings.ReplaceAll(c.script, "|", "|"+user+": "), "|")...))
+		if answer := s.ask(`{ reads(user: "` + user + `") { reads { time } } }`); strings.Count(answer, "time") != c.reads {
+			t.Errorf("%s: %s, want %d reads", c.script, answer, c.reads)
+		}
+	}
+}
+
 func TestStatementCountsOnceItHasEnded(t *testing.T) {
 	s := serveNames(t, regionConfigForTest(t))
 	s.send(customers)

@@ -146,7 +146,7 @@ func (d *Decoder) query(q *querylog.Query, now time.Time) ingest.Decoded {
 	}
 	e := d.newExecution(q)
 	var parts []*statement
-	if e.Statement != "" && e.State != querylog.Failed {
+	if e.State != querylog.Failed {
 		parts = d.statements(e.database(), e.Statement)
 	}
 	return ingest.Decoded{Valid: true, Namespace: e.Namespace, Resume: func(s ingest.State) ingest.Decoded {

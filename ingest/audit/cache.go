@@ -144,6 +144,9 @@ func (c *catalog) tableOf(n view.Node) *table {
 
 // statements returns the statements of a text, analyzed with the current schemas.
 func (d *Decoder) statements(in database, text string) []*statement {
+	if text == "" {
+		return nil
+	}
 	c := d.openCatalog()
 	defer c.close()
 	key := statementKey{in, text}

@@ -96,11 +96,19 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	defer c.close()
 	var reads []read
 	for i, done := range statements {
+		for range maxIndirections {
+			runs := s.obey(done)
+			if runs == done.text {
+				break
+			}
+			done = last(t.statements(e.database(), runs))
+		}
+		if done.text == "" {
+			continue
+		}
 		script, temporaries := s.script(done)
 		if len(script) != len(done.text) || len(statements) > 1 {
-			if all := t.statements(e.database(), script); len(all) > 0 {
-				done = all[len(all)-1]
-			}
+			done = last(t.statements(e.database(), script))
 		}
 		if done.problem != "" && len(e.Flows) == 0 {
 			t.warn("statement", "was not understood completely: "+done.problem)
@@ -121,6 +129,17 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	if c.err != nil {
 		t.warn("statement", "the tags of its tables could not be read, so it may be missing among the kept reads: "+c.err.Error())
 	}
+}
+
+// maxIndirections allows for EXPLAIN ANALYZE EXECUTE.
+const maxIndirections = 2
+
+// last returns the last of some statements, or one that does nothing.
+func last(statements []*statement) *statement {
+	if len(statements) == 0 {
+		return &statement{}
+	}
+	return statements[len(statements)-1]
 }
 
 // folded is the description of the processes.

@@ -16,6 +16,8 @@ type session struct {
 	Running *execution `json:",omitempty"`
 	// Context has the statements that set the current database or schema.
 	Context []string `json:",omitempty"`
+	// Prepared has the statements of PREPARE, by their names in lower case.
+	Prepared map[string]string `json:",omitempty"`
 	// Steps are the statements that have made the temporary tables, in order.
 	Steps []step `json:",omitempty"`
 }
@@ -30,9 +32,8 @@ type step struct {
 const (
 	// sessionDays is for how many days after its last change a session is known.
 	sessionDays = 1
-	// maxSessionBytes limits the steps of a session, and maxContext its context.
+	// maxSessionBytes limits the steps of a session, and its prepared statements.
 	maxSessionBytes = 1 << 20
-	maxContext      = 4
 )
 
 // sessionKey returns the key of a query's session on a day. A log without sessions has one for each user.
@@ -54,7 +55,7 @@ func (t *turn) updateSession(e *execution, f func(*session)) {
 	}
 	f(&s)
 	var next []byte
-	if s.Running != nil || len(s.Context)+len(s.Steps) > 0 {
+	if s.Running != nil || len(s.Context)+len(s.Prepared)+len(s.Steps) > 0 {
 		next, _ = json.Marshal(&s) // it has only strings, numbers and a valid time
 	}
 	if key := sessionKey(e, t.now); stored != nil && storedKey != key {
@@ -82,16 +83,6 @@ func (s *session) script(of *statement) (text string, temporary []string) {
 
 // add records a statement that has succeeded. It returns false if the session has too many steps, and has lost the oldest.
 func (s *session) add(done *statement) bool {
-	switch {
-	case done.resets:
-		s.Steps = nil
-		if !strings.Contains(strings.ToLower(done.text), "temp") {
-			s.Context = nil
-		}
-	case done.setsContext:
-		s.Context = append(slices.DeleteFunc(s.Context, func(text string) bool { return text == done.text }), done.text)
-		s.Context = s.Context[max(0, len(s.Context)-maxContext):]
-	}
 	written := slices.Compact(slices.Sorted(slices.Values(slices.Concat(done.makes, done.fills))))
 	if len(written)+len(done.drops) == 0 {
 		return true

@@ -24,10 +24,10 @@ type statement struct {
 	text string
 	// mentions are the last parts of the names of its tables, in lower case. makes, fills and drops are those of temporary tables.
 	mentions, makes, fills, drops []string
-	// setsContext is set for USE and the like, and resets for what makes a session as good as new.
-	setsContext, resets bool
+	// control is what it does to its session. name and inner are the name and the text of the statement that it refers to.
+	control     control
+	name, inner string
 
-	// reads has only Table, Columns and Partial.
 	reads []read
 	// writes are the tables into which rows of others flow. mode is that of the first; see sql.Target.
 	writes []graph.Name
@@ -46,21 +46,26 @@ type read struct {
 	partial bool
 }
 
+func (c *catalog) parse(in database, text string, columns derive.Columns) (*sql.Analysis, *derive.Names) {
+	subject := graph.Name{Kind: graph.ProcessKind, Region: c.options.Region, Namespace: in.Namespace}
+	return new(derive.Deriver).Analyze(subject, &graph.Content{SQL: text, Dialect: in.dialect, Database: in.Database}, columns)
+}
+
 // analyze analyzes a text.
 func (c *catalog) analyze(in database, text string) *analysis {
 	result := &analysis{schemas: map[graph.Name][]string{}}
-	subject := graph.Name{Kind: graph.ProcessKind, Region: c.options.Region, Namespace: in.Namespace}
-	content := &graph.Content{SQL: redact.SQL(text), Dialect: in.dialect, Database: in.Database}
-	a, names := new(derive.Deriver).Analyze(subject, content, func(n graph.Name) ([]string, bool) {
+	a, names := c.parse(in, redact.SQL(text), func(n graph.Name) ([]string, bool) {
 		result.schemas[n] = c.table(n).columns
 		return result.schemas[n], len(result.schemas[n]) > 0
 	})
 	var end int32
 	for _, s := range a.Statements {
 		if s.Start >= end || len(result.statements) == 0 { // the others are parts of a block
-			result.statements, end = append(result.statements, &statement{text: strings.TrimRight(s.In(a.Text), "; ")}), s.End
+			next := &statement{text: strings.TrimRight(s.In(a.Text), "; ")}
+			next.control, next.name, next.inner = controlOf(next.text)
+			result.statements, end = append(result.statements, next), s.End
 		}
-		t := translator{statement: result.statements[len(result.statements)-1], analysis: a, names: names}
+		t := translator{statement: result.statements[len(result.statements)-1], analysis: a, names: names, catalog: c, in: in}
 		t.add(s)
 	}
 	if a.TimedOut && len(result.statements) > 0 {
@@ -74,21 +79,23 @@ type translator struct {
 	*statement
 	analysis *sql.Analysis
 	names    *derive.Names
+	catalog  *catalog
+	in       database
 }
 
 var (
-	contextStatement = regexp.MustCompile(`(?i)^(use\s|(re)?set\s+(session\s+|local\s+)?(search_path|schema|catalog)\b)`)
-	resetStatement   = regexp.MustCompile(`(?i)^discard\s+(all|temp)`)
-	dataStatement    = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|create\b.*\bas)\b`)
+	dataStatement = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|do|create\b.*\bas)\b`)
+	returning     = regexp.MustCompile(`(?i)\b(returning|output (inserted|deleted))\b`)
+	afterFrom     = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
 )
 
 func (t *translator) add(s *sql.Statement) {
-	t.setsContext, t.resets = contextStatement.MatchString(t.text), resetStatement.MatchString(t.text)
 	for _, table := range slices.Concat(s.Inputs, s.Outputs) {
 		t.mentions = append(t.mentions, strings.ToLower(table.Name))
 	}
-	if len(s.Warnings) > 0 && t.problem == "" && dataStatement.MatchString(t.text) {
+	if len(s.Warnings) > 0 && t.problem == "" && (dataStatement.MatchString(t.text) || s.Warnings[0].Reason == "unknown statement") {
 		t.problem = s.Warnings[0].Reason
+		t.addMentionedReads()
 	}
 	for _, target := range s.Targets {
 		if target.Table.Temporary {
@@ -126,22 +133,21 @@ func (t *translator) hasSource(flow *sql.Target) bool {
 	})
 }
 
-// addReads adds what a write or a query reads. Rows that are only updated or deleted are not read.
+// addReads adds what a write or a query reads. Rows that are updated or deleted are only read if they are returned.
 func (t *translator) addReads(target *sql.Target) {
 	sources := slices.Clone(target.Dependencies)
 	for i := range target.Outputs {
 		sources = append(sources, target.Outputs[i].Sources...)
+	}
+	if name, ok := t.table(target.Table); ok && slices.Contains([]string{"UPDATE", "DELETE", "MERGE"}, target.Mode) && returning.MatchString(t.text) {
+		t.read(name).partial = true
 	}
 	for _, input := range target.Inputs {
 		name, ok := t.table(input)
 		if !ok {
 			continue
 		}
-		i := slices.IndexFunc(t.reads, func(r read) bool { return r.table == name })
-		if i < 0 {
-			i, t.reads = len(t.reads), append(t.reads, read{table: name})
-		}
-		r := &t.reads[i]
+		r := t.read(name)
 		for _, s := range sources {
 			if s.Table == input && s.Column != "*" {
 				r.columns = append(r.columns, strings.ToLower(s.Column))
@@ -151,6 +157,31 @@ func (t *translator) addReads(target *sql.Target) {
 		}
 		slices.Sort(r.columns)
 		r.columns, r.partial = slices.Compact(r.columns), r.partial || t.problem != ""
+	}
+}
+
+// read returns the read of a table, which it adds if necessary.
+func (t *translator) read(table graph.Name) *read {
+	i := slices.IndexFunc(t.reads, func(r read) bool { return r.table == table })
+	if i < 0 {
+		i, t.reads = len(t.reads), append(t.reads, read{table: table})
+	}
+	return &t.reads[i]
+}
+
+// maxMentions is how many names addMentionedReads looks up.
+const maxMentions = 100
+
+// addMentionedReads adds the known tables whose names follow FROM or JOIN, for a statement that the database has understood better
+// than we have.
+func (t *translator) addMentionedReads() {
+	for _, m := range afterFrom.FindAllStringSubmatch(t.text, maxMentions) {
+		a, names := t.catalog.parse(t.in, "SELECT 0 FROM "+m[1], nil)
+		for _, input := range a.Inputs {
+			if name, ok := names.DataStore(input); ok && t.catalog.table(name).known {
+				t.read(name).partial = true
+			}
+		}
 	}
 }
 

@@ -3,17 +3,25 @@ package syntax
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // FoldLiterals is Template for a text that will be analyzed: its result has the same lineage. Strings become '?' and numbers 0,
 // which are valid wherever the literal is. What is no value stays: the paths of files, the positions in GROUP BY and ORDER BY, the
 // columns of PIVOT, and the sizes of types.
 func FoldLiterals(text string, d *Dialect) string {
+	return foldLiterals(text, d, true)
+}
+
+func foldLiterals(text string, d *Dialect, outermost bool) string {
 	return template(text, d, func(l *lexer, i int) string {
 		t := &l.toks[i]
 		switch written := l.text[t.start:t.end]; {
 		case t.kind == tNumber && len(written) <= maxStructural && (l.isPosition(i) || l.isSize(i)), t.kind == tString && l.isName(i):
 			return written
+		case outermost && t.kind == tString && written[0] == '$' && (l.isAnyWord(i-1, "DO", "IMMEDIATE") || l.isAnyWord(i-3, "DO")):
+			quote := written[:strings.IndexByte(written[1:], '$')+2] // the block is SQL itself
+			return quote + foldLiterals(strings.TrimSuffix(written[len(quote):], quote), d, false) + quote
 		case t.kind == tNumber:
 			return "0"
 		case t.ch == '(' && l.isAnyWord(i-3, "FOR"):

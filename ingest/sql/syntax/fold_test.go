@@ -10,6 +10,7 @@ func TestFoldLiterals(t *testing.T) {
 		"copy t from '/data/t.csv' delimiter ';'":                    "copy t from '/data/t.csv' delimiter '?'",
 		"select trim('x' from 'ann'), * from read_csv('s3://b/k')":   "select trim('?' from '?'), * from read_csv('s3://b/k')",
 		"set search_path = 'eu', public":                             "set search_path = 'eu', public",
+		"do $a$ begin perform 7 from t where b = 'ann'; end $a$":     "do $a$begin perform 0 from t where b = '?'; end$a$",
 		"alter user ann password 'secret'":                           "alter user ann password '?'",
 	} {
 		if got := FoldLiterals(text, Lookup("postgres")); got != want {

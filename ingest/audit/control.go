@@ -1,0 +1,92 @@
+package audit
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A control is what a statement does to its session, or to another statement.
+type control uint8
+
+const (
+	noControl control = iota
+	setsContext
+	endsTransaction
+	discardsAll
+	discardsTemporary
+	prepares
+	executes
+	deallocates
+	// explains runs the inner statement.
+	explains
+)
+
+// controls match statements, and have the name and the inner statement as their groups.
+var controls = map[control]*regexp.Regexp{
+	setsContext:       regexp.MustCompile(`(?i)^(?:use\s|(?:re)?set\s+(?:session\s+|local\s+)?(?:search_path|schema|catalog)\b)`),
+	endsTransaction:   regexp.MustCompile(`(?i)^(?:commit|rollback|end|abort)(?:\s+(?:work|transaction))?$`),
+	discardsAll:       regexp.MustCompile(`(?i)^discard\s+all`),
+	discardsTemporary: regexp.MustCompile(`(?i)^discard\s+temp`),
+	prepares:          regexp.MustCompile(`(?is)^prepare\s+([^\s(]+)\s*(?:\(.*?\))?\s*(?:as|from)\s+([^'@\s].*)`),
+	executes:          regexp.MustCompile(`(?i)^execute\s+([^\s(]+)`),
+	deallocates:       regexp.MustCompile(`(?i)^deallocate\s+(?:prepare\s+)?(\S+)`),
+	explains:          regexp.MustCompile(`(?is)^explain\s*(analy[sz]e(?:\s+verbose)?\s|\([^)]*\banaly[sz]e(?:\s+(?:true|on))?\s*(?:,[^)]*)?\))\s*(.*)`),
+}
+
+// controlOf returns the control of a statement, with the name and the text of the one that it refers to.
+func controlOf(text string) (c control, name, inner string) {
+	for c, pattern := range controls {
+		if m := pattern.FindStringSubmatch(text); m != nil {
+			m = append(m, "", "")
+			return c, strings.ToLower(m[1]), m[2]
+		}
+	}
+	return noControl, "", ""
+}
+
+// maxContext is how many statements that set the context are kept.
+const maxContext = 4
+
+var localSetting = regexp.MustCompile(`(?i)^set\s+local\s`)
+
+// obey applies the control of a statement. It returns the text of what runs in its place, which is empty if nothing does.
+func (s *session) obey(done *statement) (runs string) {
+	switch done.control {
+	case noControl:
+		return done.text
+	case setsContext:
+		s.Context = append(slices.DeleteFunc(s.Context, func(text string) bool { return text == done.text }), done.text)
+		s.Context = s.Context[max(0, len(s.Context)-maxContext):]
+	case endsTransaction:
+		s.Context = slices.DeleteFunc(s.Context, localSetting.MatchString)
+	case discardsAll:
+		s.Context, s.Prepared, s.Steps = nil, nil, nil
+	case discardsTemporary:
+		s.Steps = nil
+	case prepares:
+		size := len(done.text)
+		for name, text := range s.Prepared {
+			size += len(name) + len(text)
+		}
+		if size > maxSessionBytes {
+			return done.inner // its executions will be missing, so it counts for them
+		}
+		if s.Prepared == nil {
+			s.Prepared = map[string]string{}
+		}
+		s.Prepared[done.name] = done.inner
+	case deallocates:
+		if delete(s.Prepared, done.name); done.name == "all" {
+			s.Prepared = nil
+		}
+	case executes:
+		if prepared, ok := s.Prepared[done.name]; ok {
+			return prepared
+		}
+		return done.text
+	case explains:
+		return done.inner
+	}
+	return ""
+}
