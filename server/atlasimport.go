@@ -76,6 +76,9 @@ func (h *atlasImport) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		atlasapi.WriteError(w, importStatus(err), fmt.Sprintf("the import has stopped after %d entities: %v", load.result.Accepted, err))
 		return
 	}
+	if load.result.Accepted+load.result.Failed == 0 {
+		load.fault("the archive has no entities")
+	}
 	status := http.StatusOK
 	if load.result.Status = "SUCCESS"; load.result.Failed > 0 {
 		if status, load.result.Status = http.StatusUnprocessableEntity, "PARTIAL_SUCCESS"; load.result.Accepted == 0 {

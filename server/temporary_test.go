@@ -100,6 +100,41 @@ func TestTemporaryTables(t *testing.T) {
 		s.wantLineage(warehouse+" dw.both", "dw.both", "ods.a", "ods.b")
 		s.wantLineage(warehouse+" dw.last", "dw.last", "ods.c")
 	})
+	t.Run("late_reader_gets_the_sources_of_its_time", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		s.send(stepOf("one", 1, "tmp.stage", []string{"ods.a"}), stepOf("clean", 3, "tmp.stage"+droppedFacet, nil),
+			stepOf("two", 4, "tmp.stage", []string{"ods.b"}), stepOf("late", 2, "dw.late", []string{"tmp.stage"}))
+		s.wantLineage(warehouse+" dw.late", "dw.late", "ods.a")
+	})
+	t.Run("writers_of_one_table_stay_apart", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		s.send(stepOf("fill_tmp.t1", 1, "tmp.t1", []string{"ods.a"}), stepOf("copy_tmp.t1", 2, "dw.out", []string{"tmp.t1"}),
+			stepOf("fill_tmp.t2", 3, "tmp.t2", []string{"ods.b"}), stepOf("copy_tmp.t2", 4, "dw.out", []string{"tmp.t2"}))
+		s.wantLineage(warehouse+" dw.out", "dw.out", "ods.a", "ods.b")
+	})
+	t.Run("staging_tables_named_like_their_targets", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		for i, name := range []string{"orders", "payments"} {
+			s.send(stepOf("stage_"+name, 2*i, "tmp."+name, []string{"ods." + name}), stepOf("load_"+name, 2*i+1, "dw."+name, []string{"tmp." + name}))
+		}
+		s.wantLineage(warehouse+" dw.orders", "dw.orders", "ods.orders")
+		if got := fmt.Sprint(s.names("PROCESS")); got != "[load_orders load_payments stage_orders stage_payments]" {
+			t.Errorf("the processes are %s", got)
+		}
+	})
+	t.Run("rename_before_the_write", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		s.sendLog("queries", warehouse, queryLog(10, "a: alter table tmp.n rename to dw.out"))
+		s.sendLog("queries", warehouse, queryLog(0, "b: create table tmp.n as select x from ods.a"))
+		s.wantLineage(warehouse+" dw.out", "dw.out", "ods.a")
+	})
+	t.Run("lineage_passes_through_those_of_tasks", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		for id, sql := range []string{"insert into dw.out select x from tmp.s", "create table tmp.s as select x from ods.a"} {
+			s.send(fmt.Sprintf(`{"task": {"namespace": "n", "id": "t%d", "type": "sql", "database": {"namespace": %q}, "sql": %q}}`, id, warehouse, sql))
+		}
+		s.wantLineage(warehouse+" dw.out#x", "dw.out#x", "ods.a#x")
+	})
 	t.Run("folders_go_with_their_tables", func(t *testing.T) {
 		s := serveWithTemporary(t, rule)
 		folder := "hdfs://nn /w/123" + symlinkTo(warehouse+" tmp.t123")
@@ -167,7 +202,7 @@ func TestTemporaryTablesOfAtlas(t *testing.T) {
 		s.send(atlasCreate(atlasTable(ruled, "etl"), atlasCopy("ods.a", ruled)), atlasCreate(atlasCopy(ruled, "dw.out")), atlasDrop("hive_table", ruled))
 	}
 	s.wantLineage("hive://c dw.out#mail", "dw.out#mail", "ods.a#mail")
-	if got := fmt.Sprint(s.names("DATASTORE"), s.names("PROCESS")); got != "[dw.out ods.a] [query tmp.{temporary} -> dw.out]" {
+	if got := fmt.Sprint(s.names("DATASTORE"), s.names("PROCESS")); got != "[dw.out ods.a] [query tmp.{temporary} -> dw.out e6335c09]" {
 		t.Errorf("the nodes are %s", got)
 	}
 }

@@ -193,7 +193,10 @@ func TestLineageLogOfImpala(t *testing.T) {
 					}
 					flow := strings.ToLower(columns[from] + " → " + columns[to])
 					if ofRows := strings.ToLower(columns[from] + " → " + tables[to]); edge.EdgeType == "PREDICATE" && got[ofRows] {
-						flow = ofRows // what decides on all rows leads to the table
+						explained[ofRows] = true // what decides on all rows leads to the table
+						if !got[flow] {
+							continue
+						}
 					}
 					explained[flow] = true
 				}

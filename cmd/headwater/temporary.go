@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -43,7 +44,9 @@ func temporaryCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 			c := connect()
 			c.timeout = surveyTimeout
 			var s temporary.Survey
-			if err := c.do(ctx, http.MethodPost, server.TemporaryPath+args[0], body, &s); err != nil {
+			if err := c.do(ctx, http.MethodPost, server.TemporaryPath+args[0], body, &s); errors.Is(err, errNotFound) {
+				return fmt.Errorf("%w; --server must name a region, not a gateway", err)
+			} else if err != nil {
 				return err
 			}
 			if *asJSON {

@@ -59,16 +59,18 @@ func New(o Options) http.Handler {
 	a, mux := &api{Options: o, running: make(chan struct{}, 4*runtime.GOMAXPROCS(0))}, http.NewServeMux()
 	const byAttribute = "uniqueAttribute/type/{type}"
 	for pattern, answer := range map[string]func(*request) (answer, error){
-		"GET lineage/{guid}":                    (*request).lineage,
-		"GET lineage/" + byAttribute:            (*request).lineage,
-		"GET entity/guid/{guid}":                (*request).entity,
-		"GET entity/" + byAttribute:             (*request).entity,
-		"GET entity/guid/{guid}/header":         (*request).entityHeader,
-		"GET entity/" + byAttribute + "/header": (*request).entityHeader,
-		"GET entity/bulk":                       (*request).entities,
-		"GET entity/bulk/{$}":                   (*request).entities,
-		"GET search/basic":                      (*request).searchByURL,
-		"POST search/basic":                     (*request).searchByBody,
+		"GET lineage/{guid}":                     (*request).lineage,
+		"GET lineage/" + byAttribute:             (*request).lineage,
+		"GET entity/guid/{guid}":                 (*request).entity,
+		"GET entity/" + byAttribute:              (*request).entity,
+		"GET entity/guid/{guid}/header":          (*request).entityHeader,
+		"GET entity/" + byAttribute + "/header":  (*request).entityHeader,
+		"GET entity/bulk":                        (*request).entities,
+		"GET entity/bulk/{$}":                    (*request).entities,
+		"GET entity/bulk/" + byAttribute:         (*request).entitiesByName,
+		"GET entity/guid/{guid}/classifications": (*request).classifications,
+		"GET search/basic":                       (*request).searchByURL,
+		"POST search/basic":                      (*request).searchByBody,
 	} {
 		mux.HandleFunc(strings.Replace(pattern, " ", " "+Prefix+"v2/", 1), func(w http.ResponseWriter, r *http.Request) {
 			a.serve(w, r, answer)

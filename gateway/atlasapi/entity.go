@@ -2,6 +2,9 @@ package atlasapi
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
 	"slices"
 
 	"headwater/graph"
@@ -27,6 +30,12 @@ func (r *request) entityHeader() (answer, error) {
 	a := h.entity()
 	a["displayText"], a["classificationNames"] = h.DisplayText, h.ClassificationNames
 	return a, err
+}
+
+// classifications answers with Atlas' AtlasClassifications.
+func (r *request) classifications() (answer, error) {
+	a, err := r.entityHeader()
+	return answer{"list": a["classifications"]}, err
 }
 
 // entity returns the members that an entity has in common with its header.
@@ -81,6 +90,34 @@ func (r *request) entities() (answer, error) {
 			return nil, err
 		}
 		list = append(list, e)
+	}
+	return answer{"entities": list, "referredEntities": reader.referred}, nil
+}
+
+// entitiesByName answers like entities. As in Atlas, names that are not known are left out.
+func (r *request) entitiesByName() (answer, error) {
+	reader, typeName := r.entityReader(), r.http.PathValue("type")
+	var names []string
+	for i := range maxBulk + 1 { // clients count from 0 or from 1
+		if name := r.text(fmt.Sprintf("attr_%d:qualifiedName", i)); name != "" {
+			names = append(names, name)
+		}
+	}
+	if err := cmp.Or(r.done(), checkType(typeName)); err != nil {
+		return nil, err
+	}
+	if len(names) == 0 {
+		return nil, badRequest("attr_0:qualifiedName is missing")
+	}
+	list := []answer{}
+	for _, name := range names {
+		e, err := reader.read(reference{typeName: typeName, qualifiedName: name})
+		switch refused, _ := errors.AsType[*refusal](err); {
+		case err == nil:
+			list = append(list, e)
+		case refused == nil || refused.status != http.StatusNotFound:
+			return nil, err
+		}
 	}
 	return answer{"entities": list, "referredEntities": reader.referred}, nil
 }

@@ -33,6 +33,10 @@ func (r *request) lineage() (answer, error) {
 	if directions[direction] == nil {
 		return nil, badRequest("direction: must be INPUT, OUTPUT or BOTH, not %.40q", direction)
 	}
+	// pyapacheatlas always sends these. As in Atlas, width has no effect.
+	if r.number("width", 0); r.boolean("includeParent") || r.boolean("getDerivedLineage") {
+		return nil, badRequest("includeParent and getDerivedLineage must be false")
+	}
 	ref, err := r.reference()
 	if err != nil {
 		return nil, err

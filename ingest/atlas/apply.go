@@ -280,9 +280,9 @@ func (a *applier) report(r run) {
 func (a *applier) deleteProcess(e *entity) {
 	name, ok := a.Clusters.process(e.typeName, e.qualifiedName())
 	name.Region = a.region
-	names := []graph.Name{name}
-	if !ok {
-		names = a.processesOf(e)
+	names := a.processesOf(e)
+	if ok && len(names) == 0 {
+		names = []graph.Name{name}
 	}
 	if len(names) == 0 && e.role() != columnLineage {
 		reason := e.String() + " can't be deleted: it has not been reported in the last days"

@@ -86,6 +86,13 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 		verb := cmp.Or(p.text("operationType"), info.scheme, p.typeName)
 		r.name = b.Clusters.processByData(verb, cmp.Or(p.text("clusterName"), r.cluster), inputs, outputs)
 		r.reportedAs = processIdentity(p)
+	} else if len(inputs) > 0 && strings.HasPrefix(r.name.Name, "create ") && strings.Contains(p.text("operationType"), "AS_SELECT") {
+		// Pipelines that make tables of one name from other sources are different processes.
+		var names []string
+		for _, in := range inputs {
+			names = append(names, strings.ToLower(in.Name))
+		}
+		r.name.Name, r.reportedAs = shorten(r.name.Name+" from "+nameList(names)), processIdentity(p)
 	}
 	if r.name.Region = b.region; !b.check(p, r.name) {
 		return

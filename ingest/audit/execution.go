@@ -164,9 +164,10 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 	if len(writes) == 0 {
 		return
 	}
+	var ruled []string
 	for _, r := range s.reads {
 		if t.options.Temporary(r.table) {
-			temporaries = append(temporaries, temporary.ShortName(r.table))
+			ruled, temporaries = append(ruled, r.table.Name), append(temporaries, temporary.ShortName(r.table))
 		}
 	}
 	// A statement that defines a whole table replaces the one that did before. Others are told apart by their text.
@@ -174,12 +175,18 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 	if !slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, s.mode) {
 		text := strings.ToLower(temporary.Anonymize(script, temporaries) + in.Schema + fmt.Sprint(e.Flows))
 		name += fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(text)))
+		if len(ruled) > 0 { // package temporary tells it from others by their sources
+			name += " from " + strings.Join(ruled[:min(len(ruled), maxNamed)], ", ")
+		}
 	}
 	t.result.Deltas = append(t.result.Deltas, graph.Delta{
 		Subject: graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name},
 		Origin:  Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
 	})
 }
+
+// maxNamed is how many temporary tables the name of a process has.
+const maxNamed = 3
 
 // minQueryID is the length of the shortest ID that a database has given a query. Shorter ones only count.
 const minQueryID = 16

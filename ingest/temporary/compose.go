@@ -12,6 +12,8 @@ import (
 type composer struct {
 	*memory
 	tables tableSet
+	// time is that of the report.
+	time int64
 	// resolved has the lineage of the tables that have been looked up. It is nil for one that is not known, and empty while that
 	// table is being resolved, which ends cycles.
 	resolved map[graph.ID]*graph.Lineage
@@ -26,13 +28,14 @@ func (c *composer) lineageOf(name graph.Name) *graph.Lineage {
 		return l
 	}
 	t := c.table(name)
-	if len(t.writes) == 0 {
+	writes := t.at(c.time)
+	if len(writes) == 0 {
 		c.resolved[id], c.unknown = nil, append(c.unknown, name)
 		return nil
 	}
 	c.resolved[id] = &graph.Lineage{}
 	var all graph.Lineage
-	for _, d := range t.writes {
+	for _, d := range writes {
 		for _, unknown := range d.Content.Reads { // it was not known when this was written
 			c.tables[unknown.Name.ID()] = temporaryTable{treatment: pass, name: unknown.Name}
 		}
@@ -92,6 +95,21 @@ func (c *composer) compose(l *graph.Lineage) *graph.Lineage {
 	}
 	result.Inputs = distinct(result.Inputs)
 	return result
+}
+
+// joined returns a complete lineage with the sources of two.
+func joined(a, b *graph.Lineage) *graph.Lineage {
+	return &graph.Lineage{Complete: true, Columns: slices.Concat(a.Columns, b.Columns), Inputs: slices.Concat(a.Inputs, b.Inputs)}
+}
+
+// without returns a copy of a lineage without some sources.
+func without(l *graph.Lineage, remove func(graph.Source) bool) *graph.Lineage {
+	rest := &graph.Lineage{Complete: l.Complete, Inputs: slices.DeleteFunc(slices.Clone(l.Inputs), remove)}
+	for _, column := range l.Columns {
+		column.Inputs = slices.DeleteFunc(slices.Clone(column.Inputs), remove)
+		rest.Columns = append(rest.Columns, column)
+	}
+	return rest
 }
 
 // through returns the sources of a temporary column, as sources of what is computed from it.

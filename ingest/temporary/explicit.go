@@ -28,7 +28,7 @@ func (x *splicing) makeExplicit(d *graph.Delta) {
 			continue
 		}
 		own := &writes[i]
-		own.Lineage.Columns, own.Lineage.Inputs = slices.Concat(own.Lineage.Columns, w.Lineage.Columns), slices.Concat(own.Lineage.Inputs, w.Lineage.Inputs)
+		own.Lineage = joined(own.Lineage, w.Lineage)
 		if own.Lifecycle == "" {
 			own.Lifecycle, own.RenamedFrom = w.Lifecycle, w.RenamedFrom
 		}
@@ -53,7 +53,7 @@ func (x *splicing) derive(d *graph.Delta) *graph.Content {
 	columns := func(n graph.Name) (paths []string, known bool) {
 		if x.Rules.Match(n) {
 			t := x.table(n)
-			paths = t.columns()
+			paths = t.columns(d.Time)
 		} else if err == nil {
 			paths, _, _ = view.ColumnPaths(ctx, v, n)
 		}

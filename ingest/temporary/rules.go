@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 
 	"headwater/graph"
@@ -157,37 +155,4 @@ func (rules Rules) tablesOf(c *graph.Content) (set tableSet) {
 		})
 	}
 	return set
-}
-
-// shortNames returns the short names of the tables.
-func (set tableSet) shortNames() (names []string) {
-	for _, t := range set {
-		names = append(names, ShortName(t.name))
-	}
-	return names
-}
-
-// ShortName returns the last part of the name of a table or a folder, in lower case.
-func ShortName(n graph.Name) string {
-	return strings.ToLower(strings.Trim(n.Name[strings.LastIndexAny(n.Name, "./")+1:], `"`))
-}
-
-var word = regexp.MustCompile(`[\pL\pN_$#]+`)
-
-// Anonymize replaces the short names of tables in SQL by temporary_1, temporary_2 and so on, so that it is the same in each run.
-func Anonymize(text string, shortNames []string) string {
-	if len(shortNames) == 0 {
-		return text
-	}
-	var found []string
-	return word.ReplaceAllStringFunc(text, func(w string) string {
-		lower := strings.ToLower(w)
-		if !slices.Contains(shortNames, lower) {
-			return w
-		}
-		if !slices.Contains(found, lower) {
-			found = append(found, lower)
-		}
-		return "temporary_" + strconv.Itoa(slices.Index(found, lower)+1)
-	})
 }

@@ -4,16 +4,20 @@
 // The sources of a temporary table are remembered in the state of the region for some days. A process that reads the table is
 // stored with these sources instead. These invariants hold:
 //
-//  1. No name of a temporary table reaches the log, except to delete what was stored before its rule.
+//  1. No temporary table of a run reaches the log, except to delete what was stored before its rule.
 //  2. A report that has lost sources, because no write of a table was known, is tagged as incomplete. It is reported again without
 //     the tag when a write arrives, so the order of events does not matter.
-//  3. Runs that differ only in the names of their temporary tables report the same content.
+//  3. Runs that differ only in the names of their temporary tables report the same content, and runs with other sources stay apart.
+//  4. A reader gets the sources that the table had at its time, so pipelines may share a name.
+//
+// Tasks are definitions: they have each name once, and no time at which they ran. Their temporary tables are stored, but marked as
+// deleted, so that lineage passes through them.
 package temporary
 
 import (
 	"context"
+	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"headwater/graph"
@@ -69,7 +73,7 @@ func (s *Splicer) isInSQL(d *graph.Delta) bool {
 func (s *Splicer) Splice(state ingest.State, deltas []graph.Delta) []graph.Delta {
 	x := splicing{Splicer: s, memory: newMemory(state, time.Now())}
 	for _, d := range deltas {
-		x.add(d, d.Run != "")
+		x.add(d)
 	}
 	return x.result
 }
@@ -81,8 +85,8 @@ type splicing struct {
 	result []graph.Delta
 }
 
-// add adds what is left of a delta to the result. ofRun is set unless it is a definition.
-func (x *splicing) add(d graph.Delta, ofRun bool) {
+// add adds what is left of a delta to the result.
+func (x *splicing) add(d graph.Delta) {
 	if !isReport(&d) {
 		x.result = append(x.result, d)
 		return
@@ -111,18 +115,60 @@ func (x *splicing) add(d graph.Delta, ofRun bool) {
 		x.set(runKey, graph.AppendContent(nil, &d.Content))
 	}
 	x.makeExplicit(&d)
-	x.splice(d, ofRun)
+	if graph.System(d.Origin) == task.Origin && x.passesAll(&d) {
+		x.result = append(append(x.result, original), x.Rules.deletions(&d.Content, d.Time+instant)...)
+		return
+	}
+	x.splice(d, false)
+}
+
+// passesAll reports whether no table of a report is to be ignored.
+func (x *splicing) passesAll(d *graph.Delta) bool {
+	for _, t := range x.Rules.tablesOf(&d.Content) {
+		if t.treatment == ignore {
+			return false
+		}
+	}
+	return true
+}
+
+// dropOf returns a report that a data store is gone.
+func dropOf(name graph.Name, origin string, at int64) graph.Delta {
+	gone := graph.Content{Writes: []graph.Dataset{{Name: name, Lifecycle: graph.LifecycleDrop}}}
+	return graph.Delta{Subject: name, Origin: origin, Time: at, Content: gone}
+}
+
+// deletions returns the deltas that mark the temporary tables of a content as deleted. One that is renamed is one node with the
+// table of its other name, and stays.
+func (rules Rules) deletions(c *graph.Content, at int64) (deltas []graph.Delta) {
+	for _, t := range rules.tablesOf(c) {
+		if !slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool { return w.RenamedFrom == t.key }) {
+			deltas = append(deltas, dropOf(t.key, Origin, at))
+		}
+	}
+	return deltas
 }
 
 // addTable handles a delta about a temporary table itself.
 func (x *splicing) addTable(d graph.Delta) {
-	drops := d.State == graph.Deleting || slices.ContainsFunc(d.Content.Writes, func(w graph.Dataset) bool { return w.Lifecycle == graph.LifecycleDrop })
-	if drops && x.isStored(d.Subject) {
+	drops := slices.ContainsFunc(d.Content.Writes, func(w graph.Dataset) bool { return w.Lifecycle == graph.LifecycleDrop })
+	if (drops || d.State == graph.Deleting) && x.isStored(d.Subject) {
 		x.result = append(x.result, d)
 	}
-	if d.State != graph.Deleting {
+	if d.State != graph.Deleting && !x.repeatsRename(&d) {
 		x.splice(unsealed(d), false)
 	}
+}
+
+// repeatsRename reports whether a temporary table has been given its name already. Hive reports that for each of its columns.
+func (x *splicing) repeatsRename(d *graph.Delta) bool {
+	return slices.ContainsFunc(d.Content.Writes, func(w graph.Dataset) bool {
+		if w.RenamedFrom.IsZero() {
+			return false
+		}
+		from, to := x.table(w.RenamedFrom), x.table(w.Name)
+		return len(from.at(d.Time+instant)) == 0 && slices.ContainsFunc(to.at(d.Time), func(old graph.Delta) bool { return old.Key() == d.Key() })
+	})
 }
 
 // isStored reports whether the graph has a data store. In doubt it has.
@@ -140,8 +186,9 @@ func (x *splicing) isStored(name graph.Name) (stored bool) {
 	return stored || err != nil
 }
 
-// splice remembers what an explicit report does to temporary tables, and adds the rest of it to the result.
-func (x *splicing) splice(d graph.Delta, ofRun bool) {
+// splice remembers what an explicit report does to temporary tables, and adds the rest of it to the result. again is set if it
+// has been stored as incomplete.
+func (x *splicing) splice(d graph.Delta, again bool) {
 	tables := x.Rules.tablesOf(&d.Content)
 	if tables == nil {
 		if !x.Rules.Match(d.Subject) {
@@ -149,8 +196,7 @@ func (x *splicing) splice(d graph.Delta, ofRun bool) {
 		}
 		return
 	}
-	shortNames := tables.shortNames()
-	c := composer{memory: &x.memory, tables: tables, resolved: map[graph.ID]*graph.Lineage{}}
+	c := composer{memory: &x.memory, tables: maps.Clone(tables), time: d.Time, resolved: map[graph.ID]*graph.Lineage{}}
 	next := d
 	next.Content.Reads, next.Content.Writes = nil, nil
 	var temporaries []graph.Dataset
@@ -168,9 +214,16 @@ func (x *splicing) splice(d graph.Delta, ofRun bool) {
 			next.Content.Reads = withDatasets(next.Content.Reads, c.permanentSources(r.Name))
 		}
 	}
-	x.finish(d, next, ofRun, &c, shortNames)
+	x.finish(d, next, tables, &c, again)
+	for _, w := range d.Content.Writes {
+		if from := tables[w.RenamedFrom.ID()]; from.treatment == pass && !again {
+			x.remember(&d, graph.Dataset{Name: w.RenamedFrom, Lifecycle: graph.LifecycleDrop}, &c)
+		}
+	}
 	for _, w := range temporaries {
-		x.remember(&d, w, &c)
+		if !again {
+			x.remember(&d, w, &c)
+		}
 	}
 }
 
@@ -186,18 +239,17 @@ func (x *splicing) composeWrite(d *graph.Delta, w graph.Dataset, c *composer) gr
 	carried := &graph.Lineage{Complete: true}
 	switch from.treatment {
 	case keep: // as when the old version of a table is set aside
-		gone := graph.Dataset{Name: w.RenamedFrom, Lifecycle: graph.LifecycleDrop}
-		if !slices.ContainsFunc(d.Content.Writes, func(other graph.Dataset) bool { return other.Name.ID() == gone.Name.ID() }) {
-			x.result = append(x.result, graph.Delta{Subject: gone.Name, Origin: d.Origin, Time: d.Time, Content: graph.Content{Writes: []graph.Dataset{gone}}})
+		if !slices.ContainsFunc(d.Content.Writes, func(other graph.Dataset) bool { return other.Name.ID() == w.RenamedFrom.ID() }) {
+			x.result = append(x.result, dropOf(w.RenamedFrom, d.Origin, d.Time))
 		}
-		carried.Inputs = []graph.Source{{Name: gone.Name}}
+		carried.Inputs = []graph.Source{{Name: w.RenamedFrom}}
 	case pass:
 		if carried.Inputs = []graph.Source{{Name: from.name}}; c.lineageOf(from.name) != nil {
 			carried = c.lineageOf(from.name)
 		}
 	}
 	if w.Lineage != nil {
-		carried = &graph.Lineage{Complete: true, Columns: slices.Concat(w.Lineage.Columns, carried.Columns), Inputs: slices.Concat(w.Lineage.Inputs, carried.Inputs)}
+		carried = joined(w.Lineage, carried)
 	}
 	w.Lifecycle, w.RenamedFrom, w.Lineage = "CREATE", graph.Name{}, carried
 	return w
@@ -211,116 +263,4 @@ func (c *composer) permanentSources(name graph.Name) (datasets []graph.Dataset) 
 		}
 	}
 	return datasets
-}
-
-// finish adds the permanent part of a report d to the result, unless the process exists only for temporary tables.
-func (x *splicing) finish(d, next graph.Delta, ofRun bool, c *composer, shortNames []string) {
-	content := &next.Content
-	isTemporary := func(n graph.Name) bool { return c.tables[n.DataStore().ID()].treatment != keep }
-	lowerName := strings.ToLower(d.Subject.Name)
-	var own []string // the tables that the process is named after
-	for _, short := range shortNames {
-		if ofRun && short != "" && strings.Contains(lowerName, short) {
-			own = append(own, short)
-		}
-	}
-	if len(content.Writes) == 0 {
-		if len(own) > 0 || d.Subject.Kind != graph.ProcessKind {
-			return
-		}
-		content.SQL, content.Dialect, content.Database = "", "", graph.Database{} // the region would derive the tables from it
-	}
-	var unknown []graph.Name
-	rewriter := graph.Rewriter{SQL: func(text string) string { return Anonymize(text, shortNames) }}
-	for i := range content.Writes {
-		if l := content.Writes[i].Lineage; l != nil {
-			content.Writes[i].Lineage = without(l, func(s graph.Source) bool {
-				if table := s.Name.DataStore(); isTemporary(table) && !slices.Contains(unknown, table) {
-					unknown = append(unknown, table)
-				}
-				return isTemporary(s.Name)
-			})
-		}
-	}
-	if len(unknown) > 0 {
-		x.await(d, unknown)
-		content.Facts.Tags = append(slices.Clip(content.Facts.Tags), graph.Tag{Name: task.IncompleteTag, Value: "no write of a temporary table is known"})
-	}
-	next.Observed = slices.DeleteFunc(slices.Clone(next.Observed), func(o graph.Observation) bool { return isTemporary(o.Name) })
-	slices.SortFunc(own, func(a, b string) int { return len(b) - len(a) })
-	for _, short := range own {
-		lowerName = strings.ReplaceAll(lowerName, short, "{temporary}")
-	}
-	if len(own) > 0 {
-		rewriter.Name = func(n graph.Name) graph.Name {
-			if n == d.Subject {
-				n.Name = lowerName
-			}
-			return n
-		}
-	}
-	x.result = append(x.result, carriedByProcess(rewriter.Delta(next), d)...)
-}
-
-// carriedByProcess returns a report, and a process with its lineage if that comes from renaming a data store: its next description
-// replaces this one.
-func carriedByProcess(next, reported graph.Delta) []graph.Delta {
-	if next.Subject.Kind == graph.ProcessKind || len(reported.Content.Writes) != 1 || reported.Content.Writes[0].RenamedFrom.IsZero() {
-		return []graph.Delta{next}
-	}
-	w := &next.Content.Writes[0]
-	process := graph.Delta{Subject: w.Name, Origin: next.Origin, Time: next.Time}
-	process.Subject.Kind, process.Subject.Name = graph.ProcessKind, "RENAME TO "+w.Name.Name
-	process.Content.Facts = graph.Facts{Kind: "QUERY", Tags: next.Content.Facts.Tags}
-	process.Content.Writes = []graph.Dataset{{Name: w.Name, Lineage: w.Lineage}}
-	w.Lineage, next.Content.Facts = nil, reported.Content.Facts
-	return []graph.Delta{next, process}
-}
-
-// without returns a copy of a lineage without some sources.
-func without(l *graph.Lineage, remove func(graph.Source) bool) *graph.Lineage {
-	rest := &graph.Lineage{Complete: l.Complete, Inputs: slices.DeleteFunc(slices.Clone(l.Inputs), remove)}
-	for _, column := range l.Columns {
-		rest.Columns = append(rest.Columns, graph.ColumnLineage{Column: column.Column, Inputs: slices.DeleteFunc(slices.Clone(column.Inputs), remove)})
-	}
-	return rest
-}
-
-// await keeps a report until a write of one of the tables arrives.
-func (x *splicing) await(d graph.Delta, tables []graph.Name) {
-	d.Time++ // so that it counts after the incomplete one
-	d.Content.Facts.Deleted, d.Observed = []string{graph.FactTags}, nil
-	for _, name := range tables {
-		t := x.table(name)
-		t.waiting = append(slices.DeleteFunc(t.waiting, func(w graph.Delta) bool { return w.Key() == d.Key() && w.Time <= d.Time }), d)
-		x.setTable(name, t)
-	}
-}
-
-// remember records a write of a temporary table, and completes the reports that have waited for it.
-func (x *splicing) remember(d *graph.Delta, w graph.Dataset, c *composer) {
-	own := c.tables[w.Name.ID()]
-	if own.treatment == ignore || w.Lineage == nil && w.Lifecycle != graph.LifecycleDrop {
-		return
-	}
-	t := x.table(own.name)
-	if w.Lifecycle == graph.LifecycleDrop {
-		if t.dropped = d.Time; len(t.writes) > 0 {
-			x.setTable(own.name, t)
-		}
-		return
-	}
-	write := graph.Delta{Subject: d.Subject, Origin: d.Origin, Run: d.Run, ParentRun: d.ParentRun, State: d.State, Time: d.Time}
-	write.Content.Writes = []graph.Dataset{{Name: own.name, Facts: graph.Facts{Columns: w.Facts.Columns}, Lifecycle: w.Lifecycle, Lineage: w.Lineage}}
-	for _, name := range c.unknown {
-		write.Content.Reads = append(write.Content.Reads, graph.Dataset{Name: name})
-	}
-	var waiting []graph.Delta
-	if t.add(write); len(t.writes) > 0 && d.State != graph.Started {
-		waiting, t.waiting = t.waiting, nil
-	}
-	x.setTable(own.name, t)
-	for _, report := range waiting {
-		x.splice(report, report.Run != "")
-	}
 }

@@ -1,6 +1,7 @@
 package temporary
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -52,13 +53,11 @@ func (m *memory) get(key string) []byte {
 
 func (m *memory) set(key string, value []byte) { m.state.Set(m.days[0]+key, value) }
 
-// A table is what is remembered of a temporary table.
+// A table is what is remembered of the temporary tables that have had one name.
 type table struct {
-	// writes have, for each process, its last run. The only output of each has all its sources.
+	// writes are sorted by time. The only output of each has all its sources, or is dropped.
 	writes []graph.Delta
-	// dropped is when it was dropped, or 0. Its sources stay for readers whose events are late.
-	dropped int64
-	// waiting are reports that have read it before any write was known.
+	// waiting are reports that have read it before the write was known.
 	waiting []graph.Delta
 }
 
@@ -80,14 +79,14 @@ func codeTable(c *codec.Coder, t *table) {
 		}
 	}
 	codec.List(c, &t.writes, 1, codeDelta)
-	c.Int64(&t.dropped)
 	codec.List(c, &t.waiting, 1, codeDelta)
 }
 
 // unsealed returns a copy of a report that may be changed.
 func unsealed(d graph.Delta) graph.Delta {
 	return graph.Delta{
-		Subject: d.Subject, Origin: d.Origin, Run: d.Run, ParentRun: d.ParentRun, State: d.State, Time: d.Time, Content: d.Content, Observed: d.Observed,
+		Subject: d.Subject, Origin: d.Origin, Run: d.Run, ParentRun: d.ParentRun, State: d.State, Time: d.Time,
+		Content: d.Content, Observed: d.Observed,
 	}
 }
 
@@ -114,22 +113,45 @@ func (m *memory) setTable(name graph.Name, t table) {
 // maxLifetime is for how long before a write the rows of another process count as being in the same table.
 const maxLifetime = int64(24 * time.Hour)
 
-// add adds a write, and removes those that it shows to belong to an earlier table of this name.
+// add adds a write or a drop. It replaces an earlier event of its run.
 func (t *table) add(d graph.Delta) {
-	lifecycle := d.Content.Writes[0].Lifecycle
-	replaces := lifecycle == "CREATE" || lifecycle == "OVERWRITE" || lifecycle == graph.LifecycleRename || lifecycle == graph.LifecycleRecreate
 	t.writes = slices.DeleteFunc(t.writes, func(old graph.Delta) bool {
-		sameReport := old.Key() == d.Key() && (old.Run == d.Run || d.ParentRun == "" || old.ParentRun != d.ParentRun)
-		return sameReport || replaces && old.Time < d.Time || old.Time <= t.dropped && t.dropped <= d.Time || old.Time < d.Time-maxLifetime
+		return old.Key() == d.Key() && old.Run == d.Run && (d.Run != "" || old.Time == d.Time) || old.Time < d.Time-2*maxLifetime
 	})
 	if d.State != graph.Failed && d.State != graph.Aborted {
 		t.writes = append(t.writes, d)
+		slices.SortStableFunc(t.writes, func(a, b graph.Delta) int { return cmp.Compare(a.Time, b.Time) })
 	}
 }
 
-// columns returns the columns of the table, as far as they are known.
-func (t *table) columns() (paths []string) {
-	for _, d := range t.writes {
+// instant is more than the nanoseconds that are added to a report to order what follows from it.
+const instant = int64(time.Microsecond)
+
+// at returns the writes whose rows the table had at a time: those since it was last dropped or replaced, and of each process only
+// the last run.
+func (t *table) at(time int64) (writes []graph.Delta) {
+	for _, d := range slices.Backward(t.writes) {
+		lifecycle := d.Content.Writes[0].Lifecycle
+		switch {
+		case d.Time > time || d.Time > time-instant && lifecycle == graph.LifecycleDrop:
+			continue
+		case lifecycle == graph.LifecycleDrop || len(writes) > 0 && d.Time < writes[0].Time-maxLifetime:
+			return writes
+		case !slices.ContainsFunc(writes, func(later graph.Delta) bool {
+			return later.Key() == d.Key() && (d.ParentRun == "" || later.ParentRun != d.ParentRun)
+		}):
+			writes = append(writes, d)
+		}
+		if lifecycle == "CREATE" || lifecycle == "OVERWRITE" || lifecycle == "TRUNCATE" || lifecycle == graph.LifecycleRecreate {
+			break
+		}
+	}
+	return writes
+}
+
+// columns returns the columns of the table at a time, as far as they are known.
+func (t *table) columns(time int64) (paths []string) {
+	for _, d := range t.at(time) {
 		w := &d.Content.Writes[0]
 		if len(w.Facts.Columns) > len(paths) {
 			paths = paths[:0]
