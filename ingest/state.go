@@ -4,6 +4,8 @@ import (
 	"context"
 	"strconv"
 	"time"
+
+	"headwater/graph"
 )
 
 // A State is what a region remembers between messages, by key: parts of a split message, sessions of a database, counts of reads.
@@ -36,9 +38,15 @@ type StateSink interface {
 	Update(ctx context.Context, build func(State) (Delivery, error)) (Receipt, error)
 }
 
-// An Expiry removes from a state what is no longer needed at a time. It returns the messages that it gives up on, which become
-// dead letters.
-type Expiry func(s State, now time.Time) []Undecoded
+// An Expiry removes from a state what is no longer needed at a time.
+type Expiry func(s State, now time.Time) Expired
+
+// Expired is what follows from ceasing to wait.
+type Expired struct {
+	Events [][]graph.Delta
+	// Abandoned are messages that become dead letters.
+	Abandoned []Undecoded
+}
 
 // PrefixEnd returns the first key after all that begin with a prefix, which must end in a slash.
 func PrefixEnd(prefix string) string { return prefix[:len(prefix)-1] + "0" }

@@ -87,7 +87,9 @@ func (n *Node) ExpireStateOnce(ctx context.Context, now time.Time, expiries ...i
 	_, _, err := n.update(ctx, func(s ingest.State) (ingest.Delivery, error) {
 		d := ingest.Delivery{Undecoded: map[int]ingest.Undecoded{}}
 		for _, expire := range expiries {
-			for _, abandoned := range expire(s, now) {
+			expired := expire(s, now)
+			d.Events = append(d.Events, expired.Events...)
+			for _, abandoned := range expired.Abandoned {
 				d.Undecoded[len(d.Events)] = abandoned
 				d.Events = append(d.Events, nil)
 			}

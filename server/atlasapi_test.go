@@ -96,6 +96,9 @@ func TestAtlasAPI(t *testing.T) {
 		mail:                             "mail>" + copies + ":mail " + copies + ":mail>mail",
 		"lineage/" + byAtlasName("hive_process", "QUERY:db.d@c:7->:INSERT:db.e@c:8") + "&depth=1": "d>" + copies + " " + copies + ">e",
 
+		bc + "&depth=1&width=6&includeParent=False&getDerivedLineage=False":                                      "b>bc bc>c",
+		"entity/bulk/uniqueAttribute/type/hive_table?attr_0:qualifiedName=db.none@c&attr_1:qualifiedName=db.e@c": "db.e@c",
+
 		"search/basic?typeName=hive_table&limit=2&offset=1":         "db.b@c db.c@c",
 		"search/basic?query=db.e@c&excludeDeletedEntities=True":     "db.e@c",
 		"search/basic?classification=PII":                           "db.e.mail@c",

@@ -12,6 +12,7 @@ import (
 
 	"headwater/access"
 	"headwater/ingest"
+	"headwater/ingest/audit"
 	"headwater/internal/kafkatest"
 )
 
@@ -155,7 +156,7 @@ func TestUsage(t *testing.T) {
 
 func TestWhatCountsAsARead(t *testing.T) {
 	s := serveNames(t, regionConfigForTest(t))
-	s.send(customers)
+	s.send(customers, strings.Replace(customers, "public.customers", "hr.salaries", 1))
 	for i, c := range []struct {
 		script string
 		reads  int
@@ -170,6 +171,15 @@ func TestWhatCountsAsARead(t *testing.T) {
 		{"begin; set local search_path = eu; select * from customers; commit|select * from customers", 1},
 		{"create temp table customers (id int)|select * from customers|drop table customers|select * from customers", 1},
 		{"select email ))( from customers", 1},
+		{"insert into customers values (1) on conflict (id) do update set city = 'x' returning email", 1},
+		{"set search_path = eu, public|select email from customers", 1},
+		{"set schema 'eu'|select email from eu.customers|reset all|select email from customers", 1},
+		{"select pay from salaries", 1},
+		{"create temp table customers (id int)|select email from public.customers", 1},
+		{"begin|create temp table customers (id int) on commit drop|select * from customers|commit|select * from customers", 1},
+		{"begin|create temp table customers (id int)|rollback|select * from customers", 1},
+		{"create temp view mine as select * from customers|select email from mine", 1},
+		{"create view v1 as select * from customers|create view v2 as select * from v1|select email from v2", 1},
 	} {
 		user := fmt.Sprint("user", i)
 		s.post(s.url+"/api/v1/logs/queries?wait=applied&namespace="+shop, queryLog(0, strings.Split(user+": "+strings.ReplaceAll(c.script, "|", "|"+user+": "), "|")...))
@@ -195,6 +205,21 @@ func TestStatementCountsOnceItHasEnded(t *testing.T) {
 			shop, anHourAgo.Add(time.Duration(i)*time.Second).Format(time.RFC3339), step.state, step.statement))
 		s.want(`{ usage(of: `+shopTable("customers")+`) { reads } }`, `"reads":`+step.reads)
 	}
+	s.send(fmt.Sprintf(`{"query": {"namespace": %q, "time": %q, "database": "shop", "session": "t", "state": "started", "statement": %q}}`,
+		shop, anHourAgo.Format(time.RFC3339), "insert into last select id from customers"))
+	for _, after := range []time.Duration{0, 2 * audit.Patience, 3 * audit.Patience} {
+		if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().Add(after), s.region.expiries...); err != nil {
+			t.Fatal(err)
+		}
+		s.want(`{ usage(of: `+shopTable("customers")+`) { reads } }`, fmt.Sprint(`"reads":`, 3+min(1, int(after))))
+	}
+	s.wantAnswer(`{ lineage(of: `+shopTable("last")+`) { nodes { node { name } } } }`, "customers")
+}
+
+func TestLogOfBigQuery(t *testing.T) {
+	s := serveNames(t, regionConfigForTest(t))
+	s.sendLog("queries", "bigquery", queryLog(0, "a: insert into dw.out select x-1 from crm.people, p-1.ds.t"))
+	s.wantLineage("bigquery shop.dw.out", "shop.dw.out", "shop.crm.people", "p-1.ds.t")
 }
 
 func TestBadLogs(t *testing.T) {

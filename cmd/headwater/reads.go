@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -34,6 +35,8 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			switch {
 			case len(args) == 2:
 				v["of"] = map[string]any{"namespace": args[0], "name": args[1], "region": *region, "kind": "DATASTORE"}
+			case len(args) == 0 && *user == "" && *tag != "":
+				return errors.New("--tag narrows the reads of a --user or of a table, and needs one of them")
 			case len(args) != 0 || *user == "":
 				return errUsage
 			}

@@ -65,8 +65,8 @@ type decoder struct {
 }
 
 // Expire is the ingest.Expiry of the decoder's state. It gives up on split messages whose parts have not all arrived in time.
-func Expire(s ingest.State, now time.Time) []ingest.Undecoded {
+func Expire(s ingest.State, now time.Time) ingest.Expired {
 	ingest.ExpireDays(s, processPrefix, now.AddDate(0, 0, -processDays))
 	ingest.ExpireDays(s, joinedPrefix, now.AddDate(0, 0, -1))
-	return expireParts(s, now)
+	return ingest.Expired{Abandoned: expireParts(s, now)}
 }

@@ -26,7 +26,7 @@ func TestParts(t *testing.T) {
 			expect(t, s, a[order[2]], want)
 			expect(t, s, a[order[1]], "")
 			expect(t, s, b[order[0]], want)
-			if dead := Expire(s.state, now.AddDate(0, 0, 2)); len(dead) > 0 || len(s.keys("")) != 2 {
+			if dead := Expire(s.state, now.AddDate(0, 0, 2)).Abandoned; len(dead) > 0 || len(s.keys("")) != 2 {
 				t.Errorf("dead letters %v, keys %q", dead, s.keys(""))
 			}
 		}
@@ -34,10 +34,10 @@ func TestParts(t *testing.T) {
 	t.Run("missing_parts_are_named", func(t *testing.T) {
 		s := newStream()
 		s.send(split("m_7", message, gzipped, 3)[1])
-		if dead := Expire(s.state, now.Add(PartTimeout-time.Second)); len(dead) > 0 {
+		if dead := Expire(s.state, now.Add(PartTimeout-time.Second)).Abandoned; len(dead) > 0 {
 			t.Errorf("too early: %v", dead)
 		}
-		dead := Expire(s.state, now.Add(PartTimeout+time.Second))
+		dead := Expire(s.state, now.Add(PartTimeout+time.Second)).Abandoned
 		if len(dead) != 1 || dead[0].Source != "Atlas message m_7" || !strings.Contains(dead[0].Reason, "[0 2]") || len(s.state) > 0 {
 			t.Errorf("dead letters %v, keys %q", dead, s.keys(""))
 		}

@@ -31,10 +31,11 @@ import (
 // Origin is that of what logs report.
 const Origin = "querylog"
 
-// The keys of the state: the queries that have been seen by their own day, and the sessions by the day on which they last changed.
+// The keys of the state: the queries that have been seen by their own day, and sessions and views by the day of their last change.
 const (
 	seenPrefix    = "audit/seen/"
 	sessionPrefix = "audit/session/"
+	viewPrefix    = "audit/view/"
 )
 
 // Options configure a Decoder. Region, Graph and Retention are required.
@@ -204,8 +205,12 @@ func folderOf(file string) string {
 }
 
 // Expire is the ingest.Expiry of what the decoder keeps.
-func (d *Decoder) Expire(s ingest.State, now time.Time) []ingest.Undecoded {
+func (d *Decoder) Expire(s ingest.State, now time.Time) ingest.Expired {
+	t := turn{Decoder: d, state: s, now: now}
+	events := t.settle()
+	ingest.ExpireDays(s, viewPrefix, now.Add(-24*time.Hour))
 	ingest.ExpireDays(s, seenPrefix, now.Add(-max(d.options.Retention.Counts, d.options.Retention.Reads)))
 	ingest.ExpireDays(s, sessionPrefix, now.Add(-sessionDays*24*time.Hour))
-	return d.options.Retention.Expire(s, now)
+	d.options.Retention.Expire(s, now)
+	return ingest.Expired{Events: events}
 }

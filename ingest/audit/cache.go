@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/naming"
 	"headwater/ingest/usage"
 )
 
@@ -21,6 +22,9 @@ type table struct {
 	tags []string
 	// behind are the tables that a view stands on.
 	behind []*table
+	// namesakes are the tables of its name in other schemas, once search is done.
+	namesakes []graph.Name
+	search    *sync.Once
 }
 
 // A cache has the analyses of statements, and the tables of the graph at its last revision.
@@ -120,7 +124,7 @@ func (c *catalog) read(t *table) error {
 		}
 	}
 	if node.ID.IsZero() {
-		t.name = names[0]
+		t.name, t.search = names[0], new(sync.Once)
 		return nil
 	}
 	*t = *c.tableOf(node)
@@ -132,6 +136,34 @@ func (c *catalog) read(t *table) error {
 			t.behind = append(t.behind, c.tableOf(n))
 		}
 	})
+}
+
+// maxNamesakes is how many search results inOtherSchema looks at.
+const maxNamesakes = 50
+
+// inOtherSchema returns the only table of the database that has the name of an unknown one, or else that.
+func (c *catalog) inOtherSchema(unknown *table) *table {
+	ctx, parts := context.Background(), naming.Parts(unknown.name.Name)
+	if c.err != nil || len(parts) != 3 {
+		return unknown
+	}
+	unknown.search.Do(func() {
+		var page view.SearchPage
+		if page, c.err = c.view.Search(ctx, view.SearchQuery{Text: parts[2], DataStores: true, Limit: maxNamesakes}); c.err != nil {
+			return
+		}
+		_, c.err = c.view.Nodes(ctx, page.IDs, 0, func(n view.Node) error {
+			if other := naming.Parts(n.Name.Name); n.Name.Namespace == unknown.name.Namespace && len(other) == 3 &&
+				other[0] == parts[0] && other[2] == parts[2] && len(n.Facts.Columns) > 0 {
+				unknown.namesakes = append(unknown.namesakes, n.Name)
+			}
+			return nil
+		})
+	})
+	if len(unknown.namesakes) != 1 {
+		return unknown
+	}
+	return c.table(unknown.namesakes[0])
 }
 
 func (c *catalog) tableOf(n view.Node) *table {

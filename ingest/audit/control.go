@@ -12,7 +12,10 @@ type control uint8
 const (
 	noControl control = iota
 	setsContext
-	endsTransaction
+	resetsAll
+	begins
+	commits
+	rollsBack
 	discardsAll
 	discardsTemporary
 	prepares
@@ -25,7 +28,10 @@ const (
 // controls match statements, and have the name and the inner statement as their groups.
 var controls = map[control]*regexp.Regexp{
 	setsContext:       regexp.MustCompile(`(?i)^(?:use\s|(?:re)?set\s+(?:session\s+|local\s+)?(?:search_path|schema|catalog)\b)`),
-	endsTransaction:   regexp.MustCompile(`(?i)^(?:commit|rollback|end|abort)(?:\s+(?:work|transaction))?$`),
+	resetsAll:         regexp.MustCompile(`(?i)^reset\s+all`),
+	begins:            regexp.MustCompile(`(?i)^(?:begin|start)(?:\s+(?:work|transaction))?(?:$|\s+(?:isolation|read)\s)`),
+	commits:           regexp.MustCompile(`(?i)^(?:commit|end)(?:\s+(?:work|transaction))?$`),
+	rollsBack:         regexp.MustCompile(`(?i)^(?:rollback|abort)(?:\s+(?:work|transaction))?$`),
 	discardsAll:       regexp.MustCompile(`(?i)^discard\s+all`),
 	discardsTemporary: regexp.MustCompile(`(?i)^discard\s+temp`),
 	prepares:          regexp.MustCompile(`(?is)^prepare\s+([^\s(]+)\s*(?:\(.*?\))?\s*(?:as|from)\s+([^'@\s].*)`),
@@ -48,18 +54,45 @@ func controlOf(text string) (c control, name, inner string) {
 // maxContext is how many statements that set the context are kept.
 const maxContext = 4
 
-var localSetting = regexp.MustCompile(`(?i)^set\s+local\s`)
+var (
+	localSetting    = regexp.MustCompile(`(?i)^set\s+local\s`)
+	droppedOnCommit = regexp.MustCompile(`(?i)\bon commit drop\b`)
+	setSchema       = regexp.MustCompile(`(?i)^(set (?:local )?)schema '`)
+)
 
 // obey applies the control of a statement. It returns the text of what runs in its place, which is empty if nothing does.
-func (s *session) obey(done *statement) (runs string) {
+func (s *session) obey(done *statement, dialect string) (runs string) {
 	switch done.control {
 	case noControl:
 		return done.text
 	case setsContext:
-		s.Context = append(slices.DeleteFunc(s.Context, func(text string) bool { return text == done.text }), done.text)
+		next := done.text
+		if dialect == "postgres" {
+			next = setSchema.ReplaceAllString(next, "${1}search_path = '")
+		}
+		s.Context = append(slices.DeleteFunc(s.Context, func(text string) bool { return text == next }), next)
 		s.Context = s.Context[max(0, len(s.Context)-maxContext):]
-	case endsTransaction:
-		s.Context = slices.DeleteFunc(s.Context, localSetting.MatchString)
+	case resetsAll:
+		s.Context = nil
+	case begins:
+		if dialect == "postgres" { // elsewhere a rollback leaves settings and temporary tables as they are
+			s.Before = &settings{slices.Clone(s.Context), slices.Clone(s.Steps)}
+			for i := range s.Steps {
+				s.Steps[i].Tables = slices.Clone(s.Steps[i].Tables)
+			}
+		}
+	case commits, rollsBack:
+		if done.control == rollsBack && s.Before != nil {
+			s.settings = *s.Before
+		}
+		s.Context, s.Before = slices.DeleteFunc(s.Context, localSetting.MatchString), nil
+		var dropped []string
+		for _, made := range s.Steps {
+			if droppedOnCommit.MatchString(made.Text) {
+				dropped = append(dropped, made.Written...)
+			}
+		}
+		s.add(&statement{drops: dropped})
 	case discardsAll:
 		s.Context, s.Prepared, s.Steps = nil, nil, nil
 	case discardsTemporary:

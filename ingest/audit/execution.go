@@ -31,7 +31,10 @@ type execution struct {
 func (e *execution) database() database {
 	schema := e.Schema
 	if e.Database != "" {
-		schema = strings.TrimSuffix(e.Database+"."+cmp.Or(e.Schema, graph.DefaultSchema(naming.PlatformOf(e.Namespace).Scheme)), ".")
+		scheme := naming.PlatformOf(e.Namespace).Scheme
+		if schema = e.Database + "." + cmp.Or(e.Schema, graph.DefaultSchema(scheme)); scheme != "bigquery" { // a project has no default
+			schema = strings.TrimSuffix(schema, ".")
+		}
 	}
 	return database{graph.Database{Namespace: e.Namespace, Schema: schema}, e.Dialect}
 }
@@ -55,7 +58,7 @@ func (t *turn) handle(e *execution, statements []*statement) {
 	}
 	t.updateSession(e, func(s *session) {
 		if running := s.Running; running != nil && !e.Time.Truncate(time.Millisecond).Before(running.Time.Truncate(time.Millisecond)) {
-			s.Running = nil
+			s.Running, s.Since = nil, time.Time{}
 			// The error of a statement that could not even begin is not that of the one before.
 			if e.State != querylog.Failed || e.Statement != "" && redact.SQL(e.Statement) != running.Statement {
 				t.execute(running, t.statements(running.database(), running.Statement), s)
@@ -64,7 +67,7 @@ func (t *turn) handle(e *execution, statements []*statement) {
 		switch {
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
-			s.Running = new(*e)
+			s.Running, s.Since = new(*e), t.now
 			s.Running.Statement = redact.SQL(e.Statement)
 		default:
 			t.execute(e, statements, s)
@@ -97,7 +100,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	var reads []read
 	for i, done := range statements {
 		for range maxIndirections {
-			runs := s.obey(done)
+			runs := s.obey(done, e.Dialect)
 			if runs == done.text {
 				break
 			}
@@ -120,10 +123,13 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		if len(e.Flows) == 0 || i == len(statements)-1 {
 			t.report(e, done, script, temporaries, at)
 		}
+		t.rememberView(done)
 		reads = append(reads, done.reads...)
 	}
 	if len(e.Flows) > 0 && statements[0].mode != "VIEW" {
-		reads = t.reportedReads(e)
+		reported := t.reportedReads(e)
+		// Impala has no flow for what only counts rows.
+		reads = append(slices.DeleteFunc(reads, func(r read) bool { return !c.table(r.table).known }), reported...)
 	}
 	t.count(e, reads, c)
 	if c.err != nil {
@@ -196,69 +202,4 @@ func (e *execution) runID(at int64) string {
 		return e.ID
 	}
 	return strconv.FormatUint(e.Hash^uint64(at/int64(time.Millisecond)), 16)
-}
-
-// count records what a query has read: what its statements show, what the database adds, and what is behind views.
-func (t *turn) count(e *execution, reads []read, c *catalog) {
-	for _, name := range slices.Concat(e.Reads, e.MaterializedViews) {
-		if table, ok := t.reportedTable(e, name); ok && !slices.ContainsFunc(reads, func(r read) bool { return r.table.ID() == table.ID() }) {
-			reads = append(reads, read{table: table, partial: true})
-		}
-	}
-	counted, kept := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Counts)), !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Reads))
-	if counted {
-		usage.Cover(t.state, e.Namespace, e.Time)
-		for _, name := range e.MaterializedViews {
-			if view, ok := t.reportedTable(e, name); ok {
-				usage.RecordView(t.state, view, e.Time)
-			}
-		}
-	} else if len(reads) > 0 {
-		t.warn("time", tooOld)
-	}
-	for _, r := range t.resolve(reads, c) {
-		r.Time, r.User = e.Time.Truncate(time.Microsecond), e.User
-		if counted && usage.Record(t.state, &r.Read) && !r.known && c.err == nil {
-			// A table that is only read gets a node, too. The time is before all else that may be reported about it.
-			t.result.Deltas = append(t.result.Deltas,
-				graph.Delta{Subject: r.Table, Origin: Origin + "/read", Time: 1, Content: graph.Content{Writes: []graph.Dataset{{Name: r.Table}}}})
-		}
-		if kept && len(r.Tags) > 0 {
-			r.Statement = redact.SQL(e.Statement)
-			usage.Keep(t.state, r.Read, e.Hash)
-		}
-	}
-}
-
-// A resolvedRead is a read of a table by the name of its node, if that is known.
-type resolvedRead struct {
-	usage.Read
-	known bool
-}
-
-// resolve returns one read for each table, with those behind views.
-func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
-	add := func(of *table, r read, through string) {
-		i := slices.IndexFunc(resolved, func(other resolvedRead) bool { return other.Table == of.name })
-		if i < 0 {
-			resolved = append(resolved, resolvedRead{usage.Read{Table: of.name, Columns: r.columns, Partial: r.partial, Tags: of.tags, Through: through}, of.known})
-			return
-		}
-		same := &resolved[i]
-		same.Columns, same.Partial = slices.Compact(slices.Sorted(slices.Values(slices.Concat(same.Columns, r.columns)))), same.Partial || r.partial
-	}
-	var views []*table
-	for _, r := range reads {
-		if !t.options.Temporary(r.table) {
-			of := c.table(r.table)
-			add(of, r, "")
-			views = append(views, of)
-		}
-	}
-	for _, view := range views {
-		for _, behind := range view.behind {
-			add(behind, read{partial: true}, view.name.Name)
-		}
-	}
-	return resolved
 }

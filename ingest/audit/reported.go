@@ -12,7 +12,7 @@ import (
 // reportedTable returns the data store that a database reports by a name, or false if that is internal or invalid.
 func (t *turn) reportedTable(e *execution, name string) (graph.Name, bool) {
 	if schema := e.database().Schema; schema != "" && !strings.Contains(name, ".") {
-		name = schema + "." + name
+		name = strings.TrimSuffix(schema, ".") + "." + name
 	}
 	n := graph.Name{Kind: graph.DataStoreKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
 	if n.Check() != nil {

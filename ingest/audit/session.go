@@ -1,12 +1,14 @@
 package audit
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
 	"time"
 
+	"headwater/graph"
 	"headwater/ingest"
 )
 
@@ -14,10 +16,19 @@ import (
 type session struct {
 	// Running has started, and has not ended yet.
 	Running *execution `json:",omitempty"`
-	// Context has the statements that set the current database or schema.
-	Context []string `json:",omitempty"`
+	// Since is when it has arrived.
+	Since time.Time `json:",omitzero"`
+	settings
+	// Before has the settings at the beginning of the open transaction.
+	Before *settings `json:",omitempty"`
 	// Prepared has the statements of PREPARE, by their names in lower case.
 	Prepared map[string]string `json:",omitempty"`
+}
+
+// settings are the part of a session that a rollback restores.
+type settings struct {
+	// Context has the statements that set the current database or schema.
+	Context []string `json:",omitempty"`
 	// Steps are the statements that have made the temporary tables, in order.
 	Steps []step `json:",omitempty"`
 }
@@ -54,16 +65,48 @@ func (t *turn) updateSession(e *execution, f func(*session)) {
 		s = session{} // a damaged one begins again
 	}
 	f(&s)
-	var next []byte
-	if s.Running != nil || len(s.Context)+len(s.Prepared)+len(s.Steps) > 0 {
-		next, _ = json.Marshal(&s) // it has only strings, numbers and a valid time
-	}
+	next := s.encode()
 	if key := sessionKey(e, t.now); stored != nil && storedKey != key {
 		t.state.Set(storedKey, nil)
 		t.state.Set(key, next)
 	} else if string(next) != string(stored) {
 		t.state.Set(key, next)
 	}
+}
+
+// Patience is for how long a query that has started waits for its session to go on. Then it counts as having succeeded.
+const Patience = 5 * time.Minute
+
+// settle executes the queries that have waited for too long, and returns their events.
+func (t *turn) settle() (events [][]graph.Delta) {
+	due := map[string]session{}
+	t.state.Scan(sessionPrefix, ingest.PrefixEnd(sessionPrefix), func(key string, value []byte) bool {
+		var s session
+		if bytes.HasPrefix(value, []byte(`{"Running"`)) && json.Unmarshal(value, &s) == nil && t.now.Sub(s.Since) > Patience {
+			due[key] = s
+		}
+		return len(due) < maxSettled
+	})
+	for key, s := range due {
+		running := s.Running
+		s.Running, s.Since, t.result = nil, time.Time{}, ingest.Decoded{}
+		t.execute(running, t.statements(running.database(), running.Statement), &s)
+		if t.state.Set(key, s.encode()); len(t.result.Deltas) > 0 {
+			events = append(events, t.result.Deltas)
+		}
+	}
+	return events
+}
+
+// maxSettled is how many queries one transaction settles.
+const maxSettled = 20_000
+
+// encode returns the value of a session, which is empty if there is nothing to remember.
+func (s *session) encode() (value []byte) {
+	if s.Running != nil || s.Before != nil || len(s.Context)+len(s.Prepared)+len(s.Steps) > 0 {
+		value, _ = json.Marshal(s) // it has only strings, numbers and valid times
+	}
+	return value
 }
 
 func overlap(a, b []string) bool {

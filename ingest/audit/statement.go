@@ -32,6 +32,8 @@ type statement struct {
 	// writes are the tables into which rows of others flow. mode is that of the first; see sql.Target.
 	writes []graph.Name
 	mode   string
+	// viewed are the tables of the view that it makes.
+	viewed []graph.Name
 	// changes are the tables that it creates, drops or renames.
 	changes []graph.Dataset
 	// problem is what was not understood, if that may have hidden a table.
@@ -44,6 +46,8 @@ type read struct {
 	// columns are in lower case. partial is set if there may be others.
 	columns []string
 	partial bool
+	// searched is set if PostgreSQL has looked for it along a search path, which a log may not show.
+	searched bool
 }
 
 func (c *catalog) parse(in database, text string, columns derive.Columns) (*sql.Analysis, *derive.Names) {
@@ -86,12 +90,18 @@ type translator struct {
 var (
 	dataStatement = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|do|create\b.*\bas)\b`)
 	returning     = regexp.MustCompile(`(?i)\b(returning|output (inserted|deleted))\b`)
-	afterFrom     = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
+	upsert        = regexp.MustCompile(`(?i)\bon conflict\b.*\bdo update\b`)
+	// wholeRow matches the functions that take all columns.
+	wholeRow  = regexp.MustCompile(`(?i)\b(?:object_construct\w*|hash\w*|struct|tuple|to_json\w*) ?\( ?(?:\w+\.)?\*|\bcolumns ?\(`)
+	setsPath  = regexp.MustCompile(`(?im)^set (?:\w+ )?search_path`)
+	afterFrom = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
 )
 
 func (t *translator) add(s *sql.Statement) {
 	for _, table := range slices.Concat(s.Inputs, s.Outputs) {
-		t.mentions = append(t.mentions, strings.ToLower(table.Name))
+		if t.in.dialect != "postgres" || table.Temporary || t.isSearched(table) {
+			t.mentions = append(t.mentions, strings.ToLower(table.Name))
+		}
 	}
 	if len(s.Warnings) > 0 && t.problem == "" && (dataStatement.MatchString(t.text) || s.Warnings[0].Reason == "unknown statement") {
 		t.problem = s.Warnings[0].Reason
@@ -101,8 +111,14 @@ func (t *translator) add(s *sql.Statement) {
 		if target.Table.Temporary {
 			t.fills = append(t.fills, strings.ToLower(target.Table.Name))
 		}
-		if target.Mode != "VIEW" {
+		if target.Mode != "VIEW" || target.Table.Temporary {
 			t.addReads(target)
+			continue
+		}
+		for _, input := range target.Inputs {
+			if name, ok := t.table(input); ok {
+				t.viewed = append(t.viewed, name)
+			}
 		}
 	}
 	for _, flow := range t.analysis.Flows {
@@ -117,13 +133,21 @@ func (t *translator) add(s *sql.Statement) {
 	}
 }
 
+// isSearched reports whether the statement names a table without a schema, or with that of temporary tables.
+func (t *translator) isSearched(table *sql.Table) bool {
+	text, name := strings.ToLower(strings.ReplaceAll(t.text, `"`, "")), strings.ToLower(table.Name)
+	schema := strings.ToLower(table.Database)
+	return !strings.Contains(text, schema+"."+name) || strings.Contains(text, "pg_temp."+name) || slices.ContainsFunc(
+		afterFrom.FindAllStringSubmatch(text, maxMentions), func(m []string) bool { return m[1] == name })
+}
+
 // table returns the name of a table, or false if it is temporary, internal or no data store.
 func (t *translator) table(table *sql.Table) (graph.Name, bool) {
 	name, ok := t.names.DataStore(table)
 	if !ok || len(table.Parts) == 1 && (strings.EqualFold(table.Name, "stdout") || strings.EqualFold(table.Name, "stdin")) {
 		return name, false
 	}
-	return name, name.Check() == nil && !isInternal(name)
+	return name, name.Check() == nil && (!isInternal(name) || t.catalog.table(name).known)
 }
 
 func (t *translator) hasSource(flow *sql.Target) bool {
@@ -139,7 +163,8 @@ func (t *translator) addReads(target *sql.Target) {
 	for i := range target.Outputs {
 		sources = append(sources, target.Outputs[i].Sources...)
 	}
-	if name, ok := t.table(target.Table); ok && slices.Contains([]string{"UPDATE", "DELETE", "MERGE"}, target.Mode) && returning.MatchString(t.text) {
+	changesRows := slices.Contains([]string{"UPDATE", "DELETE", "MERGE"}, target.Mode) || upsert.MatchString(t.text)
+	if name, ok := t.table(target.Table); ok && changesRows && returning.MatchString(t.text) {
 		t.read(name).partial = true
 	}
 	for _, input := range target.Inputs {
@@ -147,16 +172,19 @@ func (t *translator) addReads(target *sql.Target) {
 		if !ok {
 			continue
 		}
-		r := t.read(name)
+		r, schema := t.read(name), t.catalog.table(name).columns
+		r.searched = r.searched || t.in.dialect == "postgres" && t.isSearched(input) && !setsPath.MatchString(t.analysis.Text)
 		for _, s := range sources {
+			isColumn := func(column string) bool { return strings.EqualFold(column, s.Column) }
 			if s.Table == input && s.Column != "*" {
+				r.partial = r.partial || len(schema) > 0 && !slices.ContainsFunc(schema, isColumn) // such as $2, or a whole row
 				r.columns = append(r.columns, strings.ToLower(s.Column))
 			} else if s.Table == input || s.Table == nil {
 				r.partial = true
 			}
 		}
 		slices.Sort(r.columns)
-		r.columns, r.partial = slices.Compact(r.columns), r.partial || t.problem != ""
+		r.columns, r.partial = slices.Compact(r.columns), r.partial || t.problem != "" || wholeRow.MatchString(t.text)
 	}
 }
 

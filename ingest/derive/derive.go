@@ -112,6 +112,8 @@ func (c catalog) Has(table []string) bool {
 	known := len(c.names.datasets.candidates(table)) > 0
 	if !known && c.names.find != nil {
 		_, known = c.names.find(table)
+	} else if !known {
+		_, known = c.Columns(table)
 	}
 	return known
 }

@@ -8,7 +8,9 @@ import (
 var (
 	hdfsTime = regexp.MustCompile(`^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d([,.]\d+)?`)
 	// The caller contexts of HiveServer2, of a task of Tez and of one of MapReduce, with what is the same for a whole query or job.
-	hdfsJob = regexp.MustCompile(`(?:HIVE_QUERY_ID:|^hive_queryId_)([^\s,]+)|tez_ta:attempt_(\d+_\d+_\d+)_|mr_attempt_(\d+_\d+)_`)
+	// The user at the beginning of a query's ID is left out.
+	hdfsJob = regexp.MustCompile(`(?:HIVE_QUERY_ID:|^hive_queryId_)(?:[^\s,]*_(\d{14}_[^\s,]+)|([^\s,]+))|` +
+		`tez_ta:attempt_(\d+_\d+_\d+)_|mr_attempt_(\d+_\d+)_`)
 )
 
 // readHDFS reads the audit log of a NameNode. It keeps the reads and writes of files that Hive's queries were allowed.

@@ -17,9 +17,9 @@ const keyPrefix = "temporary/"
 const keptDays = 2
 
 // Expire is the ingest.Expiry of temporary tables.
-func Expire(s ingest.State, now time.Time) []ingest.Undecoded {
+func Expire(s ingest.State, now time.Time) ingest.Expired {
 	ingest.ExpireDays(s, keyPrefix, now.AddDate(0, 0, -keptDays))
-	return nil
+	return ingest.Expired{}
 }
 
 // A memory is the state on one day.

@@ -35,13 +35,12 @@ const day = 24 * time.Hour
 // A Retention says for how long counts are kept, and single reads.
 type Retention struct{ Counts, Reads time.Duration }
 
-// Expire is the ingest.Expiry of usage.
-func (r Retention) Expire(s ingest.State, now time.Time) []ingest.Undecoded {
+// Expire removes what is older than the retention.
+func (r Retention) Expire(s ingest.State, now time.Time) {
 	for _, prefix := range []string{logPrefix, tablePrefix, viewPrefix, filePrefix} {
 		ingest.ExpireDays(s, prefix, now.Add(-r.Counts))
 	}
 	ingest.ExpireDays(s, readPrefix, now.Add(-r.Reads))
-	return nil
 }
 
 // FirstDay returns the beginning of the oldest day that is kept for a duration.

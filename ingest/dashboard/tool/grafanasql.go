@@ -14,7 +14,9 @@ var (
 	beforeValue = regexp.MustCompile(`(?i)(\bin\s*\(?|\b(any|all)\s*\(|array\s*\[|[=<>]|\b(i?like|limit|offset|interval|between))\s*\z`)
 	identifier  = regexp.MustCompile(`^[\pL_][\pL\d_.]*$`)
 	startsQuery = regexp.MustCompile(`(?i)^\s*(select|with)\s`)
-	macro       = regexp.MustCompile(`\$(__\w+|timeFilter\w*|timeSeries\w*)(\s*\()?`)
+	// typedLiteral matches the end of a text that a string must follow.
+	typedLiteral = regexp.MustCompile(`(?i)\b(timestamp(tz)?|time zone|date)\s+$`)
+	macro        = regexp.MustCompile(`\$(__\w+|timeFilter\w*|timeSeries\w*)(\s*\()?`)
 )
 
 // expandVariables replaces a dashboard's variables in SQL: by their current value where that is the name of a table or a column,
@@ -63,6 +65,10 @@ func expandMacros(sql, dialect string, depth int) string {
 			arguments, rest = splitArguments(rest)
 		}
 		sql = rest
+		if (name == "timeFrom" || name == "timeTo") && typedLiteral.MatchString(out.String()) {
+			out.WriteString("'?'")
+			continue
+		}
 		if len(arguments) == 0 || arguments[0] == "" {
 			out.WriteString("${" + name + "}")
 			continue

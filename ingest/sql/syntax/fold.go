@@ -19,6 +19,8 @@ func foldLiterals(text string, d *Dialect, outermost bool) string {
 		switch written := l.text[t.start:t.end]; {
 		case t.kind == tNumber && len(written) <= maxStructural && (l.isPosition(i) || l.isSize(i)), t.kind == tString && l.isName(i):
 			return written
+		case t.kind == tNumber && l.isInDashedName(i):
+			return written
 		case outermost && t.kind == tString && written[0] == '$' && (l.isAnyWord(i-1, "DO", "IMMEDIATE") || l.isAnyWord(i-3, "DO")):
 			quote := written[:strings.IndexByte(written[1:], '$')+2] // the block is SQL itself
 			return quote + foldLiterals(strings.TrimSuffix(written[len(quote):], quote), d, false) + quote
@@ -58,6 +60,14 @@ func (l *lexer) isPosition(i int) bool {
 		}
 	}
 	return false
+}
+
+var dashedRest = regexp.MustCompile(`^[\w-]*\.[\pL_` + "`]")
+
+// isInDashedName reports whether the number at i is a part of a project's name, as in shop-1.dataset.table.
+func (l *lexer) isInDashedName(i int) bool {
+	return l.d.DashNames && i >= 2 && l.toks[i-1].ch == '-' && l.toks[i-2].end+1 == l.toks[i].start &&
+		dashedRest.MatchString(l.text[l.toks[i].start:])
 }
 
 // isSize reports whether the number at i is an argument of a type.

@@ -1,0 +1,111 @@
+package audit
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/redact"
+	"headwater/ingest/usage"
+)
+
+// count records what a query has read: what its statements show, what the database adds, and what is behind views.
+func (t *turn) count(e *execution, reads []read, c *catalog) {
+	for _, name := range slices.Concat(e.Reads, e.MaterializedViews) {
+		if table, ok := t.reportedTable(e, name); ok && !slices.ContainsFunc(reads, func(r read) bool { return r.table.ID() == table.ID() }) {
+			reads = append(reads, read{table: table, partial: true})
+		}
+	}
+	counted := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Counts))
+	kept := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Reads))
+	if counted {
+		usage.Cover(t.state, e.Namespace, e.Time)
+		for _, name := range e.MaterializedViews {
+			if view, ok := t.reportedTable(e, name); ok {
+				usage.RecordView(t.state, view, e.Time)
+			}
+		}
+	} else if len(reads) > 0 {
+		t.warn("time", tooOld)
+	}
+	for _, r := range t.resolve(reads, c) {
+		r.Time, r.User = e.Time.Truncate(time.Microsecond), e.User
+		if counted && usage.Record(t.state, &r.Read) && !r.known && c.err == nil {
+			// A table that is only read gets a node, too. The time is before all else that may be reported about it.
+			t.result.Deltas = append(t.result.Deltas,
+				graph.Delta{Subject: r.Table, Origin: Origin + "/read", Time: 1, Content: graph.Content{Writes: []graph.Dataset{{Name: r.Table}}}})
+		}
+		if kept && len(r.Tags) > 0 {
+			r.Statement = redact.SQL(e.Statement)
+			usage.Keep(t.state, r.Read, e.Hash)
+		}
+	}
+}
+
+// A resolvedRead is a read of a table by the name of its node, if that is known.
+type resolvedRead struct {
+	usage.Read
+	known bool
+}
+
+// resolve returns one read for each table, with those behind views.
+func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
+	add := func(of *table, r read, through string) {
+		i := slices.IndexFunc(resolved, func(other resolvedRead) bool { return other.Table == of.name })
+		if i < 0 {
+			first := usage.Read{Table: of.name, Columns: r.columns, Partial: r.partial, Tags: of.tags, Through: through}
+			resolved = append(resolved, resolvedRead{first, of.known})
+			return
+		}
+		same := &resolved[i]
+		same.Columns, same.Partial = slices.Compact(slices.Sorted(slices.Values(slices.Concat(same.Columns, r.columns)))), same.Partial || r.partial
+	}
+	var views []*table
+	for _, r := range reads {
+		if !t.options.Temporary(r.table) {
+			of := c.table(r.table)
+			if r.searched && !of.known {
+				of = c.inOtherSchema(of)
+			}
+			add(of, r, "")
+			views = append(views, of)
+		}
+	}
+	for _, view := range views {
+		for _, behind := range t.behind(view, c, maxViewDepth) {
+			add(behind, read{partial: true}, view.name.Name)
+		}
+	}
+	return resolved
+}
+
+// maxViewDepth is through how many new views a read is followed.
+const maxViewDepth = 5
+
+func (t *turn) viewKey(name graph.Name) string {
+	return ingest.DayKey(viewPrefix, t.now) + name.Namespace + "\x00" + strings.ToLower(name.Name)
+}
+
+// rememberView records the tables behind a view that a statement makes, as the next one may read it before the graph has it.
+func (t *turn) rememberView(s *statement) {
+	if s.mode == "VIEW" && len(s.viewed) > 0 {
+		value, _ := json.Marshal(s.viewed) // names can be encoded
+		t.state.Set(t.viewKey(s.writes[0]), value)
+	}
+}
+
+// behind returns the tables that a view stands on, or nothing for a table.
+func (t *turn) behind(view *table, c *catalog, depth int) []*table {
+	var names []graph.Name
+	if view.known || depth == 0 || json.Unmarshal(t.state.Get(t.viewKey(view.name)), &names) != nil {
+		return view.behind
+	}
+	var tables []*table
+	for _, name := range names {
+		tables = append(append(tables, c.table(name)), t.behind(c.table(name), c, depth-1)...)
+	}
+	return tables
+}
