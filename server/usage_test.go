@@ -175,6 +175,7 @@ func TestWhatCountsAsARead(t *testing.T) {
 		{"set search_path = eu, public|select email from customers", 1},
 		{"set schema 'eu'|select email from eu.customers|reset all|select email from customers", 1},
 		{"select pay from salaries", 1},
+		{"prepare p as select email from customers|create temp table z as execute p", 1},
 		{"create temp table customers (id int)|select email from public.customers", 1},
 		{"begin|create temp table customers (id int) on commit drop|select * from customers|commit|select * from customers", 1},
 		{"begin|create temp table customers (id int)|rollback|select * from customers", 1},
@@ -187,6 +188,7 @@ func TestWhatCountsAsARead(t *testing.T) {
 			t.Errorf("%s: %s, want %d reads", c.script, answer, c.reads)
 		}
 	}
+	s.want(`{ reads(of: `+refTo(shop+" shop.hr.salaries")+`) { reads { through } } }`, "guessed schema")
 }
 
 func TestStatementCountsOnceItHasEnded(t *testing.T) {

@@ -55,15 +55,21 @@ func controlOf(text string) (c control, name, inner string) {
 const maxContext = 4
 
 var (
-	localSetting    = regexp.MustCompile(`(?i)^set\s+local\s`)
-	droppedOnCommit = regexp.MustCompile(`(?i)\bon commit drop\b`)
-	setSchema       = regexp.MustCompile(`(?i)^(set (?:local )?)schema '`)
+	localSetting     = regexp.MustCompile(`(?i)^set\s+local\s`)
+	createsAsExecute = regexp.MustCompile(`(?i)^(create .* as )execute ([^\s(]+)`)
+	droppedOnCommit  = regexp.MustCompile(`(?i)\bon commit drop\b`)
+	setSchema        = regexp.MustCompile(`(?i)^(set (?:local )?)schema '`)
 )
 
 // obey applies the control of a statement. It returns the text of what runs in its place, which is empty if nothing does.
 func (s *session) obey(done *statement, dialect string) (runs string) {
 	switch done.control {
 	case noControl:
+		if len(s.Prepared) > 0 {
+			if m := createsAsExecute.FindStringSubmatch(done.text); m != nil && s.Prepared[strings.ToLower(m[2])] != "" {
+				return m[1] + s.Prepared[strings.ToLower(m[2])]
+			}
+		}
 		return done.text
 	case setsContext:
 		next := done.text

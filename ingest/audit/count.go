@@ -66,11 +66,13 @@ func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
 	var views []*table
 	for _, r := range reads {
 		if !t.options.Temporary(r.table) {
-			of := c.table(r.table)
+			of, through := c.table(r.table), ""
 			if r.searched && !of.known {
-				of = c.inOtherSchema(of)
+				if of = c.inOtherSchema(of); of.known {
+					through = "(guessed schema)"
+				}
 			}
-			add(of, r, "")
+			add(of, r, through)
 			views = append(views, of)
 		}
 	}

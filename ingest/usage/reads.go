@@ -24,7 +24,7 @@ type Read struct {
 	// Columns are in lower case. Partial is set if there may be others.
 	Columns []string
 	Partial bool
-	// Through is the view that the query names instead of the table, or empty.
+	// Through is the view that the query names instead of the table, a note that the table is a guess, or empty.
 	Through string
 	// Tags are those for which the read is kept, as name or name=value.
 	Tags []string
