@@ -43,7 +43,9 @@ func setComplexity(c *ComplexityRoot) {
 	c.Query.Overview = func(child int, _ GroupBy, _ []string, limit int) int { return call(multiply(child, max(limit, 1000))) }
 	c.Query.RecentChanges = func(child, first int) int { return call(multiply(child, first)) }
 	c.Query.Usage = func(child int, _ NodeRef, days int) int { return call(multiply(child, min(days, 1000))) }
-	c.Query.Reads = func(child int, _ *string, _ *NodeRef, _, _, _ *string, _ int, _ *string) int { return call(multiply(child, usage.MaxList)) }
+	c.Query.Reads = func(child int, _ *string, _ *NodeRef, _, _, _ *string, _ int, _ *string) int {
+		return call(multiply(child, usage.MaxList))
+	}
 	c.Query.MaterializedViewUsage = func(child, _ int) int { return call(multiply(child, usage.MaxList)) }
 	c.Query.LineageCheck = c.Query.MaterializedViewUsage
 	c.Query.AliasConflicts = paged

@@ -111,7 +111,7 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 	if question.First, err = checkFirst(&first, 0); err != nil {
 		return nil, err
 	}
-	if question.From = time.Now().AddDate(0, 0, -7).Truncate(24*time.Hour); to != nil {
+	if question.From = time.Now().AddDate(0, 0, -7).Truncate(24 * time.Hour); to != nil {
 		if question.To, err = parseTime("to", *to); err != nil {
 			return nil, err
 		}
