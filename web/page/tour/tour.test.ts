@@ -217,7 +217,7 @@ async function downloaded(click: () => Promise<void>) {
 test('a side that failed is marked, also in the saved picture', async () => {
   await withAnswers('DOWNSTREAM', refuse, async () => {
     await search('order_revenue', 'dws.order_revenue')
-    await page.locator('.notes .gap', {hasText: 'out of order'}).waitFor()
+    await page.locator('.drawing .notes .gap', {hasText: 'out of order'}).waitFor()
     await page.getByRole('button', {name: 'Share'}).click()
     expect(await downloaded(() => page.getByRole('menuitem', {name: 'Save as SVG'}).click())).toContain('out of order')
   })
@@ -234,7 +234,7 @@ test('a search that failed does not say that there is nothing', () => withAnswer
 test('the lineage of a column that was cut is marked, also as CSV', () => withAnswers('COLUMN',
   route => route.continue({postData: route.request().postData()!.replace(/limit: \d+/, 'limit: 3')}), async () => {
     await search('email', 'crm.users')
-    await page.locator('.notes .cut').waitFor()
+    await page.locator('.drawing .notes .cut').waitFor()
     await page.getByRole('radio', {name: 'Who is affected'}).click()
     expect(await downloaded(() => page.getByRole('button', {name: 'Download CSV'}).click())).toContain('INCOMPLETE')
   }), patience)
