@@ -51,6 +51,9 @@ type Decoded struct {
 	Resume func(State) Decoded
 }
 
+// TemporaryKind is the kind of a data store that its producer knows to be temporary. Lineage passes through it without a rule.
+const TemporaryKind = "TEMPORARY_TABLE"
+
 // Resumed returns the result with what Resume adds to it.
 func (d Decoded) Resumed(s State) Decoded {
 	if d.Resume == nil {

@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/region/log"
 )
@@ -55,6 +56,29 @@ func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn) (
 		n.Stats.Deltas.Add(uint64(len(e)))
 	}
 	return ingest.Receipt{Region: n.options.Region, LogPosition: n.log.Position(offset)}, nil
+}
+
+// prepare makes events ready for the log, whichever source they come from. They must then be appended: naming remembers
+// them. state is nil unless they are a part of a transaction.
+func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.Txn) [][]graph.Delta {
+	if state != nil {
+		events = slices.Clone(events) // the caller tries again with the same ones if the transaction fails
+	}
+	for e, deltas := range events {
+		for i := range deltas {
+			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
+		}
+		if state != nil && n.options.Splicer != nil {
+			deltas = n.options.Splicer.Splice(state, deltas)
+			events[e] = deltas
+		}
+		if n.options.Name != nil {
+			events[e] = n.options.Name(ctx, deltas)
+		}
+	}
+	events = n.withRules(events)
+	n.markCovered(events)
+	return events
 }
 
 // awaitStandby waits until a standby has an entry, if one must. Messages of a queue are in the log and must not be appended

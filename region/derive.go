@@ -250,7 +250,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 			failed = errors.Join(failed, err)
 			return graph.Name{}, false
 		}
-		name, ok, err := findTable(ctx, x.view, d.Subject, content.Dialect, table)
+		name, ok, err := FindTable(ctx, x.view, d.Subject, content.Dialect, table)
 		failed = errors.Join(failed, err)
 		return name, ok
 	}

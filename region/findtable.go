@@ -10,18 +10,13 @@ import (
 	"headwater/ingest/naming"
 )
 
-// maxCandidates is how many data stores with a similar name findTable looks at, and how many of their users.
+// maxCandidates is how many data stores with a similar name FindTable looks at, and how many of their users.
 const maxCandidates = 100
 
-// FindTable is how a region finds the data store for a table in SQL that names no database.
-func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string, table []string) (graph.Name, bool, error) {
-	return findTable(ctx, v, job, dialect, table)
-}
-
-// findTable returns the data store that a job means by the name of a table, if the graph has one whose name ends with it.
+// FindTable returns the data store that a job means by the name of a table, if the graph has one whose name ends with it.
 // Of several, that one counts which jobs close to this one use: those with the same parent come first, by their names, then
 // those of the same namespace. It returns false if none or several are left.
-func findTable(ctx context.Context, v view.View, job graph.Name, dialect string, table []string) (graph.Name, bool, error) {
+func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string, table []string) (graph.Name, bool, error) {
 	page, err := v.Search(ctx, view.SearchQuery{Text: strings.Join(table, "."), DataStores: true, Limit: maxCandidates})
 	if err != nil {
 		return graph.Name{}, false, err

@@ -30,7 +30,6 @@ import (
 	"log/slog"
 	"math"
 	"path/filepath"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -242,29 +241,6 @@ func (n *Node) Append(ctx context.Context, events [][]graph.Delta) (ingest.Recei
 		err = n.options.Standbys.Wait(ctx, receipt.Offset)
 	}
 	return receipt, err
-}
-
-// prepare makes events ready for the log, whichever source they come from. They must then be appended: naming remembers
-// them. state is nil unless they are a part of a transaction.
-func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.Txn) [][]graph.Delta {
-	if state != nil {
-		events = slices.Clone(events) // the caller tries again with the same ones if the transaction fails
-	}
-	for e, deltas := range events {
-		for i := range deltas {
-			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
-		}
-		if state != nil && n.options.Splicer != nil {
-			deltas = n.options.Splicer.Splice(state, deltas)
-			events[e] = deltas
-		}
-		if n.options.Name != nil {
-			events[e] = n.options.Name(ctx, deltas)
-		}
-	}
-	events = n.withRules(events)
-	n.markCovered(events)
-	return events
 }
 
 func (n *Node) append(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error) {

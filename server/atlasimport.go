@@ -3,7 +3,6 @@ package server
 import (
 	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -85,9 +84,7 @@ func (h *atlasImport) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			load.result.Status = "FAIL"
 		}
 	}
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(load.result) // the client may be gone
+	writeJSON(w, status, load.result)
 }
 
 func importStatus(err error) int {

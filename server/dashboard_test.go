@@ -108,7 +108,7 @@ func TestDashboardMessages(t *testing.T) {
 		"database": "postgresql://bi:hunter2secret@db/shop", "charts": [{"id": "rows", "sql": "select * from orders"}]}}`
 	s.send(fmt.Sprintf(all, false))
 
-	// The schemas come last. They tell which table of a join has a column, and what a star stands for.
+	// The schemas come last. They determine which table of a join has a column, and what a star expands to.
 	s.send(describeTable("shop.public.orders", "day", "city_id", "amount", "discount", "status", "note"),
 		describeTable("shop.public.cities", "id", "name"))
 	s.wantDashboards(orders, "All orders", "Sales overview")

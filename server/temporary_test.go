@@ -207,6 +207,16 @@ func TestTemporaryTablesOfAtlas(t *testing.T) {
 	}
 }
 
+func TestRenameOfTemporaryTableReportedTwice(t *testing.T) {
+	s := serveWithTemporary(t, temporary.Rule{Name: "tmp.*"})
+	at := func(second int, message string) string {
+		return fmt.Sprintf(`{"msgCreationTime": %d, "message": %s}`, anHourAgo.UnixMilli()+int64(1000*second), message)
+	}
+	rename := atlasUpdate("hive_table", "tmp.a", `"qualifiedName": "tmp.b@c"`)
+	s.send(at(0, atlasCreate(atlasCopy("ods.a", "tmp.a"))), at(1, rename), at(2, rename), at(3, atlasCreate(atlasCopy("tmp.b", "dw.out"))))
+	s.wantLineage("hive://c dw.out", "dw.out", "ods.a")
+}
+
 // The hook knows the columns of a star, although no schema does.
 func TestStarAddsNothingToReportedColumns(t *testing.T) {
 	s := serveNames(t, regionConfigForTest(t))

@@ -63,7 +63,7 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 				return c.tokenErr
 			}
 			o := source.LoadOptions{Server: c.server, Token: c.token, Wait: *wait, RetryTimeout: *patience, Stdin: in}
-			o.Split = splitAtlasExports(ctx, source.SplitFile)
+			o.Split = splitAtlasExports(ctx)
 			logs.apply(&o)
 			if o.RetryTimeout == 0 {
 				o.RetryTimeout = -1

@@ -12,12 +12,12 @@ import (
 // An atlasSplit is a source.LoadOptions.Split.
 type atlasSplit = func(file string, in io.Reader, emit func(source.RawEvent) error, bad func(*source.SyntaxError) error) error
 
-// splitAtlasExports returns a function that reads zip files as exports of Apache Atlas, and leaves all others to next.
-func splitAtlasExports(ctx context.Context, next atlasSplit) atlasSplit {
+// splitAtlasExports returns a function that reads zip files as exports of Apache Atlas, and leaves all others to source.SplitFile.
+func splitAtlasExports(ctx context.Context) atlasSplit {
 	return func(file string, in io.Reader, emit func(source.RawEvent) error, bad func(*source.SyntaxError) error) error {
 		buffered := bufio.NewReader(in)
 		if !export.IsArchive(buffered) {
-			return next(file, buffered, emit, bad)
+			return source.SplitFile(file, buffered, emit, bad)
 		}
 		index := -1
 		return export.Read(ctx, buffered, export.Receiver{

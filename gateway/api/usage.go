@@ -69,14 +69,6 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }
 
-// formatNanoseconds formats nanoseconds since 1970. It returns nil for 0.
-func formatNanoseconds(nanoseconds int64) *string {
-	if nanoseconds == 0 {
-		return nil
-	}
-	return new(formatTime(time.Unix(0, nanoseconds)))
-}
-
 // Usage implements the GraphQL field Query.usage.
 func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error) {
 	question, err := lastDays(usage.Counts, days)
@@ -93,7 +85,7 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 		all.Add(a.Days[day])
 		u.Days = append(u.Days, &DayUsage{Day: day, Reads: a.Days[day].Reads})
 	}
-	u.Reads, u.ReadsOfUnknownColumns, u.Users, u.LastRead = all.Reads, all.Partial, all.Users(), formatNanoseconds(all.Last)
+	u.Reads, u.ReadsOfUnknownColumns, u.Users, u.LastRead = all.Reads, all.Partial, all.Users(), Time(all.Last).text()
 	spelled := map[string]string{}
 	for _, field := range a.node.Facts.Columns {
 		spelled[strings.ToLower(field.Path)] = field.Path
@@ -166,7 +158,7 @@ func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*Materiali
 	}
 	u := &MaterializedViewUsage{From: formatTime(a.From), Complete: a.complete, Gaps: a.gaps}
 	for _, v := range a.Views {
-		u.Views = append(u.Views, &ServingView{View: newReportedName(v.Name), Queries: v.Queries, LastChosen: formatNanoseconds(v.Last)})
+		u.Views = append(u.Views, &ServingView{View: newReportedName(v.Name), Queries: v.Queries, LastChosen: Time(v.Last).text()})
 	}
 	return u, nil
 }

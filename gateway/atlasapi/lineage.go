@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 
-	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -193,8 +192,7 @@ func (r *request) hiding() *walk.Hiding {
 		return nil
 	}
 	state, _ := r.Catalog.Now()
-	filters := slices.Collect(state.Filters())
-	if len(filters) == 0 {
+	if len(slices.Collect(state.Filters())) == 0 {
 		return nil
 	}
 	return &walk.Hiding{Hides: func(n *view.Node) bool {
@@ -202,6 +200,7 @@ func (r *request) hiding() *walk.Hiding {
 		for _, t := range ownTags(n) {
 			tags = append(tags, t.Name)
 		}
-		return slices.ContainsFunc(filters, func(f catalog.Filter) bool { return f.Match.Matches(n.Name, tags) })
+		_, hidden := state.HiddenBy(n.Name, tags)
+		return hidden
 	}}
 }

@@ -221,7 +221,7 @@ func (a *applier) drop(c *change) {
 	t, follows := a.order(c, d)
 	w := graph.Dataset{Name: c.name, Lifecycle: graph.LifecycleDrop}
 	if c.temporary {
-		w.Facts.Kind = temporaryKind
+		w.Facts.Kind = ingest.TemporaryKind
 	}
 	a.emit(c.name, Origin, t, w)
 	if d.Input {

@@ -29,9 +29,6 @@ const (
 	viewOrigin = Origin + "/view"
 )
 
-// temporaryKind is the kind of the tables that live as long as a session of Hive.
-const temporaryKind = "TEMPORARY_TABLE"
-
 // Options configure a decoder.
 type Options struct {
 	Clusters Clusters

@@ -55,7 +55,7 @@ func (d decoder) notification(m object, path string, created int64) ingest.Decod
 	b := &builder{notification: n, entitySet: newEntitySet(), path: path, used: map[*entity]bool{}}
 	switch kind := text(m, "type"); strings.TrimSuffix(kind, "_V2") {
 	case "TYPE_CREATE", "TYPE_UPDATE", "IMPORT_TYPES_DEF":
-		return ingest.Decoded{} // types are told by their attributes
+		return ingest.Decoded{} // types are recognized by their attributes
 	case ImportType:
 		n.imported = true
 		b.readEntities(m)

@@ -94,9 +94,11 @@ func (d decoder) join(s ingest.State, p part, envelopes int) ingest.Decoded {
 		return ingest.Reject("$.message", fmt.Sprintf("the message %q has more than %d MiB", p.id, MaxMessage>>20))
 	}
 	complete := !slices.Contains(message.Sizes, 0)
-	if n, size := pending(s); !complete && (!known && n >= maxPending || size+growth > maxPendingBytes) {
-		return ingest.Reject("$.message", fmt.Sprintf("%d split messages with %d MiB wait for parts already; send this one again later",
-			n, size>>20))
+	if !complete {
+		if n, size := pending(s); !known && n >= maxPending || size+growth > maxPendingBytes {
+			return ingest.Reject("$.message", fmt.Sprintf("%d split messages with %d MiB wait for parts already; send this one again later",
+				n, size>>20))
+		}
 	}
 	s.Set(partKey(hash, p.index), []byte(p.text))
 	if !complete {

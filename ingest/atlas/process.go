@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest"
 )
 
 // A run is one execution of a process, or its definition if it has no ID.
@@ -161,7 +162,7 @@ func (r *runBuilder) dataSets(p *entity, attribute string) (names []graph.Name) 
 		d := graph.Dataset{Name: n}
 		switch {
 		case isTemporary(e, n):
-			d.Facts.Kind, d.SQLName = temporaryKind, session.ReplaceAllString(n.Name, "")
+			d.Facts.Kind, d.SQLName = ingest.TemporaryKind, session.ReplaceAllString(n.Name, "")
 		case e.role() == path:
 			r.hasPaths = true
 		case !e.deleted:

@@ -116,10 +116,10 @@ func (c *catalog) read(t *table) error {
 		if _, err := c.view.Nodes(ctx, []graph.ID{name.ID()}, 0, func(n view.Node) error {
 			node = n
 			return nil
-		}); err != nil || !node.ID.IsZero() {
-			if err != nil {
-				return err
-			}
+		}); err != nil {
+			return err
+		}
+		if !node.ID.IsZero() {
 			break
 		}
 	}

@@ -176,7 +176,7 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 			ruled, temporaries = append(ruled, r.table.Name), append(temporaries, temporary.ShortName(r.table))
 		}
 	}
-	// A statement that defines a whole table replaces the one that did before. Others are told apart by their text.
+	// A statement that defines a whole table replaces the one that did before. Others are distinguished by their text.
 	name := cmp.Or(s.mode, "WRITE") + " " + writes[0].Name
 	if !slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, s.mode) {
 		text := strings.ToLower(temporary.Anonymize(script, temporaries) + in.Schema + fmt.Sprint(e.Flows))

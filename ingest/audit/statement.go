@@ -167,13 +167,15 @@ func (t *translator) addReads(target *sql.Target) {
 	if name, ok := t.table(target.Table); ok && changesRows && returning.MatchString(t.text) {
 		t.read(name).partial = true
 	}
+	pathUnknown := t.in.dialect == "postgres" && !setsPath.MatchString(t.analysis.Text)
+	mayReadMore := t.problem != "" || wholeRow.MatchString(t.text)
 	for _, input := range target.Inputs {
 		name, ok := t.table(input)
 		if !ok {
 			continue
 		}
 		r, schema := t.read(name), t.catalog.table(name).columns
-		r.searched = r.searched || t.in.dialect == "postgres" && t.isSearched(input) && !setsPath.MatchString(t.analysis.Text)
+		r.searched = r.searched || pathUnknown && t.isSearched(input)
 		for _, s := range sources {
 			isColumn := func(column string) bool { return strings.EqualFold(column, s.Column) }
 			if s.Table == input && s.Column != "*" {
@@ -184,7 +186,7 @@ func (t *translator) addReads(target *sql.Target) {
 			}
 		}
 		slices.Sort(r.columns)
-		r.columns, r.partial = slices.Compact(r.columns), r.partial || t.problem != "" || wholeRow.MatchString(t.text)
+		r.columns, r.partial = slices.Compact(r.columns), r.partial || mayReadMore
 	}
 }
 

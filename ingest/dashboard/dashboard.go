@@ -69,6 +69,13 @@ type Read struct {
 // Message returns the message that reports the item.
 func (it *Item) Message(kind Kind) []byte { return ingest.Marshal(string(kind), it) }
 
+// AddProblem adds a problem, unless the item has it already.
+func (it *Item) AddProblem(format string, args ...any) {
+	if reason := fmt.Sprintf(format, args...); !slices.Contains(it.Problems, reason) {
+		it.Problems = append(it.Problems, reason)
+	}
+}
+
 var uuid = regexp.MustCompile(`^[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}$`)
 
 // maxTitle is how many characters of a title are a part of a name.

@@ -53,7 +53,7 @@ func ParseConnection(url string) (c Connection) {
 }
 
 // withoutUser removes user and password from what follows the scheme of a URL. The password may have any character. An @ in an
-// option is told from the one after a password by the key=value around it.
+// option is distinguished from the one after a password by the key=value around it.
 func withoutUser(rest string) string {
 	options := len(rest)
 	if at := optionStart.FindStringIndex(rest); at != nil {

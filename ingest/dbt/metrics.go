@@ -121,7 +121,7 @@ func (m *Manifest) ListMetrics(namespace, dialect string) (list []Metric) {
 			it.Tags[tag] = ""
 		}
 		if m.Metrics[id].withinModel {
-			b.problem("a metric within a model is only read from a manifest; dbt parse writes it")
+			b.item.AddProblem("a metric within a model is only read from a manifest; dbt parse writes it")
 		} else {
 			b.addMetric(v, nil, 0)
 		}
@@ -147,19 +147,13 @@ type metricBuilder struct {
 	steps   int
 }
 
-func (b *metricBuilder) problem(format string, args ...any) {
-	if reason := fmt.Sprintf(format, args...); !slices.Contains(b.item.Problems, reason) {
-		b.item.Problems = append(b.item.Problems, reason)
-	}
-}
-
 // maxSteps ends the expansion of metrics that refer to themselves.
 const maxSteps = 200
 
 // addMetric adds the sources of a metric under some filters. depth is 0 for the item itself.
 func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) {
 	if b.steps++; b.steps > maxSteps {
-		b.problem("it refers to itself, or to too many other metrics")
+		b.item.AddProblem("it refers to itself, or to too many other metrics")
 		return
 	}
 	filters = slices.Concat(filters, filtersOf(v))
@@ -174,7 +168,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 		name := nameOf(ref)
 		i := slices.IndexFunc(b.models, func(model *config.Value) bool { return element(model, name, "measures") != nil })
 		if i < 0 {
-			b.problem("no semantic model has the measure %s", name)
+			b.item.AddProblem("no semantic model has the measure %s", name)
 			continue
 		}
 		b.addMeasure(b.models[i], element(b.models[i], name, "measures"), "", slices.Concat(filters, filtersOf(ref)), overTime)
@@ -183,7 +177,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 	if own.IsObject() {
 		i := slices.IndexFunc(b.models, func(model *config.Value) bool { return model.Text("name") == own.Text("semantic_model") })
 		if i < 0 {
-			b.problem("the semantic model %s is missing", own.Text("semantic_model"))
+			b.item.AddProblem("the semantic model %s is missing", own.Text("semantic_model"))
 		} else {
 			b.addMeasure(b.models[i], own, cmp.Or(p.Text("expr"), v.Text("name")), filters, overTime)
 		}
@@ -193,7 +187,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 	for _, ref := range inputs {
 		input := b.metrics[nameOf(ref)]
 		if input == nil {
-			b.problem("the metric %s is missing", nameOf(ref))
+			b.item.AddProblem("the metric %s is missing", nameOf(ref))
 			continue
 		}
 		if depth == 0 {
@@ -207,7 +201,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 		}
 	}
 	if len(measures)+len(inputs) == 0 && !own.IsObject() {
-		b.problem("it has neither a measure nor other metrics; those of dbt before 1.6 are not read")
+		b.item.AddProblem("it has neither a measure nor other metrics; those of dbt before 1.6 are not read")
 	}
 }
 
@@ -245,7 +239,7 @@ func (b *metricBuilder) table(model *config.Value) string {
 		name := names[len(names)-1]
 		n, ok := b.Nodes[join("model", b.Metadata.ProjectName, cmp.Or(b.Latest[name], name))]
 		if parts = []string{n.Database, n.Schema, cmp.Or(n.Alias, name)}; !ok {
-			b.problem("the model %s is missing", name)
+			b.item.AddProblem("the model %s is missing", name)
 		}
 	}
 	for i, part := range parts {
@@ -283,7 +277,7 @@ func (b *metricBuilder) addMeasure(model, measure *config.Value, expression stri
 				text = time
 			}
 			if m[1] == "Metric" || text == "" {
-				b.problem("%s in a filter is not understood", call)
+				b.item.AddProblem("%s in a filter is not understood", call)
 				return "NULL"
 			}
 			return "(" + text + ")"

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net/url"
 	"strconv"
 	"strings"
 
 	"headwater/ingest"
 	"headwater/ingest/dbcatalog"
 	"headwater/ingest/querylog"
-	"headwater/internal/usertext"
 )
 
 // AuditLog is the kind of a source that is the audit log of Doris.
@@ -30,10 +28,10 @@ const logBatch = 2000
 
 // Open returns the source of an audit log. Its records go to accept, and its listings have only their problems and the cursor.
 func (accept AcceptLog) Open(c Config) (*Source, error) {
-	u, err := url.Parse(strings.TrimPrefix(c.From, auditPrefix))
+	u, err := parseURL(strings.TrimPrefix(c.From, auditPrefix))
 	switch {
-	case err != nil || strings.Contains(u.EscapedPath()+u.RawQuery+u.Fragment, "@"):
-		return nil, errors.New("the URL is not valid; write @ / ? # % in a password or an option as %40 %2F %3F %23 %25")
+	case err != nil:
+		return nil, err
 	case u.Scheme != "doris":
 		return nil, errors.New("only the audit log of Doris can be pulled: audit+doris://user@host:9030")
 	case c.Dialect != "" || len(c.Variables)+len(c.Schemas) > 0 || len(c.Namespaces) > 1:
@@ -41,13 +39,9 @@ func (accept AcceptLog) Open(c Config) (*Source, error) {
 	}
 	namespace := strings.Join(c.Namespaces, "")
 	read := func(ctx context.Context, cursor string) (result Update) {
-		from := *u
-		if c.SecretFile != "" {
-			password, err := usertext.ReadLenient(c.SecretFile)
-			if err != nil {
-				return Update{Err: err}
-			}
-			from.User = url.UserPassword(u.User.Username(), strings.TrimRight(string(password), "\r\n"))
+		from, err := c.withSecret(*u)
+		if err != nil {
+			return Update{Err: err}
 		}
 		var batch []querylog.Record
 		flush := func() error {

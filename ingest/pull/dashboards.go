@@ -22,13 +22,11 @@ func openTool(c Config, kind string, u *url.URL) *Source {
 	o := tool.Options{Name: cmp.Or(c.Name, apiName(u)), Namespaces: c.Namespaces}
 	return &Source{Name: o.Name, Kind: kind, read: func(ctx context.Context, _ string) (result Update) {
 		s := session{api: api{url: &server, patience: c.Patience}, tool: kind, user: u.User.Username(), options: u.Query()}
-		if s.secret, _ = u.User.Password(); c.SecretFile != "" {
-			secret, err := usertext.ReadLenient(c.SecretFile)
-			if err != nil {
-				return Update{Err: err}
-			}
-			s.secret = strings.TrimRight(string(secret), "\r\n")
+		from, err := c.withSecret(*u)
+		if err != nil {
+			return Update{Err: err}
 		}
+		s.secret, _ = from.User.Password()
 		if result.Err = s.signIn(ctx); result.Err == nil {
 			result.Listing, result.Err = tool.Pull(ctx, kind, &server, s.read, o)
 		}

@@ -80,15 +80,15 @@ func Open(c Config) (*Source, error) {
 	if !strings.Contains(c.From, "://") {
 		return openFolder(c)
 	}
-	u, err := url.Parse(strings.TrimPrefix(c.From, "jdbc:"))
+	u, err := parseURL(strings.TrimPrefix(c.From, "jdbc:"))
 	toolName, server := tool.Server(c.From)
 	switch {
 	case c.Dialect != "" || len(c.Variables) > 0:
 		return nil, errors.New("a dialect and variables only apply to a folder")
 	case len(c.Namespaces) > 1 && toolName == "":
 		return nil, errors.New("only a folder can have several namespaces, or a tool for dashboards")
-	case err != nil || strings.Contains(u.EscapedPath()+u.RawQuery+u.Fragment, "@"): // parts of a password would become a name
-		return nil, errors.New("the URL is not valid; write @ / ? # % in a password or an option as %40 %2F %3F %23 %25")
+	case err != nil:
+		return nil, err
 	case dbcatalog.IsURL(c.From):
 		return openDatabase(c, u), nil
 	case len(c.Schemas) > 0:
@@ -135,19 +135,34 @@ func openFolder(c Config) (*Source, error) {
 	}}, nil
 }
 
+// parseURL parses the URL of a source. It refuses an @ after the host, since parts of a password would become a name.
+func parseURL(text string) (*url.URL, error) {
+	u, err := url.Parse(text)
+	if err != nil || strings.Contains(u.EscapedPath()+u.RawQuery+u.Fragment, "@") {
+		return nil, errors.New("the URL is not valid; write @ / ? # % in a password or an option as %40 %2F %3F %23 %25")
+	}
+	return u, nil
+}
+
+// withSecret returns a URL whose password is the content of SecretFile, if that is set.
+func (c Config) withSecret(u url.URL) (url.URL, error) {
+	if c.SecretFile == "" {
+		return u, nil
+	}
+	secret, err := usertext.ReadLenient(c.SecretFile)
+	u.User = url.UserPassword(u.User.Username(), strings.TrimRight(string(secret), "\r\n"))
+	return u, err
+}
+
 func openDatabase(c Config, u *url.URL) *Source {
 	o := dbcatalog.Options{Schemas: c.Schemas}
 	if len(c.Namespaces) > 0 {
 		o.Namespace = c.Namespaces[0]
 	}
 	return &Source{Name: cmp.Or(c.Name, databaseName(u, o)), Kind: Database, read: func(ctx context.Context, _ string) (result Update) {
-		from := *u
-		if c.SecretFile != "" {
-			password, err := usertext.ReadLenient(c.SecretFile)
-			if err != nil {
-				return Update{Err: err}
-			}
-			from.User = url.UserPassword(u.User.Username(), strings.TrimRight(string(password), "\r\n"))
+		from, err := c.withSecret(*u)
+		if err != nil {
+			return Update{Err: err}
 		}
 		result.Listing, result.Err = dbcatalog.Scan(ctx, from.String(), o)
 		return result

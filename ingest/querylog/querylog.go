@@ -203,7 +203,7 @@ func (r *reader) fault(at line, reason string) error {
 	return r.emit(Record{Line: at.number, Offset: at.offset, Fault: reason})
 }
 
-// maxTies is how many queries with one time keep their order, and are told apart.
+// maxTies is how many queries with one time keep their order, and get distinct IDs.
 const maxTies = int(time.Millisecond) - 1
 
 // query completes a query and emits it. Logs with coarse times have many queries in one instant: these keep their order, and those

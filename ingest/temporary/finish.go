@@ -38,7 +38,7 @@ func (x *splicing) finish(d, next graph.Delta, tables tableSet, c *composer, aga
 	case len(unknown) > 0: // it keeps its name until its sources are known
 		x.await(d, unknown)
 		content.Facts.Tags = append(slices.Clip(content.Facts.Tags), incomplete)
-		if named && (d.State == graph.Started || d.State == graph.Running) && !content.Streaming {
+		if named && willEnd(&d) {
 			return // its end will be reported
 		}
 	case named:
@@ -71,9 +71,14 @@ func carriedByProcess(next, reported graph.Delta) []graph.Delta {
 	return []graph.Delta{next, process}
 }
 
+// willEnd reports whether a later event will report the end of a run.
+func willEnd(d *graph.Delta) bool {
+	return (d.State == graph.Started || d.State == graph.Running) && !d.Content.Streaming
+}
+
 // await keeps a report until a write of one of the tables arrives.
 func (x *splicing) await(d graph.Delta, tables []graph.Name) {
-	if (d.State == graph.Started || d.State == graph.Running) && !d.Content.Streaming {
+	if willEnd(&d) {
 		return
 	}
 	d.Time++ // so that it counts after the incomplete one

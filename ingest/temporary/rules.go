@@ -7,11 +7,9 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest"
 	"headwater/ingest/naming"
 )
-
-// Kind is that of a data store which its producer knows to be temporary. It needs no rule.
-const Kind = "TEMPORARY_TABLE"
 
 // A Rule selects temporary tables. Case is ignored.
 type Rule struct {
@@ -133,7 +131,7 @@ func (rules Rules) tablesOf(c *graph.Content) (set tableSet) {
 					t = temporaryTable{treatment: max(t.treatment, rules.treat(a.To)), name: a.To}
 				}
 			}
-			if t.treatment == keep && d.Facts.Kind == Kind {
+			if t.treatment == keep && d.Facts.Kind == ingest.TemporaryKind {
 				t.treatment = pass
 			}
 			add(d.Name, t)

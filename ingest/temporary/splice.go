@@ -160,7 +160,7 @@ func (x *splicing) addTable(d graph.Delta) {
 	}
 }
 
-// repeatsRename reports whether a temporary table has been given its name already. Hive reports that for each of its columns.
+// repeatsRename reports whether a temporary table has been given its name already. Hive reports that as an update and as DDL.
 func (x *splicing) repeatsRename(d *graph.Delta) bool {
 	return slices.ContainsFunc(d.Content.Writes, func(w graph.Dataset) bool {
 		if w.RenamedFrom.IsZero() {
@@ -215,15 +215,16 @@ func (x *splicing) splice(d graph.Delta, again bool) {
 		}
 	}
 	x.finish(d, next, tables, &c, again)
+	if again {
+		return // its writes were recorded the first time
+	}
 	for _, w := range d.Content.Writes {
-		if from := tables[w.RenamedFrom.ID()]; from.treatment == pass && !again {
+		if from := tables[w.RenamedFrom.ID()]; from.treatment == pass {
 			x.remember(&d, graph.Dataset{Name: w.RenamedFrom, Lifecycle: graph.LifecycleDrop}, &c)
 		}
 	}
 	for _, w := range temporaries {
-		if !again {
-			x.remember(&d, w, &c)
-		}
+		x.remember(&d, w, &c)
 	}
 }
 

@@ -85,9 +85,8 @@ func (r *reader) readEntries(ctx context.Context) error {
 	for entries := 0; ; entries++ {
 		var last object // is added once the checksum is right
 		var invalid error
-		name, err := z.next(func(name string, content io.Reader) error {
+		name, err := z.next(func(name string, content io.Reader) {
 			last, invalid = r.readEntry(name, content)
-			return nil
 		})
 		if err == nil && last != nil {
 			r.add(name, last)

@@ -49,7 +49,7 @@ type entryHeader struct {
 
 // next calls read with the next entry, and returns its name. After the last one it returns io.EOF, and if the archive is cut,
 // io.ErrUnexpectedEOF. What read has seen is only valid if the error is nil.
-func (z *zipReader) next(read func(name string, content io.Reader) error) (name string, err error) {
+func (z *zipReader) next(read func(name string, content io.Reader)) (name string, err error) {
 	switch head, err := z.in.Peek(len(entrySignature)); {
 	case err != nil:
 		return "", unexpected(err)
@@ -73,9 +73,7 @@ func (z *zipReader) next(read func(name string, content io.Reader) error) (name 
 	}
 	sum := crc32.NewIEEE()
 	content = io.TeeReader(content, sum)
-	if err := read(name, content); err != nil {
-		return name, unexpected(err)
-	}
+	read(name, content)
 	if _, err := io.Copy(io.Discard, content); err != nil {
 		return name, err
 	}

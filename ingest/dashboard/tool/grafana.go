@@ -128,7 +128,7 @@ func (b *board) list() {
 		if uid := panel.Text("libraryPanel.uid"); uid != "" && b.library[uid] != nil {
 			panel = b.library[uid]
 		} else if uid != "" && panel.Get("targets") == nil {
-			problem(&b.item, "the library panel %s is missing", panel.Text("libraryPanel.name", "libraryPanel.uid"))
+			b.item.AddProblem("the library panel %s is missing", panel.Text("libraryPanel.name", "libraryPanel.uid"))
 		}
 		chart := dashboard.Item{ID: id, Title: cmp.Or(panel.Text("title"), "Panel "+id), Description: panel.Text("description"), URL: link}
 		if kind := panel.Text("type"); kind != "row" && kind != "text" {
@@ -205,7 +205,7 @@ func (b *board) listChart(chart *dashboard.Item) {
 func (b *board) addSQL(chart *dashboard.Item, source dataSource, sql string) {
 	b.connect(chart, source.name, source.connection)
 	if source.variable != "" {
-		problem(chart, "the variable %s chooses the data source; it is taken to be %s", source.variable, source.name)
+		chart.AddProblem("the variable %s chooses the data source; it is taken to be %s", source.variable, source.name)
 	}
 	chart.SQL = expandMacros(b.expandVariables(chart, sql), chart.Dialect, 0)
 }

@@ -41,7 +41,7 @@ func (b *board) expandVariables(chart *dashboard.Item, sql string) string {
 			out.WriteString(text)
 		case identifier.MatchString(value) && !beforeValue.MatchString(sql[max(0, at[0]-lookBehind):at[0]]):
 			if out.WriteString(value); v.Text("type") != "constant" {
-				problem(chart, "the variable %s chooses a table or a column; it is taken to be %s", name, value)
+				chart.AddProblem("the variable %s chooses a table or a column; it is taken to be %s", name, value)
 			}
 		default:
 			out.WriteString("${" + name + "}")

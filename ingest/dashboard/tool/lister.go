@@ -87,17 +87,10 @@ func (l *lister) unread(where, format string, args ...any) {
 	l.listing.Problems = append(l.listing.Problems, p)
 }
 
-// problem adds a problem to an item.
-func problem(it *dashboard.Item, format string, args ...any) {
-	if reason := fmt.Sprintf(format, args...); !slices.Contains(it.Problems, reason) {
-		it.Problems = append(it.Problems, reason)
-	}
-}
-
 // generalProblem adds a problem to an item that has the same cause for many.
 func (l *lister) generalProblem(it *dashboard.Item, format string, args ...any) {
 	reason := redact.Text(fmt.Sprintf(format, args...))
-	if problem(it, "%s", reason); !l.general[reason] {
+	if it.AddProblem("%s", reason); !l.general[reason] {
 		l.general[reason] = true
 		l.listing.Problems = append(l.listing.Problems, ingest.Problem{Reason: reason})
 	}

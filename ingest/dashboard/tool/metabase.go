@@ -216,7 +216,7 @@ func (m *metabase) listDashboard(d document) {
 			switch card := m.cards[key]; {
 			case key == "" || shown[key] || card.Text("archived") == "true":
 			case card.Value == nil:
-				problem(&it, "the card %s is missing", key)
+				it.AddProblem("the card %s is missing", key)
 			case isMetric(card):
 				it.Metrics = append(it.Metrics, m.listCard(card))
 			default:

@@ -23,13 +23,13 @@ type translator struct {
 	depth, expansions int
 }
 
-// maxExpansions limits the queries and definitions that one query is made of.
+// maxExpansions limits the queries and definitions that one query includes.
 const maxExpansions = 500
 
 // enter reports whether another query or definition may be expanded. The caller then has to call leave.
 func (t *translator) enter() bool {
 	if t.expansions++; t.depth > 2*maxDepth || t.expansions > maxExpansions {
-		problem(t.item, "it refers to itself, or to too many other questions")
+		t.item.AddProblem("it refers to itself, or to too many other questions")
 		return false
 	}
 	t.depth++
@@ -86,7 +86,7 @@ func stagesOf(q *config.Value) (stages []*config.Value) {
 func (t *translator) stages(stages []*config.Value, outermost bool) relation {
 	r := unknownRelation
 	if len(stages) == 0 {
-		problem(t.item, "it has no query")
+		t.item.AddProblem("it has no query")
 	}
 	for i, v := range stages {
 		if native := v.Text("native", "query"); native != "" {
@@ -118,7 +118,7 @@ func isNumber(text string) bool {
 
 func (t *translator) cardByKey(key string) relation {
 	if t.cards[key].Value == nil {
-		problem(t.item, "the card %s is missing", key)
+		t.item.AddProblem("the card %s is missing", key)
 		return unknownRelation
 	}
 	return t.card(t.cards[key])
@@ -132,7 +132,7 @@ func (t *translator) table(ref *config.Value) relation {
 		schema, name = path[1], path[2]
 	}
 	if name == "" {
-		problem(t.item, "the table %s is missing", ref.String())
+		t.item.AddProblem("the table %s is missing", ref.String())
 		return unknownRelation
 	}
 	if t.connection.Scheme == "bigquery" && !strings.Contains(t.connection.Path, ".") {
@@ -162,11 +162,11 @@ func (t *translator) native(sql string, tags *config.Value) string {
 		snippet, isSnippet := strings.CutPrefix(name, "snippet:")
 		switch m := cardTag.FindStringSubmatch(name); {
 		case size > maxSQL:
-			problem(t.item, "the SQL is too long with all that it refers to")
+			t.item.AddProblem("the SQL is too long with all that it refers to")
 		case m != nil:
 			text = enclosed(t.cardByKey(cmp.Or(tag.Text("card-id"), m[1])).sql)
 		case isSnippet && t.snippets[strings.TrimSpace(snippet)] == nil:
-			problem(t.item, "the snippet %s is missing", strings.TrimSpace(snippet))
+			t.item.AddProblem("the snippet %s is missing", strings.TrimSpace(snippet))
 		case isSnippet && t.enter():
 			text = closed(t.native(t.snippets[strings.TrimSpace(snippet)].Text("content"), tags))
 			t.leave()
@@ -184,7 +184,7 @@ func (t *translator) native(sql string, tags *config.Value) string {
 func (t *translator) fieldFilter(tag *config.Value) string {
 	f := t.field(parseClause(tag.Get("dimension")))
 	if f.name == "" {
-		problem(t.item, "the field of the filter %s is missing", tag.Text("name"))
+		t.item.AddProblem("the field of the filter %s is missing", tag.Text("name"))
 		return "NULL"
 	}
 	table := t.tables[f.table.String()].Text("name")

@@ -248,7 +248,7 @@ func (s *stage) column(c clause) (expression, name string) {
 		alias, from, column = sourceAlias, s.relations[sourceAlias], name
 	}
 	if column = cmp.Or(from.names[f.key], column); f.name == "" {
-		problem(s.item, "the field %s is missing, so it may be any column", f.key)
+		s.item.AddProblem("the field %s is missing, so it may be any column", f.key)
 		return "any_column(" + dashboard.Quote(s.item.Dialect, alias) + ".*)", "field " + f.key
 	}
 	return tableName(s.item.Dialect, alias, column), name
@@ -264,7 +264,7 @@ func (s *stage) addImplicitJoin(via, table *config.Value) string {
 		if name := s.fields[s.fields[key.key].Text("fk_target_field_id")].Text("name"); name != "" {
 			other = tableName(s.item.Dialect, alias, name)
 		} else {
-			problem(s.item, "the column that the foreign key %s leads to is not known", key.name)
+			s.item.AddProblem("the column that the foreign key %s leads to is not known", key.name)
 		}
 		own, _ := s.column(clause{operator: "field", arguments: []*config.Value{via}})
 		s.from += "\nLEFT JOIN " + target.in(s.item.Dialect, alias) + " ON " + own + " = " + other
@@ -340,7 +340,7 @@ func (s *stage) saved(kind, key string) string {
 	}
 	stages := stagesOf(definition)
 	if len(stages) == 0 {
-		problem(s.item, "the %s %s is missing", kind, key)
+		s.item.AddProblem("the %s %s is missing", kind, key)
 		return "NULL"
 	}
 	// Its custom columns are its own, and its tables those of the stage.

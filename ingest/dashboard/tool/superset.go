@@ -199,7 +199,7 @@ func (s *superset) listChart(c document) dashboard.Item {
 	if dataset.Value == nil || cmp.Or(c.Text("datasource_type"), "table") != "table" {
 		s.unread(c.where, "the data set of the chart %q is missing", it.Title)
 		ref := it.Reference(nil)
-		problem(&ref, "the data set of the chart %q is missing", it.Title)
+		ref.AddProblem("the data set of the chart %q is missing", it.Title)
 		return ref
 	}
 	q := s.newQuery(&it, dataset)
@@ -215,7 +215,7 @@ func (s *superset) listDashboard(d document, keys []string, charts map[string]da
 	for _, key := range keys {
 		ref, ok := charts[key]
 		if !ok {
-			problem(&it, "the chart %s is missing", key)
+			it.AddProblem("the chart %s is missing", key)
 			continue
 		}
 		it.Problems, ref.Problems = append(it.Problems, ref.Problems...), nil
@@ -239,7 +239,7 @@ func (s *superset) listFilter(d document, to *dashboard.Item, filter *config.Val
 			continue
 		}
 		if own.Value == nil {
-			problem(to, "the data set of the filter %q is missing", filter.Text("name"))
+			to.AddProblem("the data set of the filter %q is missing", filter.Text("name"))
 		}
 		for i, dataset := range append([]document{own}, others...) {
 			if named(dataset.Get("columns"), "column_name", column) == nil || i > 0 && dataset == own {

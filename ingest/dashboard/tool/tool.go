@@ -82,7 +82,7 @@ func (api API) optional(ctx context.Context, path string) (*config.Value, error)
 // maxPages ends a list of which a server keeps sending pages.
 const maxPages = 10_000
 
-// pages returns the elements of a list, which are told apart by a member. page returns the elements of a page, counted from 0, and
+// pages returns the elements of a list, each identified by the member key. page returns the elements of a page, counted from 0, and
 // the size of the list or -1. The tools page by offset, so an element is skipped if another one is deleted meanwhile: a list that
 // does not add up is an error.
 func pages(what, key string, page func(number, offset int) (elements []*config.Value, total int, err error)) ([]*config.Value, error) {
