@@ -4703,7 +4703,7 @@ type Read {
   user: String!
   "The data store."
   dataStore: ReportedName!
-  "The view that the query names instead of the data store, if any, or ` + "`" + `(guessed schema)` + "`" + ` if it names no schema that has it."
+  "The view that the query names instead of the data store, if any, or ` + "`" + `a guessed schema` + "`" + ` if it names no schema that has it."
   through: String
   "The tags for which the read was kept, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   tags: [String!]!

@@ -343,7 +343,7 @@ type Read struct {
 	User string `json:"user"`
 	// The data store.
 	DataStore *ReportedName `json:"dataStore"`
-	// The view that the query names instead of the data store, if any, or `(guessed schema)` if it names no schema that has it.
+	// The view that the query names instead of the data store, if any, or `a guessed schema` if it names no schema that has it.
 	Through *string `json:"through"`
 	// The tags for which the read was kept, each written as `name` or `name=value`.
 	Tags []string `json:"tags"`

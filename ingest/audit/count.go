@@ -69,7 +69,7 @@ func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
 			of, through := c.table(r.table), ""
 			if r.searched && !of.known {
 				if of = c.inOtherSchema(of); of.known {
-					through = "(guessed schema)"
+					through = "a guessed schema"
 				}
 			}
 			add(of, r, through)
