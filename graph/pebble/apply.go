@@ -53,6 +53,9 @@ func (s *Store) Apply(ctx context.Context, b plan.Batch) error {
 	}
 	for i := range b.Stream {
 		a.set(a.newKey(spaceStream).u64(b.Stream[i].Sequence), b.Stream[i].Value...)
+		if edits := b.Stream[i].Edits; len(edits) > 0 {
+			a.set(a.newKey(spaceEdits).u64(b.Stream[i].Sequence), edits...)
+		}
 	}
 	if a.remote != nil {
 		a.writeCopies()

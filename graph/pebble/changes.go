@@ -22,11 +22,8 @@ type Change struct {
 // does not directly follow the given revision, earlier ones are missing.
 func (s *Store) Changes(ctx context.Context, after uint64) iter.Seq2[Change, error] {
 	return func(yield func(Change, error) bool) {
-		err := scan(s.db, inSpace(spaceChange), func(rest, v []byte) (bool, error) {
+		err := scanFrom(s.db, inSpace(spaceChange), key(nil).u64(after+1), func(rest, v []byte) (bool, error) {
 			c := Change{Revision: binary.BigEndian.Uint64(rest)}
-			if c.Revision <= after {
-				return true, nil
-			}
 			if err := c.decode(v); err != nil {
 				return false, err
 			}

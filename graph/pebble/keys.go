@@ -28,6 +28,7 @@ import (
 //	o column-hash column                      search: columns by their path
 //	z revision                              → the nodes that it changed
 //	y sequence                              → entry of the region's change stream
+//	d sequence                              → edits of that entry
 //
 // With a remote store the spaces n, c, e, h and q have other contents: see RemoteStore.
 const (
@@ -51,6 +52,7 @@ const (
 	spaceColumn       = 'o'
 	spaceChange       = 'z'
 	spaceStream       = 'y'
+	spaceEdits        = 'd'
 	spaceLists        = 'e'
 	spaceLocalEntry   = 'h'
 	spaceCopy         = 'q'

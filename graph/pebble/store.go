@@ -30,6 +30,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -144,8 +145,13 @@ func set(b *pebble.Batch, k, v []byte) { _ = b.Set(k, v, nil) } // an error is r
 
 // scan calls f with every key that begins with prefix, without the prefix, and its value, until f returns false. Both
 // slices are only valid during the call.
-func scan(r pebble.Reader, prefix []byte, f func(rest, value []byte) (bool, error)) (err error) {
-	it, err := r.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
+func scan(r pebble.Reader, prefix []byte, f func(rest, value []byte) (bool, error)) error {
+	return scanFrom(r, prefix, nil, f)
+}
+
+// scanFrom is scan for the keys whose rest is not less than from.
+func scanFrom(r pebble.Reader, prefix, from []byte, f func(rest, value []byte) (bool, error)) (err error) {
+	it, err := r.NewIter(&pebble.IterOptions{LowerBound: slices.Concat(prefix, from), UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return err
 	}

@@ -51,7 +51,16 @@ func (s *Store) StreamBounds(context.Context) (first, last uint64, err error) {
 
 // TrimStream deletes the entries of the change stream up to a sequence number. Some may reappear after a crash.
 func (s *Store) TrimStream(_ context.Context, through uint64) error {
-	return s.db.DeleteRange(inSpace(spaceStream).u64(0), inSpace(spaceStream).u64(through+1), pebble.NoSync)
+	b := s.db.NewBatch()
+	for _, space := range [...]byte{spaceStream, spaceEdits} {
+		_ = b.DeleteRange(inSpace(space).u64(0), inSpace(space).u64(through+1), nil) // an error is reported by Commit
+	}
+	return b.Commit(pebble.NoSync)
+}
+
+// Edits returns the edits of an entry of the change stream, or nil if it has none or was trimmed.
+func (s *Store) Edits(sequence uint64) ([]byte, error) {
+	return s.get(inSpace(spaceEdits).u64(sequence))
 }
 
 func (s *Store) stream(f func(*pebble.Iterator) error) (err error) {

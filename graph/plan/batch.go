@@ -97,4 +97,6 @@ type Batch struct {
 type StreamEntry struct {
 	Sequence uint64
 	Value    []byte
+	// Edits, unless empty, describe the change in detail. They are stored apart, since followers of the stream do not read them.
+	Edits []byte
 }
