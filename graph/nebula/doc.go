@@ -5,17 +5,26 @@
 // engine, is in this package. NebulaGraph has no transactions over many rows, so the engine versions them: each batch
 // has an ordinal, and a view ignores rows that later batches wrote. See engine for the protocol.
 //
+// The space is enough to rebuild the directory, and it has a model of the current graph for users of NebulaGraph's tools.
+//
 //	nebula.go      Store: opening, statistics
 //	options.go     Options and URLs
-//	engine.go      engine: the batch protocol, ownership of a space
+//	engine.go      engine: the batch protocol
 //	plan.go        planning which rows a batch writes, hides and deletes
 //	batch.go       the net effect of a batch on rows
-//	write.go       writing the planned rows
+//	write.go       committing a batch; writer.go combines rows into statements
 //	hidden.go      which rows are hidden from which snapshots
 //	read.go        the rows of one snapshot
 //	scan.go        reading edges and blobs in large portions
 //	cache.go       cache of flows
-//	statements.go  tags, edge types, and all nGQL about the graph
+//	progress.go    the last batch of each writer in each partition
+//	ownership.go   which directory may write: takeover, fencing, intents
+//	journal.go     the directory's rows in the space, and their checkpoints
+//	health.go      noticing lost writes and newer writers; redo.go repairs the former
+//	model.go       the model's schema and rounds; modelupdate.go compares and writes its rows
+//	background.go  what runs beside the batches
+//	migrate.go     spaces of layout 1
+//	statements.go  tags, edge types, and forms of nGQL
 //	rows.go        keys of rows and IDs of vertices
 //	schema.go      creating and checking spaces and schemas
 //	drop.go        dropping a space

@@ -25,44 +25,95 @@ import (
 //     it does not write (strays) are hidden by it.
 //  5. All statements are idempotent and may be sent again. A write that timed out may still take effect for
 //     Options.settleTime; until then nothing is deleted, and no row is written again that was being deleted.
+//  6. A batch also appends its local writes to the journal, and last of all updates the progress of every partition, which
+//     commits it in the space. Before it sends a row, it stores the keys of all in the space too (the intent). So an empty
+//     directory can be rebuilt, and then continues as after a crash.
+//  7. After it has stored the intent and before it sends a row, a batch checks that there is no newer writer, and that no
+//     partition has lost a batch. So a new writer knows all rows that the former may still write.
+//  8. A process begins as a new writer, and so does an attempt after a failed one. Progress, intents and journal are stored
+//     under the writer's number, so that late statements of an earlier one cannot change them.
 type engine struct {
-	opts     *Options
-	pool     *pool
-	rowsRead atomic.Uint64
+	opts                  *Options
+	pool                  *pool
+	tables                []table // the variable tables, except during a migration
+	dir                   pebble.Directory
+	rowsRead, rowsWritten atomic.Uint64
 
 	hidden *hiddenRows
 	cache  *cache // nil if disabled
 
-	// The following fields are used by the writer only. storeID is the ID of the local directory.
-	storeID string
+	writer        atomic.Int64 // see progress.writer
+	committed     atomic.Pointer[position]
+	health        *health                    // nil if reads are not checked
+	checkpoint    atomic.Pointer[checkpoint] // one that the next batch adopts or discards
+	checkpointDue atomic.Bool                // set if the journal needs one whatever its size
+	model         model
+
+	// The following fields are used by the writer only.
 	last    uint64 // ordinal of the last committed batch
+	journal journal
+	redo    redoLog
 	// pending has the keys of rows that an uncommitted batch with the next ordinal may have written.
 	pending        map[rowKey]struct{}
 	pendingEntries int // number of local entries that list pending
-	plan           writePlan
+	// intents are the blobs of intents that have not been deleted.
+	intents []graph.ID
+	plan    writePlan
+	// unfinished is set from when a batch sends statements until it is committed.
+	unfinished bool
 	// knownIndex caches rows of contributorsTable and writersTable that exist for certain.
 	knownIndex map[rowKey]struct{}
+	// interrupted is set if the former writer had begun a batch.
+	interrupted bool
 	// settledAt is when writes that were sent before this process started can no longer take effect.
 	settledAt time.Time
 }
 
-var _ pebble.RemoteStore = (*engine)(nil)
+var _ pebble.Journal = (*engine)(nil)
 
-// A writePlan lists what Write does, and what Committed then records.
+func newEngine(p *pool, tables []table) *engine {
+	return &engine{opts: p.opts, pool: p, tables: tables, hidden: newHiddenRows(), pending: map[rowKey]struct{}{},
+		knownIndex: map[rowKey]struct{}{}}
+}
+
+// A writePlan lists what Commit does, and what Committed then records.
 type writePlan struct {
 	ordinal                 uint64
 	batch                   *batch
 	inserts                 []int // indexes in batch.ops
 	hides, unhides, deletes []rowKey
 	// strays are rows that an earlier attempt at this ordinal may have written.
-	strays  []rowKey
-	deleted []rowKey // those of deletes that are gone for certain
+	strays []rowKey
+
+	// Commit sets the rest: the state after the batch.
+	journal    journal
+	checkpoint *checkpoint
+	position   position
+	intent     []graph.ID
+	redo       redoLog
 }
 
 // Open implements pebble.RemoteStore.
-func (e *engine) Open(ctx context.Context, storeID string, last uint64,
-	entries iter.Seq2[pebble.LocalEntry, error]) error {
-	e.storeID, e.last = storeID, last
+func (e *engine) Open(ctx context.Context, _ string, last uint64, entries iter.Seq2[pebble.LocalEntry, error]) error {
+	if err := e.load(last, entries); err != nil {
+		return err
+	}
+	if e.pendingEntries > 0 || e.interrupted { // the statements of a batch may still take effect
+		e.settledAt = time.Now().Add(e.opts.settleTime)
+		for k, h := range e.hidden.rows {
+			h.deletionSent = true
+			e.hidden.rows[k] = h
+		}
+	}
+	if err := e.resume(ctx); err != nil {
+		return fmt.Errorf("space %s in NebulaGraph: %w", e.opts.Space, err)
+	}
+	return e.checkHubRows(ctx)
+}
+
+// load takes over the ordinal and the local entries of the directory.
+func (e *engine) load(last uint64, entries iter.Seq2[pebble.LocalEntry, error]) error {
+	e.last = last
 	for n, err := range entries {
 		if err != nil {
 			return err
@@ -71,17 +122,7 @@ func (e *engine) Open(ctx context.Context, storeID string, last uint64,
 			return err
 		}
 	}
-	if e.pendingEntries > 0 { // a batch was interrupted: its statements may still take effect
-		e.settledAt = time.Now().Add(e.opts.settleTime)
-		for k, h := range e.hidden.rows {
-			h.deletionSent = true
-			e.hidden.rows[k] = h
-		}
-	}
-	if err := e.claim(ctx); err != nil {
-		return fmt.Errorf("space %s in NebulaGraph: %w", e.opts.Space, err)
-	}
-	return e.checkHubRows(ctx)
+	return nil
 }
 
 // loadEntry loads a local entry.
@@ -98,72 +139,23 @@ func (e *engine) loadEntry(n pebble.LocalEntry) error {
 		e.hidden.rows[k] = hiddenRow{spans: []span{{fromBytes(n.Value), forever}}}
 	case entryPending:
 		e.pendingEntries++
-		for b := n.Value; len(b) > 0; b = b[rowKeyLen:] {
-			k, err := parseRowKey(b[:min(len(b), rowKeyLen)])
-			if err != nil {
-				return err
-			}
-			e.pending[k] = struct{}{}
-		}
+		return e.addPending(n.Value)
 	default:
 		return fmt.Errorf("unknown local entry %q: %w", n.Key[0], graph.ErrFormat)
 	}
 	return nil
 }
 
-// claim makes an empty space belong to this directory, or checks that it does.
-func (e *engine) claim(ctx context.Context) error {
-	rs, err := e.pool.run(ctx, fetchClaim, nil)
-	if err != nil {
-		return err
-	}
-	rows := rs.GetRows()
-	if len(rows) == 0 {
-		if e.last > 0 {
-			return errors.New("it is empty, but the region's directory is not: was the space dropped?")
+// addPending adds encoded keys to the pending rows.
+func (e *engine) addPending(keys []byte) error {
+	for b := keys; len(b) > 0; b = b[rowKeyLen:] {
+		k, err := parseRowKey(b[:min(len(b), rowKeyLen)])
+		if err != nil {
+			return err
 		}
-		return e.send(ctx, e.claimRow(0), nil)
-	}
-	v := rows[0].Values
-	storeID, region, layout, ordinal := string(v[0].GetSVal()), string(v[1].GetSVal()), v[2].GetIVal(),
-		uint64(v[3].GetIVal())
-	maxOrdinal := e.last
-	if e.pendingEntries > 0 {
-		maxOrdinal++ // one more may have been begun
-	}
-	switch {
-	case region != e.opts.Region:
-		return fmt.Errorf("it belongs to region %q, not %q", region, e.opts.Region)
-	case layout != rowLayout:
-		return fmt.Errorf("it has layout %d; this headwater reads %d", layout, rowLayout)
-	case storeID != e.storeID && e.last == 0:
-		return errors.New("it is in use, but the region's directory is empty: " +
-			"restore the directory that belongs to it, or drop the space and let the graph be rebuilt")
-	case storeID != e.storeID:
-		return errors.New("it belongs to another directory")
-	case ordinal > maxOrdinal:
-		return fmt.Errorf("it has batch %d, the region's directory only batch %d: "+
-			"the directory is older, perhaps from a backup; restore both from the same time, or drop both",
-			ordinal, e.last)
+		e.pending[k] = struct{}{}
 	}
 	return nil
-}
-
-// rowLayout is the version of the rows' format.
-const rowLayout = graph.FormatVersion<<8 | 1
-
-// claimRow returns the statement that records the space's owner and the ordinal of the batch that is being written.
-func (e *engine) claimRow(n uint64) []byte {
-	b := append([]byte(tables[claimTable].insertHead()), quote(claimVertex)...)
-	b = append(appendQuoted(append(b, ":("...), e.storeID), ',')
-	b = append(appendQuoted(b, e.opts.Region), ',')
-	b = append(appendInt(b, rowLayout), ',')
-	return append(appendInt(b, int64(n)), ')')
-}
-
-func (e *engine) send(ctx context.Context, text []byte, params map[string]any) error {
-	_, err := e.pool.run(ctx, string(text), params)
-	return err
 }
 
 // Close implements pebble.RemoteStore.

@@ -76,10 +76,16 @@ var transientMessages = []string{
 	"Storage Error: More than one request trying to",
 	"RPC failure in MetaClient",
 	"Execution had been killed",
+	"GraphMemoryExceeded",
+	"StorageMemoryExceeded",
 }
 
-// transientParts are parts of messages for partitions that elect a leader, make a snapshot or can't keep up.
-var transientParts = []string{"E_LEADER_LEASE_FAILED", "E_LEADER_CHANGED", "E_RAFT_", "E_WRITE_STALLED", "Please retry later"}
+// transientParts are parts of messages for partitions that elect a leader, make a snapshot or can't keep up, for
+// a metad that elects one, and for a graphd whose machine is short of memory.
+var transientParts = []string{
+	"E_LEADER_LEASE_FAILED", "E_LEADER_CHANGED", "E_RAFT_", "E_WRITE_STALLED", "Please retry later",
+	"LeaderChanged", "Leader changed", "hits the high watermark",
+}
 
 // transient reports whether the same statement may succeed later.
 func (e *serverError) transient() bool {
@@ -137,6 +143,12 @@ func schemaNotReady(err error) bool {
 func spaceNotReady(err error) bool {
 	var e *serverError
 	return errors.As(err, &e) && e.code == codeExecution && strings.HasPrefix(e.message, "SpaceNotFound")
+}
+
+// isDenied reports whether the user's role does not allow a statement.
+func isDenied(err error) bool {
+	e, ok := errors.AsType[*serverError](err)
+	return ok && e.code == codeDenied
 }
 
 func hasPrefix(s string, prefixes []string) bool {

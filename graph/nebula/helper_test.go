@@ -40,7 +40,7 @@ func startFakeServer(t testing.TB, o nebulatest.Options) (*nebulatest.Server, Op
 	return s, Options{
 		Addresses: []string{s.Addr()}, Password: o.Password, User: "root", Space: "test", Region: "eu", Init: true,
 		Timeout: 10 * time.Second, Log: slog.New(slog.DiscardHandler),
-		pollInterval: time.Millisecond, readyTimeout: 20 * time.Second,
+		pollInterval: time.Millisecond, readyTimeout: 20 * time.Second, heartbeat: -1,
 	}
 }
 
@@ -55,7 +55,7 @@ func realServer(t testing.TB) (o Options, ok bool) {
 	name := strings.ToLower(strings.NewReplacer("/", "_", "=", "_").Replace(t.Name()))
 	o = Options{
 		Addresses: []string{address}, User: "root", Password: "nebula", Region: "eu", Init: true,
-		Space: fmt.Sprintf("headwater_%s_%d", name, os.Getpid()), Log: slog.New(slog.DiscardHandler),
+		Space: fmt.Sprintf("headwater_%s_%d", name, os.Getpid()), Log: slog.New(slog.DiscardHandler), heartbeat: -1,
 	}
 	if len(o.Space) > 60 {
 		o.Space = o.Space[:50] + fmt.Sprint(os.Getpid())

@@ -115,6 +115,14 @@ func (c *hiddenRows) deletable(oldest uint64, maxOrdinal int, but func(rowKey) b
 	return keys
 }
 
+// hasDeletable reports whether deletable would return a row. Unlike that, it may be called beside the writer.
+func (c *hiddenRows) hasDeletable() bool {
+	oldest := c.oldest()
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return len(c.deletable(oldest, 1, func(rowKey) bool { return false })) > 0
+}
+
 // commit applies the effects of a committed batch.
 func (c *hiddenRows) commit(p *writePlan) {
 	oldest := c.oldest()
@@ -125,7 +133,7 @@ func (c *hiddenRows) commit(p *writePlan) {
 			delete(c.rows, k)
 		}
 	}
-	for _, k := range p.deleted {
+	for _, k := range p.deletes {
 		h := c.rows[k]
 		h.deletedBy = p.ordinal
 		c.rows[k] = h

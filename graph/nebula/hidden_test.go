@@ -55,7 +55,7 @@ func TestHiddenRowVisibility(t *testing.T) {
 		t.Errorf("a row that the batch writes is deletable: %v", got)
 	}
 	// Answers that were read before the deletion still have the row.
-	c.commit(&writePlan{ordinal: 8, deleted: []rowKey{k}})
+	c.commit(&writePlan{ordinal: 8, deletes: []rowKey{k}})
 	check(1, "[1 2 3 6]")
 	c.release(7)
 	c.acquire(8)

@@ -2,7 +2,6 @@ package nebula
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"headwater/graph"
@@ -18,30 +17,48 @@ type Store struct {
 
 var _ view.Store = (*Store)(nil)
 
-// Open opens the graph with directory dir, or creates it. With Options.Init it also creates the space, which can take
-// up to a minute to become usable; Open waits for that. A directory and a space belong together, and Open refuses other
-// combinations.
+// Open opens the graph with directory dir, or creates it. With Options.Init it also creates the space, which can take up to a
+// minute to become usable, or migrates one of an earlier layout; Open waits for that. A space belongs to one directory. Open
+// refuses others, except for an empty one with Options.TakeOver, and one that pebble.MarkForRebuild has marked.
 func Open(ctx context.Context, dir string, o Options) (*Store, error) {
-	e := &engine{opts: &o, hidden: newHiddenRows(), pending: map[rowKey]struct{}{}, knownIndex: map[rowKey]struct{}{}}
-	var err error
-	if e.pool, err = dial(ctx, &o); err != nil {
+	if err := migrate(ctx, dir, o); err != nil {
 		return nil, fmt.Errorf("open the graph in NebulaGraph: %w", err)
 	}
-	if err := e.pool.killAbandoned(ctx); err != nil {
-		o.Log.Warn("can't end the sessions with NebulaGraph that an earlier process left", "err", err)
+	return open(ctx, dir, o)
+}
+
+// open is Open without a migration.
+func open(ctx context.Context, dir string, o Options) (*Store, error) {
+	p, err := dial(ctx, &o)
+	if err != nil {
+		return nil, fmt.Errorf("open the graph in NebulaGraph: %w", err)
 	}
-	if err := ensureSchema(ctx, e.pool); err != nil {
-		return nil, errors.Join(fmt.Errorf("open the graph in NebulaGraph: %w", err), e.Close())
+	if err := ensureSchema(ctx, p); err != nil {
+		p.close()
+		return nil, fmt.Errorf("open the graph in NebulaGraph: %w", err)
 	}
-	e.cache = newCache(o.CacheBytes)
-	f := o.Local
-	f.Region, f.OnDisk, f.TopologyBytes, f.Log, f.Remote = o.Region, o.OnDisk, o.TopologyBytes, o.Log, e
-	s, err := pebble.OpenContext(ctx, dir, f)
+	e := newEngine(p, tables)
+	e.cache, e.health = newCache(o.CacheBytes), newHealth()
+	s, err := pebble.OpenContext(ctx, dir, o.local(e))
 	if err != nil {
 		return nil, err
 	}
 	return &Store{Store: s, e: e}, nil
 }
+
+// local returns the options of the directory.
+func (o *Options) local(remote pebble.RemoteStore) pebble.Options {
+	f := o.Local
+	f.Region, f.OnDisk, f.TopologyBytes, f.Log, f.Remote = o.Region, o.OnDisk, o.TopologyBytes, o.Log, remote
+	return f
+}
+
+// Fenced returns a channel that is closed once another process has taken the space over. That is noticed within about a second
+// if NebulaGraph can be reached. From then on, batches and all reads of NebulaGraph fail with [ErrFenced].
+func (s *Store) Fenced() <-chan struct{} { return s.e.health.fenced }
+
+// ModelRevision returns the revision up to which the tags and edges for users have all changes.
+func (s *Store) ModelRevision() uint64 { return s.e.model.revision.Load() }
 
 // Counts are statistics of the requests to NebulaGraph since the store was opened.
 type Counts struct {
@@ -87,18 +104,15 @@ func (e *engine) checkHubRows(ctx context.Context) error {
 	if err != nil || n == e.opts.HubRows {
 		return err
 	}
-	t := statementWriter{e: e}
+	var w statementWriter
 	for _, v := range vids {
 		for i := range e.opts.HubRows {
 			k := rowKey{table: contributorsTable, src: v, dst: v, rank: int64(i)}
-			t.beginRow(k.table, tables[k.table].insertHead())
-			t.text = append(k.text(t.text), `:("",0)`...)
-			if err := t.endRow(ctx); err != nil {
-				return err
-			}
+			w.beginRow(insertHeads[k.table])
+			w.text = append(k.text(w.text), `:("",0)`...)
 		}
 	}
-	if err := t.flush(ctx); err != nil {
+	if err := e.pool.send(ctx, w.statements()...); err != nil {
 		return err
 	}
 	if n, err = count(); err == nil && n < e.opts.HubRows {

@@ -1,6 +1,8 @@
 package nebula
 
 import (
+	"cmp"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -27,6 +29,11 @@ type Options struct {
 	Region string
 	// Init creates the space and its schema if they do not exist.
 	Init bool
+	// TakeOver lets an empty directory take the place of the one that the space belongs to. It is rebuilt from the space, and
+	// the process that has written so far is fenced.
+	TakeOver bool
+	// TLS, unless nil, is used for connections to graphd. Its ServerName defaults to the host of each address.
+	TLS *tls.Config
 	// Partitions and Replicas are used when the space is created. Default: 10 and 1.
 	Partitions, Replicas int
 	// Sessions is the maximum number of concurrent statements. Default: 8.
@@ -56,6 +63,12 @@ type Options struct {
 	pollInterval, readyTimeout time.Duration
 	// settleTime is how long a statement that was given up may still take effect.
 	settleTime time.Duration
+	// heartbeat is the interval of background work; a negative value disables it.
+	heartbeat time.Duration
+	// redoTime is how long the statements of a batch are kept for a repair.
+	redoTime time.Duration
+	// journalBytes is the size of a journal below which no checkpoint is written.
+	journalBytes int64
 }
 
 func (o *Options) defaults() {
@@ -93,6 +106,10 @@ func (o *Options) defaults() {
 		// twice as long as graphd waits for storaged
 		o.settleTime = 2 * time.Minute
 	}
+	o.heartbeat = cmp.Or(o.heartbeat, time.Second)
+	// Linux writes dirty pages within about 35 seconds.
+	o.redoTime = cmp.Or(o.redoTime, 10*time.Minute)
+	o.journalBytes = cmp.Or(o.journalBytes, 16<<20)
 	if o.pollInterval == 0 {
 		o.pollInterval = 200 * time.Millisecond
 	}

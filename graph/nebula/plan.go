@@ -17,6 +17,11 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 	if n != e.last+1 {
 		return nil, fmt.Errorf("batch %d follows batch %d", n, e.last)
 	}
+	if e.unfinished || e.health.isLost() {
+		if err := e.resume(ctx); err != nil {
+			return nil, err
+		}
+	}
 	x := newBatch()
 	for i := range info.Names {
 		name := &info.Names[i]
@@ -45,7 +50,7 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 	if err := e.skipExisting(ctx, x, b, newContributions); err != nil {
 		return nil, err
 	}
-	if err := e.planObserved(ctx, x, b.Refreshes); err != nil {
+	if err := e.planObserved(ctx, x, b.Refreshes, info.Observations); err != nil {
 		return nil, err
 	}
 	if err := e.planWrites(n, x); err != nil {
@@ -115,26 +120,33 @@ type observation struct {
 
 // planObserved plans rows for observed facets, of which the newest is kept, and for partitions, which keep the time of
 // their first observation.
-func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Refresh) error {
+func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Refresh, imported []pebble.Observation) error {
 	facets, partitions := map[facetKey]observation{}, map[facetKey]int64{}
+	add := func(o pebble.Observation) {
+		k := facetKey{o.Node, o.Name}
+		if o.Facet == nil {
+			if have, ok := partitions[k]; !ok || o.Time < have {
+				partitions[k] = o.Time
+			}
+		} else if have, ok := facets[k]; !ok || graph.Newer(o.Time, o.Facet, have.at, have.json) {
+			facets[k] = observation{o.Time, o.Facet}
+		}
+	}
+	for _, o := range imported {
+		add(o)
+	}
 	for i := range refreshes {
 		t := &refreshes[i]
 		for j := range t.Observed {
 			s := &t.Observed[j]
 			id := s.Name.ID()
 			if err := graph.EachFacet(s.Facets, func(name string, facet []byte) {
-				k := facetKey{id, name}
-				if have, ok := facets[k]; !ok || graph.Newer(t.Time, facet, have.at, have.json) {
-					facets[k] = observation{t.Time, facet}
-				}
+				add(pebble.Observation{Node: id, Name: name, Time: t.Time, Facet: facet})
 			}); err != nil {
 				return err
 			}
 			for _, p := range s.Partitions {
-				k := facetKey{id, p}
-				if have, ok := partitions[k]; !ok || t.Time < have {
-					partitions[k] = t.Time
-				}
+				add(pebble.Observation{Node: id, Name: p, Time: t.Time})
 			}
 		}
 	}

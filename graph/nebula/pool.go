@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"strconv"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -23,12 +23,18 @@ import (
 type pool struct {
 	opts  *Options
 	slots chan struct{} // one slot for each running statement
-	sent  atomic.Uint64
+	// anchors has a vertex in each partition of the space. ensureSchema sets it.
+	anchors []string
+	sent    atomic.Uint64
+	// failures counts the statements that have failed, even if they succeeded when they were repeated. Those that the caller
+	// has given up do not count.
+	failures atomic.Uint64
 
 	mu          sync.Mutex // guards the fields below
 	idle        []*session // most recently used last
 	nextAddress int        // index of the address to try first for a new session
-	lost        []int64    // sessions that graphd may still keep open
+	sessions    []int64    // all that have not been ended
+	lost        []int64    // those of them that have no connection
 	lostWriteAt time.Time  // see lastLostWrite
 	closed      bool
 }
@@ -62,13 +68,29 @@ func (p *pool) run(ctx context.Context, text string, params map[string]any) (*cl
 	if err != nil {
 		return nil, err
 	}
+	var rs *client.ResultSet
+	err = p.retry(ctx, func() (err error) {
+		rs, err = p.runOnce(ctx, true, text, values)
+		return err
+	})
+	return rs, err
+}
+
+// A finalError ends pool.retry, although it may be temporary.
+type finalError struct{ error }
+
+// retry calls f as run sends a statement.
+func (p *pool) retry(ctx context.Context, f func() error) error {
 	for try := 1; ; try++ {
-		rs, err := p.runOnce(ctx, true, text, values)
-		if err == nil || try >= p.opts.Tries || !errors.Is(err, graph.ErrUnavailable) || errors.Is(err, errClosed) {
-			return rs, err
+		err := f()
+		if final, ok := errors.AsType[finalError](err); ok {
+			return final.error
+		}
+		if err == nil || try >= p.opts.Tries || !errors.Is(err, graph.ErrUnavailable) {
+			return err
 		}
 		if e := pause(ctx, try); e != nil {
-			return nil, fmt.Errorf("%w, last error: %w", e, err)
+			return fmt.Errorf("%w, last error: %w", e, err)
 		}
 	}
 }
@@ -96,7 +118,12 @@ func sleep(ctx context.Context, d time.Duration) error {
 
 // runOnce executes a statement once, in the pool's space or in none. A session is discarded after any error.
 func (p *pool) runOnce(ctx context.Context, inSpace bool, text string,
-	values map[string]*nebula.Value) (*client.ResultSet, error) {
+	values map[string]*nebula.Value) (_ *client.ResultSet, err error) {
+	defer func(caller context.Context) {
+		if err != nil && caller.Err() == nil {
+			p.failures.Add(1)
+		}
+	}(ctx)
 	select {
 	case p.slots <- struct{}{}:
 		defer func() { <-p.slots }()
@@ -190,8 +217,11 @@ func (p *pool) connectAny(ctx context.Context) (*session, error) {
 	}
 	var errs []error
 	for i := range p.opts.Addresses {
-		s, err := connect(ctx, p.opts.Addresses[(turn+i)%len(p.opts.Addresses)], p.opts.User, p.opts.Password)
+		s, err := connect(ctx, p.opts.Addresses[(turn+i)%len(p.opts.Addresses)], p.opts)
 		if err == nil {
+			p.mu.Lock()
+			p.sessions = append(p.sessions, s.id)
+			p.mu.Unlock()
 			err = p.killLost(ctx, s)
 		}
 		if err == nil {
@@ -209,38 +239,62 @@ func (p *pool) connectAny(ctx context.Context) (*session, error) {
 // frees them in graphd, which limits the number of sessions and would otherwise keep them for hours. The IDs are kept until
 // graphd has answered. It returns an error if s can't be used after that.
 func (p *pool) killLost(ctx context.Context, s *session) error {
+	p.mu.Lock()
+	lost := p.lost
+	p.lost = nil
+	p.mu.Unlock()
+	if len(lost) == 0 {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	for {
-		p.mu.Lock()
-		if len(p.lost) == 0 {
-			p.mu.Unlock()
-			return nil
-		}
-		id := p.lost[len(p.lost)-1]
-		p.lost = p.lost[:len(p.lost)-1]
-		p.mu.Unlock()
-		_, err := s.execute(ctx, "KILL SESSION "+strconv.FormatInt(id, 10), nil)
-		if _, answered := errors.AsType[*serverError](err); err != nil && !answered {
-			p.addLost(id, s.id)
-			s.close(false)
-			return err
-		}
-	}
-}
-
-// addLost notes sessions that graphd may still keep open.
-func (p *pool) addLost(ids ...int64) {
+	err := s.signOut(ctx, lost)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.lost = append(p.lost, ids...)
+	if err != nil {
+		p.lost = append(append(p.lost, lost...), s.id)
+		s.close(false)
+		return err
+	}
+	p.sessions = slices.DeleteFunc(p.sessions, func(id int64) bool { return slices.Contains(lost, id) })
+	return nil
 }
 
-// killAbandoned ends the sessions that use the space. They belong to a process that was killed: a space has one user.
-func (p *pool) killAbandoned(ctx context.Context) error {
-	text := `SHOW SESSIONS | YIELD $-.SessionId AS id WHERE $-.SpaceName == "` + p.opts.Space + `" | KILL SESSIONS $-.id`
-	_, err := p.runOnce(ctx, false, text, nil)
-	return err
+// killAbandoned ends sessions that an earlier process has recorded.
+func (p *pool) killAbandoned(ctx context.Context, ids []int64) error {
+	p.mu.Lock()
+	for _, id := range ids {
+		if !slices.Contains(p.sessions, id) {
+			p.lost, p.sessions = append(p.lost, id), append(p.sessions, id)
+		}
+	}
+	p.mu.Unlock()
+	s, err := p.get(ctx)
+	if err != nil {
+		return err
+	}
+	if err := p.killLost(ctx, s); err != nil {
+		return err
+	}
+	p.put(s)
+	return nil
+}
+
+// sessionIDs returns the sessions that graphd may have for this pool.
+func (p *pool) sessionIDs() []int64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Clone(p.sessions)
+}
+
+// end closes a session. If leave is not set, the session must be among the lost ones.
+func (p *pool) end(s *session, leave bool) {
+	s.close(leave)
+	if leave {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.sessions = slices.DeleteFunc(p.sessions, func(id int64) bool { return id == s.id })
+	}
 }
 
 // put returns a session to the pool.
@@ -254,7 +308,7 @@ func (p *pool) put(s *session) {
 	}
 	p.mu.Unlock()
 	if !keep {
-		s.close(!s.broken)
+		p.end(s, !s.broken)
 	}
 }
 
@@ -286,7 +340,7 @@ func (p *pool) discard(ctx context.Context, s *session, err error) {
 	}
 	p.mu.Unlock()
 	for _, o := range out {
-		o.close(cut == nil)
+		p.end(o, cut == nil)
 	}
 }
 
@@ -308,6 +362,8 @@ func (p *pool) close() {
 	p.idle, p.closed = nil, true
 	p.mu.Unlock()
 	for _, s := range idle {
-		s.close(true)
+		if p.killLost(context.Background(), s) == nil {
+			s.close(true)
+		}
 	}
 }

@@ -55,7 +55,7 @@ func (r *snapshot) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID
 	for len(ids) > 0 {
 		chunk := ids[:min(len(ids), verticesPerQuery)]
 		ids = ids[len(chunk):]
-		rs, err := r.e.pool.run(ctx, fetchNodes, map[string]any{"ids": vidTexts(slices.Compact(slices.Clone(chunk)))})
+		rs, err := r.e.read(ctx, fetchVertices(&r.e.tables[nodeTable]), map[string]any{"ids": vidTexts(slices.Compact(slices.Clone(chunk)))})
 		if err != nil {
 			return err
 		}
@@ -106,16 +106,16 @@ func (r *snapshot) Flows(ctx context.Context, layer graph.Layer, dir graph.Direc
 	}
 	return r.e.readEdges(ctx, a.table, a.reverse, unknown, nil, func(chunk []graph.ID, answered edgeRows) error {
 		byNode := make(map[graph.ID][]flowRow, len(chunk))
-		sayers := map[string]graph.Key{}
+		contributions := map[string]graph.Key{}
 		for i := range answered {
 			row := &answered[i]
-			by, ok := sayers[string(row.text(0))]
+			by, ok := contributions[string(row.text(0))]
 			if !ok {
 				var err error
 				if by, err = parseContribution(row.text(0)); err != nil {
 					return err
 				}
-				sayers[string(row.text(0))] = by
+				contributions[string(row.text(0))] = by
 			}
 			node := row.start(a.reverse)
 			byNode[node] = append(byNode[node], flowRow{by: by, to: row.start(!a.reverse), rank: row.key.rank,
@@ -282,7 +282,12 @@ type (
 
 // Observed implements pebble.RemoteSnapshot.
 func (r *snapshot) Observed(ctx context.Context, names []graph.ID, emit func(graph.ID, string, []byte) error) error {
-	rows, err := r.observedRows(ctx, names)
+	return r.facets(ctx, names, func(o pebble.Observation) error { return emit(o.Node, o.Name, o.Facet) })
+}
+
+// facets emits the observed facets of nodes.
+func (r *snapshot) facets(ctx context.Context, nodes []graph.ID, emit func(pebble.Observation) error) error {
+	rows, err := r.observedRows(ctx, nodes)
 	if err != nil {
 		return err
 	}
@@ -291,11 +296,21 @@ func (r *snapshot) Observed(ctx context.Context, names []graph.ID, emit func(gra
 		return err
 	}
 	for i, row := range rows {
-		if err := emit(row.key.src, row.facet, contents[i]); err != nil {
+		if err := emit(pebble.Observation{Node: row.key.src, Name: row.facet, Time: row.at, Facet: contents[i]}); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// Observations implements pebble.ObservationReader.
+func (r *snapshot) Observations(ctx context.Context, nodes []graph.ID, emit func(pebble.Observation) error) error {
+	if err := r.facets(ctx, nodes, emit); err != nil {
+		return err
+	}
+	return r.partitions(ctx, nodes, nil, func(row partitionRow) error {
+		return emit(pebble.Observation{Node: row.key.src, Name: row.name, Time: row.created})
+	})
 }
 
 func (r *snapshot) observedRows(ctx context.Context, names []graph.ID) (all []observedRow, err error) {

@@ -15,7 +15,7 @@ import (
 
 // Indexes in tables.
 const (
-	claimTable = iota
+	progressTable = iota
 	nodeTable
 	blobTable
 	flowTables // the first of four, one for each layer
@@ -105,7 +105,7 @@ func keyedID(kind byte, k graph.Key, hash uint64) graph.ID {
 // rankOf returns a hash as the rank of an edge. nGQL has no literal for the smallest int64.
 func rankOf(b []byte) int64 { return max(int64(xxhash.Sum64(b)), -math.MaxInt64) }
 
-// contributionText returns a contribution as rows store it (column sayer).
+// contributionText returns a contribution as rows store it.
 func contributionText(k graph.Key) string { return vid(k.Subject) + k.Origin }
 
 func parseContribution(s []byte) (k graph.Key, err error) {

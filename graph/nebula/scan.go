@@ -45,7 +45,7 @@ type edgeRows []edgeRow
 // rows to these vertices are read.
 func (e *engine) readEdges(ctx context.Context, table uint8, reverse bool, vids, ends []graph.ID,
 	f func(chunk []graph.ID, rows edgeRows) error) error {
-	t := &tables[table]
+	t := &e.tables[table]
 	for len(vids) > 0 {
 		chunk := vids[:min(len(vids), verticesPerQuery)]
 		vids = vids[len(chunk):]
@@ -72,7 +72,7 @@ func (e *engine) readEdges(ctx context.Context, table uint8, reverse bool, vids,
 // query runs a statement that yields what table.yield lists.
 func (e *engine) query(ctx context.Context, table uint8, reverse bool, statement string,
 	params map[string]any) (edgeRows, error) {
-	rs, err := e.pool.run(ctx, statement, params)
+	rs, err := e.read(ctx, statement, params)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func (e *engine) readTruncated(ctx context.Context, table uint8, reverse bool, r
 	track(rows)
 	for start, l := range hubs {
 		for l.n >= e.opts.HubRows {
-			page, err := e.query(ctx, table, reverse, goPage(&tables[table], reverse, vid(start), l.rank, vid(l.end),
+			page, err := e.query(ctx, table, reverse, goPage(&e.tables[table], reverse, vid(start), l.rank, vid(l.end),
 				hubPage), nil)
 			if err != nil {
 				return nil, err
@@ -179,7 +179,7 @@ func (e *engine) blobs(ctx context.Context, ids []graph.ID) ([][]byte, error) {
 	for len(wanted) > 0 {
 		chunk := wanted[:min(len(wanted), blobsPerQuery)]
 		wanted = wanted[len(chunk):]
-		rs, err := e.pool.run(ctx, fetchBlobs, map[string]any{"ids": vidTexts(chunk)})
+		rs, err := e.read(ctx, fetchVertices(&e.tables[blobTable]), map[string]any{"ids": vidTexts(chunk)})
 		if err != nil {
 			return nil, err
 		}
@@ -232,7 +232,7 @@ func (e *engine) existing(ctx context.Context, t *table, keys []rowKey, f func(r
 			}
 			b = chunk[i].text(b)
 		}
-		rs, err := e.pool.run(ctx, string(append(b, t.fetchEdgesTail()...)), nil)
+		rs, err := e.read(ctx, string(append(b, t.fetchEdgesTail()...)), nil)
 		if err != nil {
 			return err
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,6 +21,9 @@ const (
 	createTable   = "CREATE %s IF NOT EXISTS %s(%s)" // TAG or EDGE, name, columns: name type, …
 	alterTable    = "ALTER %s %s ADD (%s)"
 	describeTable = "DESC %s %s"
+	dropTable     = "DROP %s IF EXISTS %s"
+	// createIndex lets users find vertices of a tag by name. Longer names are found too.
+	createIndex = "CREATE TAG INDEX IF NOT EXISTS %[1]s_by_name ON %[1]s(name(128))"
 )
 
 // vidBytes is the length of the space's vertex IDs.
@@ -31,16 +35,22 @@ const vidBytes = 32
 // Every graphd and storaged learns of a new schema by its own heartbeat, and each partition of a new space has to elect
 // a leader. So the schema counts as ready only when it can be used through every graphd and in every partition.
 func ensureSchema(ctx context.Context, p *pool) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, p.opts.readyTimeout,
-		fmt.Errorf("not usable after %s", p.opts.readyTimeout))
+	ctx, cancel := p.untilReady(ctx)
 	defer cancel()
 	parts, err := p.ensureSpace(ctx)
 	if err != nil {
 		return err
 	}
-	for i := range tables {
-		if err := p.ensureTable(ctx, &tables[i]); err != nil {
+	// An index lacks the rows that storaged got before it knew of the index. Since the indexes are created before the last
+	// table, a storaged that knows all tables knows them too.
+	for _, t := range allTables() {
+		if err := p.ensureTable(ctx, &t); err != nil {
 			return err
+		}
+		if p.opts.Init && slices.Contains(indexedTags, t.name) {
+			if _, err := p.runUntilReady(ctx, true, schemaNotReady, fmt.Sprintf(createIndex, t.name)); err != nil {
+				return fmt.Errorf("create the index of tag %s: %w", t.name, err)
+			}
 		}
 	}
 	for _, address := range p.opts.Addresses {
@@ -48,28 +58,41 @@ func ensureSchema(ctx context.Context, p *pool) error {
 			return fmt.Errorf("use the schema of space %s through %s: %w", p.opts.Space, address, err)
 		}
 	}
+	p.anchors = anchors(parts)
 	return nil
+}
+
+// allTables returns all tags and edge types.
+func allTables() []table { return slices.Concat(modelTables, tables) }
+
+// untilReady returns a context for waiting until a schema is usable.
+func (p *pool) untilReady(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeoutCause(ctx, p.opts.readyTimeout, fmt.Errorf("not usable after %s", p.opts.readyTimeout))
 }
 
 // ensureSpace creates the space or checks its properties, and returns the number of its partitions.
 func (p *pool) ensureSpace(ctx context.Context) (parts int, err error) {
 	o := p.opts
+	retryOn := never
 	if o.Init {
 		text := fmt.Sprintf(createSpace, o.Space, o.Partitions, o.Replicas, vidBytes)
-		if _, err := p.runUntilReady(ctx, false, never, text); err != nil {
+		// Only GOD may create a space, even if it exists. Others go on with the one that is there.
+		if _, err := p.runUntilReady(ctx, false, never, text); err == nil {
+			retryOn = schemaNotReady
+		} else if !isDenied(err) {
 			return 0, fmt.Errorf("create space %s: %w", o.Space, err)
 		}
 	}
-	retryOn := never
-	if o.Init {
-		retryOn = schemaNotReady // it exists
-	}
 	rs, err := p.runUntilReady(ctx, false, retryOn, fmt.Sprintf(describeSpace, o.Space))
-	if err != nil {
-		if !errors.Is(err, graph.ErrUnavailable) && !o.Init {
-			return 0, fmt.Errorf("space %s: does it exist? --init creates it: %w", o.Space, err)
-		}
+	switch {
+	case err == nil:
+	case errors.Is(err, graph.ErrUnavailable):
 		return 0, fmt.Errorf("space %s: %w", o.Space, err)
+	case o.Init || isDenied(err):
+		return 0, fmt.Errorf("user %s cannot use space %s. Let root run %s; GRANT ROLE ADMIN ON %[2]s TO %[1]s; the error was: %[4]w",
+			o.User, o.Space, fmt.Sprintf(createSpace, o.Space, o.Partitions, o.Replicas, vidBytes), err)
+	default:
+		return 0, fmt.Errorf("space %s: does it exist? --init creates it: %w", o.Space, err)
 	}
 	found := descColumns(rs, "Partition Number", "Vid Type")
 	if len(found) != 1 {
@@ -87,10 +110,7 @@ func (p *pool) ensureSpace(ctx context.Context) (parts int, err error) {
 
 // ensureTable creates a tag or an edge type, or checks its columns. Additional columns are accepted.
 func (p *pool) ensureTable(ctx context.Context, t *table) error {
-	kind := "TAG"
-	if t.edge {
-		kind = "EDGE"
-	}
+	kind := t.kind()
 	what := fmt.Sprintf("%s %s of space %s", strings.ToLower(kind), t.name, p.opts.Space)
 	retryOn := spaceNotReady
 	if p.opts.Init {
@@ -101,6 +121,9 @@ func (p *pool) ensureTable(ctx context.Context, t *table) error {
 		}
 	}
 	rs, err := p.runUntilReady(ctx, true, retryOn, fmt.Sprintf(describeTable, kind, t.name))
+	if err != nil && !p.opts.Init && !errors.Is(err, graph.ErrUnavailable) {
+		return fmt.Errorf("%s: does it exist? --init creates it: %w", what, err)
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", what, err)
 	}
@@ -129,6 +152,14 @@ func (p *pool) ensureTable(ctx context.Context, t *table) error {
 		return fmt.Errorf("add columns to %s: %w", what, err)
 	}
 	return nil
+}
+
+// kind returns TAG or EDGE.
+func (t *table) kind() string {
+	if t.edge {
+		return "EDGE"
+	}
+	return "TAG"
 }
 
 func columnList(columns []column) string {
@@ -194,17 +225,11 @@ func (p *pool) probeSchema(ctx context.Context, address string, parts int) error
 	return nil
 }
 
-// probeStatements returns statements that write, read and delete a row of each tag and edge type, at enough vertices to
-// meet every partition with high probability: one is missed once in e^12 times. A batch would then meet that partition
-// first, and be retried.
+// probeStatements returns statements that write, read and delete a row of each tag and edge type in every partition.
 func probeStatements(parts int) []string {
-	vids := make([]string, 12*parts)
-	for i := range vids {
-		vids[i] = fmt.Sprintf("__probe%d", i)
-	}
+	vids := verticesByPartition("__probe_", parts)
 	var texts []string
-	for i := range tables {
-		t := &tables[i]
+	for _, t := range allTables() {
 		insert, del := []byte(t.insertHead()), []byte(t.deleteHead())
 		columns := make([]string, len(t.columns))
 		for j, c := range t.columns {
@@ -231,9 +256,5 @@ func (t *table) probe(vids []string) string {
 	if t.edge {
 		return "GO FROM " + literals(vids) + " OVER " + t.name + " YIELD " + t.yield()
 	}
-	names := make([]string, len(t.columns))
-	for i, c := range t.columns {
-		names[i] = fmt.Sprintf("%s.%s AS c%d", t.name, c.name, i)
-	}
-	return "FETCH PROP ON " + t.name + " " + literals(vids) + " YIELD " + strings.Join(names, ", ")
+	return "FETCH PROP ON " + t.name + " " + literals(vids) + " YIELD id(vertex) AS id" + t.yieldColumns()
 }

@@ -94,9 +94,9 @@ func TestEnsureSchemaForeignSchema(t *testing.T) {
 			}
 		}
 		do(false, "CREATE SPACE "+o.Space+"(partition_num=1, replica_factor=1, vid_type=FIXED_STRING(32))")
-		do(true, "CREATE TAG node(name int64)")
+		do(true, "CREATE TAG process(name int64)")
 		if err := ensureSchema(t.Context(), p); err == nil ||
-			!strings.Contains(err.Error(), "tag node of space "+o.Space+": column name is of type int64, not string") {
+			!strings.Contains(err.Error(), "tag process of space "+o.Space+": column name is of type int64, not string") {
 			t.Errorf("%v", err)
 		}
 	})
@@ -127,7 +127,7 @@ func TestEnsureSchemaAddsColumns(t *testing.T) {
 			}
 		}
 		if _, err := p.runUntilReady(t.Context(), true, spaceNotReady,
-			"CREATE EDGE says(sayer string, more string)"); err != nil {
+			"CREATE EDGE internal_facts(contribution string, more string)"); err != nil {
 			t.Fatal(err)
 		}
 		if err := ensureSchema(t.Context(), p); err != nil {
@@ -145,10 +145,10 @@ func TestEnsureSchemaAddsColumns(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	mustRun(t, p, "CREATE TAG claim(folder string)", nil)
+	mustRun(t, p, "CREATE TAG data_store(namespace string)", nil)
 	o.Init = false
 	if err := ensureSchema(t.Context(), dialForTest(t, o)); err == nil ||
-		!strings.Contains(err.Error(), "tag claim of space test: column region is missing; --init adds it") {
+		!strings.Contains(err.Error(), "tag data_store of space test: column name is missing; --init adds it") {
 		t.Errorf("%v", err)
 	}
 }

@@ -2,6 +2,7 @@ package nebula
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -36,7 +37,7 @@ const (
 var errNoAnswer = errors.New("empty answer")
 
 // connect opens a session with one graphd.
-func connect(ctx context.Context, address, user, password string) (*session, error) {
+func connect(ctx context.Context, address string, o *Options) (*session, error) {
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	d := net.Dialer{KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 2 * time.Second,
@@ -44,6 +45,11 @@ func connect(ctx context.Context, address, user, password string) (*session, err
 	conn, err := d.DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, &transportError{address: address, err: err}
+	}
+	if o.TLS != nil {
+		if conn, err = secure(ctx, conn, address, o.TLS); err != nil {
+			return nil, err
+		}
 	}
 	socket, err := thrift.NewSocket(thrift.SocketConn(conn))
 	if err != nil {
@@ -54,15 +60,29 @@ func connect(ctx context.Context, address, user, password string) (*session, err
 	s := &session{address: address, conn: conn,
 		graphd: graphd.NewGraphServiceClientFactory(thrift.NewHeaderTransport(buffered),
 			thrift.NewHeaderProtocolFactory())}
-	if err := s.authenticate(ctx, user, password); err != nil {
+	if err := s.authenticate(ctx, o.User, o.Password); err != nil {
 		_ = conn.Close()
 		return nil, err
 	}
 	return s, nil
 }
 
-// authenticate checks the version of the protocol and starts the session.
-func (s *session) authenticate(ctx context.Context, user, password string) error {
+// secure begins TLS on a connection, and closes it if that fails.
+func secure(ctx context.Context, conn net.Conn, address string, config *tls.Config) (net.Conn, error) {
+	if config.ServerName == "" {
+		config = config.Clone()
+		config.ServerName, _, _ = net.SplitHostPort(address) // Options.Validate has checked it
+	}
+	secured := tls.Client(conn, config)
+	if err := secured.HandshakeContext(ctx); err != nil {
+		_ = conn.Close()
+		return nil, &transportError{address: address, err: fmt.Errorf("TLS: %w", err)}
+	}
+	return secured, nil
+}
+
+// checkVersion checks the version of the protocol.
+func (s *session) checkVersion(ctx context.Context) error {
 	var version *graphd.VerifyClientVersionResp
 	err := s.call(ctx, func() (err error) {
 		if version, err = s.graphd.VerifyClientVersion(graphd.NewVerifyClientVersionReq()); err == nil &&
@@ -77,8 +97,16 @@ func (s *session) authenticate(ctx context.Context, user, password string) error
 	if code := version.GetErrorCode(); code != nebula.ErrorCode_SUCCEEDED {
 		return &serverError{address: s.address, code: int(code), message: string(version.GetErrorMsg())}
 	}
+	return nil
+}
+
+// authenticate starts the session.
+func (s *session) authenticate(ctx context.Context, user, password string) error {
+	if err := s.checkVersion(ctx); err != nil {
+		return err
+	}
 	var auth *graphd.AuthResponse
-	err = s.call(ctx, func() (err error) {
+	err := s.call(ctx, func() (err error) {
 		if auth, err = s.graphd.Authenticate([]byte(user), []byte(password)); err == nil && auth == nil {
 			err = errNoAnswer
 		}
@@ -138,6 +166,16 @@ func (s *session) execute(ctx context.Context, text string, params map[string]*n
 			statement: text}
 	}
 	return client.GenResultSet(answer)
+}
+
+// signOut ends other sessions, which stops their statements. It does what KILL SESSION does, but needs no GOD role.
+func (s *session) signOut(ctx context.Context, ids []int64) error {
+	for _, id := range ids {
+		if err := s.call(ctx, func() error { return s.graphd.Signout(id) }); err != nil {
+			return err
+		}
+	}
+	return s.checkVersion(ctx) // Signout has no answer; this one shows that graphd has received it
 }
 
 // close ends the session. With leave set it first tells graphd, which otherwise keeps the session until it has been

@@ -20,55 +20,53 @@ type table struct {
 	columns []column
 }
 
-// tables are the tags and edge types. Vertices are named by 32 characters: the ID of a node, or a hash that is not the
-// ID of any.
+// tables are the tags and edge types of the engine. Their names mark them as bookkeeping: users read modelTables. Vertices are
+// named by 32 characters: the ID of a node, or a hash that is not the ID of any.
 //
-//	claim      which directory and region the space belongs to; at claimVertex only
-//	node       the name of a node
-//	blob       long contents: a record, part, facts or facet
-//	…_flow     node → node: one flow, as reported by one contribution
-//	says       node → contribution: reported facts, which are in a blob
-//	named      data store → column, as reported by one contribution
-//	speaks     node → contribution that reports or reported it
-//	wrote      node → contribution that wrote it
-//	seen       node → hash of a facet's name: an observed facet, which is in a blob
-//	slice      node → hash of a partition's name
+//	progress     anchor → anchor: a writer, and the last batch that the anchor's partition has (see progress)
+//	name         the name of a node
+//	blob         long contents: a record, part, facts or facet; a chunk of the journal; an intent
+//	…_flow       node → node: one flow, as reported by one contribution
+//	facts        node → contribution: reported facts, which are in a blob
+//	column       data store → column, as reported by one contribution
+//	mention      node → contribution that reports or reported it
+//	write        node → contribution that wrote it
+//	facet        node → hash of a facet's name: an observed facet, which is in a blob
+//	partition    node → hash of a partition's name
 //
-// The column opened has the ordinal of the batch that wrote the row. The column sayer has a contribution: the 32
-// characters of its subject, followed by its origin.
+// The last column, batch, has the ordinal of the batch that wrote the row. The column contribution has the 32 characters of a
+// subject, followed by an origin.
 var tables = []table{
-	{"claim", false, []column{{"folder", "string"}, {"region", "string"}, {"layout", "int64"}, {"ordinal", "int64"}}},
-	{"node", false, []column{{"kind", "int64"}, {"region", "string"}, {"namespace", "string"}, {"name", "string"},
-		{"opened", "int64"}}},
-	{"blob", false, []column{{"content", "string"}}},
-	{"table_flow", true, flowColumns},
-	{"column_flow", true, flowColumns},
-	{"use_flow", true, flowColumns},
-	{"control_flow", true, flowColumns},
-	{"says", true, []column{{"sayer", "string"}, {"place", "int64"}, {"digest", "int64"}, {"since", "int64"},
-		{"opened", "int64"}}},
-	{"named", true, []column{{"display", "string"}, {"opened", "int64"}}},
-	{"speaks", true, []column{{"sayer", "string"}, {"opened", "int64"}}},
-	{"wrote", true, []column{{"sayer", "string"}, {"opened", "int64"}}},
-	{"seen", true, []column{{"facet", "string"}, {"seen_at", "int64"}, {"opened", "int64"}}},
-	{"slice", true, []column{{"name", "string"}, {"created", "int64"}, {"opened", "int64"}}},
+	{"internal_progress", true, []column{{"part_id", "int64"}, {"folder", "string"}, {"region", "string"}, {"layout", "int64"},
+		{"journal", "string"}, {"session_ids", "string"}, batchColumn}},
+	{"internal_name", false, []column{{"kind", "int64"}, {"region", "string"}, {"namespace", "string"}, {"name", "string"}, batchColumn}},
+	{"internal_blob", false, []column{{"content", "string"}}},
+	{"internal_table_flow", true, flowColumns},
+	{"internal_column_flow", true, flowColumns},
+	{"internal_use_flow", true, flowColumns},
+	{"internal_control_flow", true, flowColumns},
+	{"internal_facts", true, []column{contributionColumn, {"precedence", "int64"}, {"digest", "int64"}, {"since", "int64"}, batchColumn}},
+	{"internal_column", true, []column{{"display", "string"}, batchColumn}},
+	{"internal_mention", true, []column{contributionColumn, batchColumn}},
+	{"internal_write", true, []column{contributionColumn, batchColumn}},
+	{"internal_facet", true, []column{{"facet", "string"}, {"observed_at", "int64"}, batchColumn}},
+	{"internal_partition", true, []column{{"name", "string"}, {"created", "int64"}, batchColumn}},
 }
 
-var flowColumns = []column{{"sayer", "string"}, {"kinds", "int64"}, {"coarse", "bool"}, {"opened", "int64"}}
-
-// claimVertex is the vertex that says to whom the space belongs.
-const claimVertex = "headwater"
-
-// fetchClaim has the form FETCH PROP ON tag literal YIELD …
-const fetchClaim = `FETCH PROP ON claim "` + claimVertex +
-	`" YIELD claim.folder AS f, claim.region AS r, claim.layout AS l, claim.ordinal AS o`
-
-// fetchNodes and fetchBlobs pipe a parameter into FETCH PROP ON tag $-.id. IDs without that tag give no row.
-const (
-	fetchNodes = `UNWIND $ids AS id | FETCH PROP ON node $-.id YIELD id(vertex) AS id, ` +
-		`node.kind AS k, node.region AS r, node.namespace AS s, node.name AS n, node.opened AS o`
-	fetchBlobs = `UNWIND $ids AS id | FETCH PROP ON blob $-.id YIELD id(vertex) AS id, blob.content AS c`
+var (
+	batchColumn        = column{"batch", "int64"}
+	contributionColumn = column{"contribution", "string"}
+	flowColumns        = []column{contributionColumn, {"kinds", "int64"}, {"coarse", "bool"}, batchColumn}
 )
+
+// fetchVertices returns a statement that pipes a parameter into FETCH PROP ON tag $-.id, and yields the ID and all columns. IDs
+// without the tag give no row.
+func fetchVertices(t *table) string { return findVertices(t) + t.yieldColumns() }
+
+// findVertices is fetchVertices without the columns.
+func findVertices(t *table) string {
+	return "UNWIND $ids AS id | FETCH PROP ON " + t.name + " $-.id YIELD id(vertex) AS id"
+}
 
 // goFrom returns a statement that pipes vertices from a parameter into GO FROM $-.id OVER one edge type, and yields its
 // columns by name, so that no others are transferred. With REVERSELY, _src is still the vertex where it starts, and
@@ -101,7 +99,14 @@ func (t *table) over(reverse bool) string {
 
 // yield lists an edge's start, other end and rank, followed by the columns, under the aliases s, d, r, c0, c1 …
 func (t *table) yield() string {
-	s := t.name + "._src AS s, " + t.name + "._dst AS d, " + t.name + "._rank AS r"
+	return t.yieldKey() + t.yieldColumns()
+}
+
+func (t *table) yieldKey() string {
+	return t.name + "._src AS s, " + t.name + "._dst AS d, " + t.name + "._rank AS r"
+}
+
+func (t *table) yieldColumns() (s string) {
 	for i, c := range t.columns {
 		s += ", " + t.name + "." + c.name + " AS c" + strconv.Itoa(i)
 	}
@@ -154,5 +159,5 @@ func (t *table) fetchEdgesHead() string { return "FETCH PROP ON " + t.name + " "
 
 // fetchEdgesTail returns the end of a statement that fetchEdgesHead began.
 func (t *table) fetchEdgesTail() string {
-	return " YIELD src(edge) AS s, dst(edge) AS d, rank(edge) AS r, " + t.name + ".opened AS o"
+	return " YIELD src(edge) AS s, dst(edge) AS d, rank(edge) AS r, " + t.name + "." + batchColumn.name + " AS o"
 }

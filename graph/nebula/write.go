@@ -1,146 +1,95 @@
 package nebula
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"headwater/graph/pebble"
 )
 
-// statementBytes is the maximum size of a statement with its parameters, unless a single row is larger. graphd accepts
-// 4 MiB of text.
-const statementBytes = 2 << 20
+// Write implements pebble.RemoteStore. It leaves the writing to Commit.
+func (e *engine) Write(context.Context) ([]pebble.LocalEntry, error) {
+	return e.committedEntries(&e.plan), nil
+}
 
-// Write implements pebble.RemoteStore.
-func (e *engine) Write(ctx context.Context) ([]pebble.LocalEntry, error) {
+// Commit implements pebble.Journal.
+func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.LocalEntry, err error) {
 	p := &e.plan
-	e.cache.beginWrite(p.changedLists())
-	if err := e.delete(ctx, p); err != nil {
-		return nil, fmt.Errorf("delete hidden rows: %w", err)
+	e.unfinished = true
+	var w statementWriter
+	for _, id := range e.intents {
+		w.delete(rowKey{table: blobTable, src: id})
 	}
-	if err := e.insert(ctx, p); err != nil {
+	if len(e.pending)+len(p.deletes) > 0 {
+		if p.intent, err = e.writeIntent(ctx, intentKey{e.writer.Load(), int64(p.ordinal), false}); err != nil {
+			return nil, fmt.Errorf("begin batch %d: %w", p.ordinal, err)
+		}
+	}
+	if err := e.extendJournal(ctx, &w, p, chunks); err != nil {
+		return nil, err
+	}
+	p.writeRows(&w)
+	statements := w.statements()
+	if p.redo, private, err = e.redo.with(p.ordinal, statements, time.Now(), e.opts.redoTime); err != nil {
+		return nil, err
+	}
+	// The progress goes into the last text, whose statements graphd runs in order.
+	p.position = position{batch: int64(p.ordinal), journal: p.journal.String(), sessions: e.pool.sessionIDs()}
+	statements[len(statements)-1].Text += "; " + e.progressStatement(&p.position)
+
+	e.cache.beginWrite(p.changedLists())
+	e.hidden.markDeleting(p.deletes)
+	if err := e.sendBatch(ctx, statements, len(p.deletes) > 0); err != nil {
 		return nil, fmt.Errorf("write rows of batch %d: %w", p.ordinal, err)
 	}
-	return e.committedEntries(p), nil
+	return append(private, pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(p.position.journal)}), nil
 }
 
-// delete deletes rows that no snapshot sees.
-func (e *engine) delete(ctx context.Context, p *writePlan) error {
-	if len(p.deletes) == 0 {
-		return nil
-	}
-	lost := e.pool.lastLostWrite()
-	e.hidden.markDeleting(p.deletes)
-	slices.SortFunc(p.deletes, func(a, b rowKey) int { return int(a.table) - int(b.table) })
-	t := statementWriter{e: e}
-	for i := range p.deletes {
-		k := &p.deletes[i]
-		t.beginRow(k.table, tables[k.table].deleteHead())
-		t.text = k.text(t.text)
-		if err := t.endRow(ctx); err != nil {
-			return err
+// sendBatch sends the statements of a batch. After an error it begins again with the check and the first statement, since
+// storaged may have lost power, and with it what it had acknowledged.
+func (e *engine) sendBatch(ctx context.Context, statements []statement, deletes bool) error {
+	return e.pool.retry(ctx, func() error {
+		if err := e.check(ctx); err != nil {
+			return finalError{err} // it has been retried
 		}
-	}
-	if err := t.flush(ctx); err != nil {
+		err := e.pool.sendOnce(ctx, statements...)
+		if err != nil && deletes && uncertain(err) {
+			return finalError{err} // a deletion may take effect later, so its row must stay hidden: plan the batch again
+		}
 		return err
-	}
-	if e.pool.lastLostWrite().Equal(lost) {
-		// Otherwise a deletion may take effect later: the rows stay hidden and are deleted again.
-		p.deleted = p.deletes
-	}
-	return nil
+	})
 }
 
-// insert writes the rows of a batch.
-func (e *engine) insert(ctx context.Context, p *writePlan) error {
+// writeRows adds the statements that delete and insert the planned rows.
+func (p *writePlan) writeRows(w *statementWriter) {
+	slices.SortFunc(p.deletes, func(a, b rowKey) int { return int(a.table) - int(b.table) })
+	for _, k := range p.deletes {
+		w.delete(k)
+	}
 	b := p.batch
-	slices.SortFunc(p.inserts, func(i, j int) int {
-		if d := int(b.ops[i].key.table) - int(b.ops[j].key.table); d != 0 {
-			return d
-		}
-		return i - j
-	})
-	t := statementWriter{e: e, text: e.claimRow(p.ordinal), table: claimTable, rows: 1}
+	slices.SortFunc(p.inserts, func(i, j int) int { return cmp.Or(int(b.ops[i].key.table)-int(b.ops[j].key.table), i-j) })
 	for _, i := range p.inserts {
 		o := &b.ops[i]
-		t.beginRow(o.key.table, tables[o.key.table].insertHead())
-		t.text = append(o.key.text(t.text), ":("...)
 		if o.key.table == blobTable {
-			t.text = append(append(t.text, t.parameter(o.content)...), ')')
-		} else {
-			t.text = append(t.text, b.buf[o.from:o.to]...)
-			t.text = append(appendInt(t.text, int64(p.ordinal)), ')')
+			w.insertBlob(o.key.src, o.content)
+			continue
 		}
-		if err := t.endRow(ctx); err != nil {
-			return err
-		}
+		w.beginRow(insertHeads[o.key.table])
+		w.text = append(append(o.key.text(w.text), ":("...), b.buf[o.from:o.to]...)
+		w.text = append(appendInt(w.text, int64(p.ordinal)), ')')
 	}
-	return t.flush(ctx)
-}
-
-// A statementWriter combines the writes of many rows into few large statements.
-type statementWriter struct {
-	e      *engine
-	text   []byte
-	params map[string]any
-	size   int // bytes of params
-	table  uint8
-	rows   int
-}
-
-// beginRow begins a row of a table. head begins the statement that writes such rows.
-func (t *statementWriter) beginRow(table uint8, head string) {
-	switch {
-	case t.rows == 0:
-		t.text = append(t.text, head...)
-	case t.table != table:
-		t.text = append(append(t.text, "; "...), head...)
-	default:
-		t.text = append(t.text, ',')
-	}
-	t.table = table
-	t.rows++
-}
-
-// parameter adds a parameter and returns its name.
-func (t *statementWriter) parameter(v []byte) string {
-	if t.params == nil {
-		t.params = map[string]any{}
-	}
-	name := "p" + strconv.Itoa(len(t.params))
-	t.params[name] = v
-	t.size += len(v) + len(name)
-	return "$" + name
-}
-
-// endRow ends a row, and sends the statement if it is large enough.
-func (t *statementWriter) endRow(ctx context.Context) error {
-	if len(t.text)+t.size < statementBytes {
-		return nil
-	}
-	return t.flush(ctx)
-}
-
-// flush sends what has been collected.
-func (t *statementWriter) flush(ctx context.Context) error {
-	if t.rows == 0 {
-		return nil
-	}
-	err := t.e.send(ctx, t.text, t.params)
-	t.text, t.params, t.size, t.rows = t.text[:0], nil, 0, 0
-	return err
 }
 
 // committedEntries returns the local entries to change when the batch is committed.
 func (e *engine) committedEntries(p *writePlan) []pebble.LocalEntry {
-	entries := make([]pebble.LocalEntry, 0, len(p.hides)+len(p.strays)+len(p.unhides)+len(p.deleted)+e.pendingEntries)
+	entries := make([]pebble.LocalEntry, 0, len(p.hides)+len(p.strays)+len(p.unhides)+len(p.deletes)+e.pendingEntries)
 	for i := range e.pendingEntries {
 		entries = append(entries, pebble.LocalEntry{Key: pendingEntryKey(i)})
 	}
-	for _, list := range [...][]rowKey{p.deleted, p.unhides} {
+	for _, list := range [...][]rowKey{p.deletes, p.unhides} {
 		for _, k := range list {
 			entries = append(entries, pebble.LocalEntry{Key: hiddenEntryKey(k)})
 		}
@@ -166,7 +115,10 @@ func (e *engine) Committed() {
 		delete(e.knownIndex, k)
 	}
 	e.cache.endWrite()
-	e.last = p.ordinal
+	e.rowsWritten.Add(uint64(len(p.inserts)))
+	e.last, e.journal, e.redo, e.intents, e.unfinished = p.ordinal, p.journal, p.redo, p.intent, false
+	e.committed.Store(new(p.position))
+	e.checkpoint.CompareAndSwap(p.checkpoint, nil)
 	e.pendingEntries = 0
 	clear(e.pending)
 	e.plan = writePlan{}

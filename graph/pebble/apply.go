@@ -19,6 +19,20 @@ func (s *Store) Apply(ctx context.Context, b plan.Batch) error {
 	if b.Mark.Position <= s.mark.Position {
 		return nil
 	}
+	return s.apply(ctx, b, nil)
+}
+
+// rewrite applies a batch that does not come from the log, with the rows that extra writes. The mark stays.
+func (s *Store) rewrite(ctx context.Context, b plan.Batch, extra func(*applier) error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	b.Mark = s.mark
+	return s.apply(ctx, b, extra)
+}
+
+// apply writes a batch. If extra is not nil, it writes further rows, and the changes count as no revisions. The caller must
+// hold Store.mu.
+func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) error) error {
 	a := &s.applier
 	updated := func() error { return nil }
 	if s.opts.Remote == nil {
@@ -40,7 +54,7 @@ func (s *Store) Apply(ctx context.Context, b plan.Batch) error {
 		if err := a.change(c); err != nil {
 			return fmt.Errorf("apply change of %s by %s: %w", c.Key.Subject, c.Key.Origin, err)
 		}
-		if c.Visible() {
+		if c.Visible() && extra == nil {
 			revision++
 			entry := Change{Position: b.Mark.Position, Contribution: c.Key, Nodes: c.Nodes()}
 			a.set(a.newKey(spaceChange).u64(revision), entry.encode()...)
@@ -57,12 +71,18 @@ func (s *Store) Apply(ctx context.Context, b plan.Batch) error {
 			a.set(a.newKey(spaceEdits).u64(b.Stream[i].Sequence), edits...)
 		}
 	}
+	if extra != nil {
+		if err := extra(a); err != nil {
+			return err
+		}
+	}
 	if a.remote != nil {
 		a.writeCopies()
 	}
 	a.set(append(a.newKey(spaceMeta), metaMark[1:]...), key(nil).u64(b.Mark.Position).u64(b.Mark.Revision)...)
 	w := a.batch()
 	defer func() { _ = w.Close() }() // this only releases memory
+	editLogCopy(w, b.LogEdits)
 	// Remove old entries of the change log, a thousand at a time.
 	if keep := s.opts.KeepChanges; revision > keep && revision/1000 != s.mark.Revision/1000 {
 		_ = w.DeleteRange(inSpace(spaceChange), inSpace(spaceChange).u64(revision-keep), nil)

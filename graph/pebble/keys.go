@@ -30,7 +30,7 @@ import (
 //	y sequence                              → entry of the region's change stream
 //	d sequence                              → edits of that entry
 //
-// With a remote store the spaces n, c, e, h and q have other contents: see RemoteStore.
+// With a remote store the spaces n, c, e, h, j, q, r and u have other contents: see RemoteStore.
 const (
 	spaceMeta         = 'M'
 	spaceRecord       = 'c'
@@ -56,6 +56,9 @@ const (
 	spaceLists        = 'e'
 	spaceLocalEntry   = 'h'
 	spaceCopy         = 'q'
+	spaceUnnamed      = 'j'
+	spacePrivate      = 'r'
+	spaceLogCopy      = 'u'
 )
 
 const idLen = len(graph.ID{})

@@ -1,6 +1,7 @@
 package pebble
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,6 +40,8 @@ type Options struct {
 	Remote RemoteStore
 	// TopologyBytes limits the memory of the topology; a larger graph is read from its rows. Default: no limit.
 	TopologyBytes int64
+	// Import opens the store for Store.Import, which may have been interrupted before. It implies OnDisk.
+	Import bool
 }
 
 func (o *Options) defaults() {
@@ -54,6 +57,7 @@ func (o *Options) defaults() {
 	if o.KeepChanges == 0 {
 		o.KeepChanges = 1_000_000
 	}
+	o.OnDisk = o.OnDisk || o.Import
 	if o.FS == nil {
 		o.FS = vfs.Default
 	}
@@ -90,6 +94,12 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err := s.claimDir(dir); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
+	if o.Remote != nil {
+		err = s.attachRemote(ctx)
+	}
+	if err = cmp.Or(err, s.checkImport()); err != nil {
+		return nil, errors.Join(fmt.Errorf("open graph store in %s: %w", dir, err), db.Close())
+	}
 	filterLoaded := make(chan error, 1)
 	go func() { filterLoaded <- s.exists.load(db) }() // runs while the flows are read
 	if err := errors.Join(s.openFlows(ctx), <-filterLoaded); err != nil {
@@ -101,7 +111,11 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	return s, s.publish()
+	if err := s.publish(); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	s.startJournal()
+	return s, nil
 }
 
 // openFlows opens the remote store, if there is one, and loads the topology.
@@ -146,10 +160,15 @@ func (s *Store) claimDir(dir string) error {
 	if err != nil {
 		return err
 	}
+	if s.opts.Remote == nil {
+		if id, err := s.get(metaStoreID); err != nil || id != nil || s.isMarked() {
+			return errors.Join(err,
+				fmt.Errorf("graph store in %s has its large rows in NebulaGraph: open it with --store nebula://…", dir))
+		}
+	}
 	if format == nil {
 		b := s.db.NewBatch()
-		set(b, metaFormat, []byte(strconv.Itoa(graph.FormatVersion)))
-		set(b, metaRegion, []byte(s.opts.Region))
+		s.setIdentity(b)
 		if err := b.Commit(pebble.NoSync); err != nil {
 			return err
 		}
@@ -166,12 +185,12 @@ func (s *Store) claimDir(dir string) error {
 	if string(region) != s.opts.Region {
 		return fmt.Errorf("graph store in %s belongs to region %q, not %q", dir, region, s.opts.Region)
 	}
-	if s.opts.Remote == nil {
-		if id, err := s.get(metaStoreID); err != nil || id != nil {
-			return errors.Join(err,
-				fmt.Errorf("graph store in %s has its large rows in NebulaGraph: open it with --store nebula://…", dir))
-		}
-	}
 	s.mark, err = readMark(s.db)
 	return err
+}
+
+// setIdentity writes the format and the region.
+func (s *Store) setIdentity(b *pebble.Batch) {
+	set(b, metaFormat, []byte(strconv.Itoa(graph.FormatVersion)))
+	set(b, metaRegion, []byte(s.opts.Region))
 }

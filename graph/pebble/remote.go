@@ -18,6 +18,9 @@ import (
 //	e node              → which lists of flows the node has ever had (see listBit)
 //	h key               → the remote store's own entries (LocalEntry)
 //	q name              → copy of the name, its facts and columns (nameCopy)
+//	j node                nodes that had no name when something was observed of them
+//	r key               → private entries of a Journal
+//	u key               → copy of a key of the region's log, if there is a Journal
 //
 // Batches have consecutive ordinals. For each batch the store calls Prepare, Write and, after the local commit,
 // Committed, never concurrently. Rows that a batch writes are invisible until Committed; rows that it removes stay
@@ -48,6 +51,8 @@ type BatchInfo struct {
 	Names   []graph.Name
 	NameIDs []graph.ID
 	Records []RecordEdit
+	// Observations are imported, and count like those of the batch.
+	Observations []Observation
 }
 
 // A RecordEdit replaces the record of a contribution. OldHash and NewHash are hashes of its encoding, 0 for none.

@@ -33,19 +33,6 @@ func (w *remoteBatch) reset() {
 
 // openRemote opens the remote store with the contents of the local directory.
 func (s *Store) openRemote(ctx context.Context) error {
-	id, err := s.get(metaStoreID)
-	if err != nil {
-		return err
-	}
-	if id == nil {
-		if s.mark != (graph.Mark{}) {
-			return fmt.Errorf("it has a complete local graph, without a remote store")
-		}
-		id = []byte(newStoreID())
-		if err := s.db.Set(metaStoreID, id, pebble.Sync); err != nil {
-			return err
-		}
-	}
 	b, err := s.get(metaOrdinal)
 	if err != nil {
 		return err
@@ -58,7 +45,7 @@ func (s *Store) openRemote(ctx context.Context) error {
 	}
 	s.copyable = s.mark
 	s.applier.remote = &remoteBatch{lists: map[graph.ID]uint16{}}
-	return s.opts.Remote.Open(ctx, string(id), s.ordinal, s.localEntries())
+	return s.opts.Remote.Open(ctx, s.id, s.ordinal, s.localEntries())
 }
 
 // localEntries yields the entries of the remote store.
@@ -87,7 +74,7 @@ func (s *Store) commit(ctx context.Context, b *plan.Batch, w *pebble.Batch) erro
 	}
 	if len(before) > 0 {
 		first := s.db.NewBatch()
-		setLocalEntries(first, before)
+		setEntries(first, spaceLocalEntry, before)
 		if err := first.Commit(pebble.Sync); err != nil {
 			return err
 		}
@@ -96,9 +83,12 @@ func (s *Store) commit(ctx context.Context, b *plan.Batch, w *pebble.Batch) erro
 	if err != nil {
 		return err
 	}
-	setLocalEntries(w, with)
+	setEntries(w, spaceLocalEntry, with)
 	set(w, metaOrdinal, key(nil).u64(n))
 	set(w, metaCopies, key(nil).u64(n))
+	if err := s.commitJournal(ctx, w); err != nil {
+		return err
+	}
 	s.copying.Lock()
 	defer s.copying.Unlock()
 	s.copyable = graph.Mark{} // until it is known that the batch was committed
@@ -111,9 +101,9 @@ func (s *Store) commit(ctx context.Context, b *plan.Batch, w *pebble.Batch) erro
 	return nil
 }
 
-func setLocalEntries(w *pebble.Batch, entries []LocalEntry) {
+func setEntries(w *pebble.Batch, space byte, entries []LocalEntry) {
 	for _, n := range entries {
-		k := append(inSpace(spaceLocalEntry), n.Key...)
+		k := append(inSpace(space), n.Key...)
 		if n.Value == nil {
 			_ = w.Delete(k, nil)
 		} else {
@@ -225,8 +215,19 @@ func (a *applier) remoteName(n *graph.Name, id graph.ID) error {
 	return nil
 }
 
+// noteObserved lists a node with observations if it has no name, so that a dump finds it. A run that has not completed may report
+// such a node.
+func (a *applier) noteObserved(id graph.ID) {
+	if _, named := a.names[id]; !named && (id.IsColumn() || !a.exists.hasName(id)) {
+		a.set(a.newKey(spaceUnnamed).id(id))
+	}
+}
+
 // remoteRecord stores the hash of a contribution's record, and passes the record on to the remote store.
 func (a *applier) remoteRecord(t *plan.Refresh) error {
+	for i := range t.Observed {
+		a.noteObserved(t.Observed[i].Name.ID())
+	}
 	if t.Record == nil {
 		return nil
 	}

@@ -22,6 +22,9 @@
 //	remote.go       RemoteStore, the interface for rows that are stored elsewhere
 //	remote_*.go     writing, reading and listing them
 //	prefetch.go     reading remote rows of many nodes at once
+//	journal.go      Journal, a remote store from which the directory can be rebuilt
+//	logcopy.go      the copy of the log's state that a journal gets
+//	dump.go         a state without derived rows; import.go fills a store with it, chunk.go has its format
 package pebble
 
 import (
@@ -70,6 +73,9 @@ type Store struct {
 	db   *pebble.DB
 	dir  string
 	opts Options
+	// id identifies the directory if there is a remote store. stopJournal is nil unless that is a Journal.
+	id          string
+	stopJournal context.CancelFunc
 	// factsCache has the merged facts of nodes, for view.RowCache.
 	factsCache *ristretto.Cache[uint64, any]
 	reads      atomic.Uint64
@@ -298,6 +304,9 @@ func (s *Store) DiskBytes() uint64 { return s.db.Metrics().DiskSpaceUsage() }
 // Close makes everything durable, writes a checkpoint of the topology, and closes the store. All views must be closed
 // before.
 func (s *Store) Close() error {
+	if s.stopJournal != nil {
+		s.stopJournal()
+	}
 	s.background.Wait()
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -186,11 +186,7 @@ func (s *Store) writeCheckpoint(st *state) (err error) {
 	if err := fs.Rename(name+".new", name); err != nil {
 		return err
 	}
-	d, err := fs.OpenDir(s.dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
+	return syncDir(fs, s.dir)
 }
 
 // AllFlows implements topology.Rows.

@@ -90,6 +90,8 @@ type Batch struct {
 	Refreshes []Refresh
 	// Stream has the entries of the region's change stream that describe the changes, for stores that keep the stream.
 	Stream []StreamEntry
+	// LogEdits are the changes of what the log keeps beside its entries, for stores that have a copy of that.
+	LogEdits []graph.KeyEdit
 }
 
 // A StreamEntry is an entry of a region's change stream as stores keep it: opaque bytes under a sequence number that

@@ -60,15 +60,17 @@ func (r *execution) runAll(statements [][]clause) (t *table, err error) {
 }
 
 func (r *execution) runClause(c clause, in *table) (*table, error) {
+	if !r.session.god && needsGod(c) {
+		return nil, errorf(codeDenied, "PermissionError: No permission to write space.")
+	}
 	switch c := c.(type) {
 	case *useClause:
 		return nil, r.use(c)
 	case *killClause:
 		r.store.sessions.kill(c.session)
 		return nil, nil
-	case *killInSpaceClause:
-		r.store.sessions.killInSpace(c.space)
-		return nil, nil
+	case *createIndexClause:
+		return nil, r.createIndex(c)
 	case *createSpaceClause:
 		return nil, r.createSpace(c)
 	case *createClause:
@@ -97,6 +99,17 @@ func (r *execution) runClause(c clause, in *table) (*table, error) {
 		return r.order(c, in)
 	}
 	return nil, errorf(codeSyntax, "SyntaxError: not understood")
+}
+
+// needsGod reports whether a clause is refused to the ADMIN of a space.
+func needsGod(c clause) bool {
+	switch c := c.(type) {
+	case *killClause, *createSpaceClause:
+		return true
+	case *dropClause:
+		return c.kind == "SPACE"
+	}
+	return false
 }
 
 // space returns the space that the session uses. The caller must hold the store's lock.

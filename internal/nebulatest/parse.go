@@ -1,7 +1,6 @@
 package nebulatest
 
 import (
-	"regexp"
 	"strings"
 	"sync"
 
@@ -69,19 +68,10 @@ func (c *parseCache) parse(text string) (*parsedStatement, error) {
 	return p, nil
 }
 
-// killInSpace is the only statement with SHOW SESSIONS that the server knows.
-var killInSpace = regexp.MustCompile(`^SHOW SESSIONS \| YIELD \$-\.SessionId AS id WHERE \$-\.SpaceName == "([^"]*)" \| KILL SESSIONS \$-\.id$`)
-
-// A killInSpaceClause kills all sessions that use a space.
-type killInSpaceClause struct{ space string }
-
 // parse parses a text, or returns the error that graphd would return.
 func parse(text string) (*parsedStatement, error) {
 	if len(text) > maxText {
 		return nil, errorf(codeSyntax, "SyntaxError: Query is too large (%d > %d).", len(text), maxText)
-	}
-	if m := killInSpace.FindStringSubmatch(text); m != nil {
-		return &parsedStatement{statements: [][]clause{{&killInSpaceClause{m[1]}}}}, nil
 	}
 	p := &parser{lexer: lexer{text: text}, parsed: &parsedStatement{counted: true}}
 	p.advance()
@@ -293,25 +283,17 @@ func (p *parser) clause(piped bool) clause {
 	case "CREATE":
 		return p.create()
 	case "DROP":
-		p.expectWords("SPACE")
-		c := &dropClause{}
+		c := &dropClause{kind: p.schemaKind()}
 		if p.acceptWord("IF") {
 			p.expectWords("EXISTS")
 			c.ifExists = true
 		}
-		c.space = p.name()
+		c.name = p.name()
 		return c
 	case "ALTER":
 		return p.alter()
 	case "DESC", "DESCRIBE":
-		c := &descClause{kind: strings.ToUpper(p.token.text)}
-		switch {
-		case p.acceptWord("SPACE"), p.acceptWord("TAG"), p.acceptWord("EDGE"):
-		default:
-			_ = p.fail()
-		}
-		c.name = p.name()
-		return c
+		return &descClause{kind: p.schemaKind(), name: p.name()}
 	}
 	p.token.at = max(p.token.at-1, 0)
 	p.err = firstErr(p.err, errorf(codeSyntax, "SyntaxError: syntax error near `%s'", first))

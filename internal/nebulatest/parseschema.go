@@ -20,8 +20,8 @@ type (
 		columns     []column
 	}
 	dropClause struct {
-		space    string
-		ifExists bool
+		kind, name string
+		ifExists   bool
 	}
 	// An alterClause adds columns.
 	alterClause struct {
@@ -29,7 +29,9 @@ type (
 		name    string
 		columns []column
 	}
-	descClause struct{ kind, name string }
+	// A createIndexClause only checks its tag and column, since the server has no LOOKUP.
+	createIndexClause struct{ tag, column string }
+	descClause        struct{ kind, name string }
 )
 
 func (p *parser) create() clause {
@@ -43,10 +45,37 @@ func (p *parser) create() clause {
 	}
 	c := &createClause{edge: p.isWord("EDGE")}
 	p.advance()
+	if !c.edge && p.acceptWord("INDEX") {
+		return p.createIndex()
+	}
 	c.ifNotExists = p.ifNotExists()
 	c.name = p.name()
 	c.columns = p.columns()
 	return c
+}
+
+// createIndex parses IF NOT EXISTS name ON tag(column(length)).
+func (p *parser) createIndex() clause {
+	p.expectWords("IF", "NOT", "EXISTS")
+	p.name()
+	p.expectWords("ON")
+	c := &createIndexClause{tag: p.name()}
+	p.expectMark("(")
+	c.column = p.name()
+	p.expectMark("(")
+	p.int()
+	p.expectMark(")")
+	p.expectMark(")")
+	return c
+}
+
+// schemaKind parses SPACE, TAG or EDGE.
+func (p *parser) schemaKind() string {
+	kind := strings.ToUpper(p.token.text)
+	if !p.acceptWord("SPACE") && !p.acceptWord("TAG") && !p.acceptWord("EDGE") {
+		_ = p.fail()
+	}
+	return kind
 }
 
 func (p *parser) ifNotExists() bool {

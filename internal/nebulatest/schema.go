@@ -153,10 +153,38 @@ func (r *execution) createSpace(c *createSpaceClause) error {
 func (r *execution) drop(c *dropClause) error {
 	r.store.mu.Lock()
 	defer r.store.mu.Unlock()
-	if r.store.spaces[c.space] == nil && !c.ifExists {
-		return errorf(codeExecution, "Space not existed!")
+	if c.kind == "SPACE" {
+		if r.store.spaces[c.name] == nil && !c.ifExists {
+			return errorf(codeExecution, "Space not existed!")
+		}
+		delete(r.store.spaces, c.name)
+		return nil
 	}
-	delete(r.store.spaces, c.space)
+	sp, err := r.space()
+	if err != nil {
+		return err
+	}
+	schemas, _ := sp.schemas(c.kind == "EDGE")
+	if schemas[c.name] == nil && !c.ifExists {
+		return errorf(codeExecution, "Not existed!")
+	}
+	delete(schemas, c.name)
+	for i := range sp.partitions {
+		sp.partitions[i].dropSchema(c.name)
+	}
+	return nil
+}
+
+func (r *execution) createIndex(c *createIndexClause) error {
+	r.store.mu.RLock()
+	defer r.store.mu.RUnlock()
+	sp, err := r.space()
+	if err != nil {
+		return err
+	}
+	if tag := sp.tags[c.tag]; tag == nil || !slices.ContainsFunc(tag.columns, func(have column) bool { return have.name == c.column }) {
+		return errorf(codeExecution, "Key not existed!")
+	}
 	return nil
 }
 

@@ -11,6 +11,7 @@
 //	value.go    values and their wire format
 //	schema.go   spaces, tags and edge types, and the delay until they are known
 //	store.go    partitions: a vertex is one record, an edge is two
+//	power.go    losing the last writes, as in a power cut
 //	execute.go, write.go, read.go  execution of clauses
 //
 // It also has the properties of the real server that cause trouble: a failed INSERT is stored in part, an edge may
@@ -20,6 +21,7 @@ package nebulatest
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -38,6 +40,10 @@ type Options struct {
 	Address string
 	// Password is that of root. If it is empty, any password is accepted.
 	Password string
+	// Admin, unless empty, is a further user with this password, who has the role ADMIN in all spaces.
+	Admin string
+	// TLS, unless nil, is required of clients.
+	TLS *tls.Config
 	// Heartbeat is the number of statements after which graphd knows of a change of the schema. storaged takes as many
 	// again, and the partitions of a new space then elect their leaders one by one.
 	Heartbeat int
@@ -78,6 +84,7 @@ type sessions struct {
 // A session is the state of a client's session.
 type session struct {
 	server *Server
+	god    bool
 	mu     sync.Mutex // guards space
 	space  string
 }
@@ -169,6 +176,9 @@ func (s *Server) accept(listener net.Listener) {
 		if err != nil {
 			return
 		}
+		if s.opts.TLS != nil {
+			nc = tls.Server(nc, s.opts.TLS)
+		}
 		c := &conn{Conn: nc}
 		s.mu.Lock()
 		if s.listener != listener {
@@ -225,10 +235,11 @@ func (h *handler) Authenticate(_ context.Context, user, password []byte) (*graph
 	refuse := func(code nebula.ErrorCode, message string) (*graph.AuthResponse, error) {
 		return &graph.AuthResponse{ErrorCode: code, ErrorMsg: []byte(message)}, nil
 	}
+	known := string(user) == "root" || s.opts.Admin != "" && string(user) == s.opts.Admin
 	switch {
-	case s.opts.Password == "" && string(user) != "root":
+	case s.opts.Password == "" && !known:
 		return refuse(nebula.ErrorCode_E_SESSION_INVALID, "Create session failed: User not existed!")
-	case s.opts.Password != "" && string(user) != "root":
+	case s.opts.Password != "" && !known:
 		return refuse(nebula.ErrorCode_E_BAD_USERNAME_PASSWORD, "User not exist")
 	case s.opts.Password != "" && string(password) != s.opts.Password:
 		return refuse(nebula.ErrorCode_E_BAD_USERNAME_PASSWORD, "Invalid password")
@@ -243,7 +254,7 @@ func (h *handler) Authenticate(_ context.Context, user, password []byte) (*graph
 	}
 	all.lastID++
 	id, offset := all.lastID, int32(0)
-	all.byID[id] = &session{server: s}
+	all.byID[id] = &session{server: s, god: string(user) == "root"}
 	return &graph.AuthResponse{ErrorCode: nebula.ErrorCode_SUCCEEDED, SessionID: &id, TimeZoneOffsetSeconds: &offset,
 		TimeZoneName: []byte("UTC")}, nil
 }
@@ -258,16 +269,6 @@ func (s *sessions) kill(id int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.byID, id)
-}
-
-func (s *sessions) killInSpace(space string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for id, session := range s.byID {
-		if session.currentSpace() == space {
-			delete(s.byID, id)
-		}
-	}
 }
 
 func (s *sessions) get(id int64) *session {

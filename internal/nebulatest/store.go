@@ -1,6 +1,8 @@
 package nebulatest
 
 import (
+	"encoding/binary"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -39,6 +41,14 @@ type record struct {
 func (p *partition) init() {
 	p.vertices = map[recordKey][]value{}
 	p.out, p.in = map[recordKey][]record{}, map[recordKey][]record{}
+}
+
+// dropSchema deletes the records of a tag or an edge type.
+func (p *partition) dropSchema(name string) {
+	maps.DeleteFunc(p.vertices, func(k recordKey, _ []value) bool { return k.schema == name })
+	for _, records := range [...]map[recordKey][]record{p.out, p.in} {
+		maps.DeleteFunc(records, func(k recordKey, _ []record) bool { return k.schema == name })
+	}
 }
 
 func compareRecords(a, b record) int {
@@ -80,8 +90,11 @@ func deleteRecord(records map[recordKey][]record, k recordKey, r record) {
 	records[k] = slices.Delete(list, at, at+1)
 }
 
-// partitionOf returns the partition of a vertex.
+// partitionOf returns the partition of a vertex. For IDs of eight bytes it is the same as in NebulaGraph.
 func (sp *space) partitionOf(vid string) int {
+	if len(vid) == 8 {
+		return int(binary.LittleEndian.Uint64([]byte(vid)) % uint64(len(sp.partitions)))
+	}
 	return int(xxhash.Sum64String(vid) % uint64(len(sp.partitions)))
 }
 

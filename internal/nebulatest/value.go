@@ -128,6 +128,7 @@ const (
 	codeExecution = int(nebula.ErrorCode_E_EXECUTION_ERROR)
 	codeEmpty     = int(nebula.ErrorCode_E_STATEMENT_EMPTY)
 	codeSemantic  = int(nebula.ErrorCode_E_SEMANTIC_ERROR)
+	codeDenied    = int(nebula.ErrorCode_E_BAD_PERMISSION)
 )
 
 // reply encodes a result or an error.

@@ -1,0 +1,120 @@
+package nebula
+
+import (
+	"bytes"
+	"context"
+	"encoding/gob"
+	"fmt"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/pebble"
+)
+
+// Private entries of the directory. The key of a redo entry continues with an ordinal; its value is the time, followed by the
+// batch's statements.
+const (
+	privateJournal = "J"
+	privateRedo    = "R"
+)
+
+// maxRedoBytes limits the size of the redo log, which is more than a minute of writing at full speed.
+const maxRedoBytes = 256 << 20
+
+// A redoLog lists the last batches, whose statements the directory keeps. NebulaGraph does not sync its disk by default, and
+// loses the last seconds of writes in a power cut. The region's own log cannot repair that: each partition goes back to a batch
+// of its own, and the others have deleted rows that planning from there would need. A redoLog is not modified.
+type redoLog struct {
+	batches []redoBatch // consecutive
+	bytes   int
+	// notBefore is when a repair may begin again: a statement of an earlier one may still take effect until then.
+	notBefore time.Time
+}
+
+type redoBatch struct {
+	ordinal uint64
+	at      int64 // in nanoseconds since 1970
+	bytes   int
+}
+
+func redoKey(ordinal uint64) []byte { return append([]byte(privateRedo), toBytes(ordinal)...) }
+
+// with returns the log after a batch, and the entries that store it. Batches are dropped that are older than keep.
+func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, keep time.Duration) (redoLog, []pebble.LocalEntry, error) {
+	var encoded bytes.Buffer
+	if err := gob.NewEncoder(&encoded).Encode(statements); err != nil {
+		return r, nil, err
+	}
+	value := append(toBytes(uint64(now.UnixNano())), compress(encoded.Bytes())...)
+	entries := []pebble.LocalEntry{{Key: redoKey(ordinal), Value: value}}
+	for len(r.batches) > 0 && (r.bytes > maxRedoBytes || r.batches[0].at < now.Add(-keep).UnixNano()) {
+		entries = append(entries, pebble.LocalEntry{Key: redoKey(r.batches[0].ordinal)})
+		r.bytes, r.batches = r.bytes-r.batches[0].bytes, r.batches[1:]
+	}
+	// This may overwrite what a failed attempt has appended, which nothing refers to.
+	r.bytes, r.batches = r.bytes+len(value), append(r.batches, redoBatch{ordinal, now.UnixNano(), len(value)})
+	return r, entries, nil
+}
+
+// loadPrivate reads the private entries of the directory.
+func (e *engine) loadPrivate() error {
+	for n, err := range e.dir.Private([]byte(privateJournal), nil) {
+		if err == nil {
+			e.journal, err = parseJournal(string(n.Value))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for n, err := range e.dir.Private([]byte(privateRedo), nil) {
+		if err != nil {
+			return err
+		}
+		if len(n.Key) != 8 || len(n.Value) < 8 {
+			return fmt.Errorf("entry of the redo log: %w", graph.ErrFormat)
+		}
+		e.redo.batches = append(e.redo.batches, redoBatch{fromBytes(n.Key), int64(fromBytes(n.Value)), len(n.Value)})
+		e.redo.bytes += len(n.Value)
+	}
+	return nil
+}
+
+// repair sends the statements of all batches again that a partition may have lost. They go to all partitions, in order, which
+// leaves those that have lost nothing as they were. Nothing must be read meanwhile.
+func (e *engine) repair(ctx context.Context, s *survey) error {
+	// The partition's last batch is included if possible, as it may have only that of a failed attempt.
+	from := uint64(s.oldest().batch)
+	if !slices.ContainsFunc(e.redo.batches, func(b redoBatch) bool { return b.ordinal <= min(from+1, e.last) }) {
+		return fmt.Errorf("the space is older than the region's directory: a partition has batch %d, the directory batch %d, and "+
+			"the batches between are too old to be written again. If the whole space was restored from a snapshot, start on an "+
+			"empty directory with --take-over; otherwise restore a backup into a new space", from, e.last)
+	}
+	if time.Now().Before(e.redo.notBefore) {
+		return finalError{fmt.Errorf("%w; the repair was interrupted, and continues at %s", errLost, e.redo.notBefore.Format(time.RFC3339))}
+	}
+	e.opts.Log.Warn("NebulaGraph has lost recent writes; writing them again. Set wal_sync at storaged to prevent that",
+		"region", e.opts.Region, "has", from, "needs", e.last)
+	for n, err := range e.dir.Private([]byte(privateRedo), toBytes(from)) {
+		if err != nil {
+			return err
+		}
+		encoded, err := decompress(n.Value[8:])
+		if err != nil {
+			return err
+		}
+		var statements []statement
+		if err := gob.NewDecoder(bytes.NewReader(encoded)).Decode(&statements); err != nil {
+			return fmt.Errorf("batch %d of the redo log: %w: %w", fromBytes(n.Key), err, graph.ErrFormat)
+		}
+		if err := e.pool.sendOnce(ctx, statements...); err != nil {
+			if uncertain(err) { // a late deletion could remove a row that a later batch has written again
+				e.redo.notBefore = time.Now().Add(e.opts.settleTime)
+			}
+			return err
+		}
+	}
+	e.checkpointDue.Store(true) // checkpoints are not in the redo log
+	e.opts.Log.Info("the space in NebulaGraph is repaired", "region", e.opts.Region)
+	return nil
+}
