@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"math"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -18,12 +17,16 @@ import (
 // edges between resolved nodes. The engine never reads it for an answer, and it follows the batches in the background.
 //
 // It is updated in rounds. A round takes the nodes from the change log, and for each of them compares what the newest view has
-// with what is stored. So a round can be repeated, and repairs whatever an interrupted one has left.
+// with what is stored. So a round can be repeated. That does not find all that a failure or a power cut can leave, such as one
+// of the two records of an edge. Statements therefore go to a redo log first, which is replayed after either.
 type model struct {
 	revision atomic.Uint64
-	// known is set if revision is the stored one, and failures was pool.failures then. They are used by updateModel only.
+	// known is set if revision is the stored one, and failures was pool.failures then. These and the rest are used by
+	// updateModel only.
 	known    bool
 	failures uint64
+	redo     redoLog
+	written  uint64 // ordinal of the last entry of redo
 }
 
 // Indexes in modelTables.
@@ -41,7 +44,8 @@ const (
 )
 
 // modelTables are the tags and the edge types of the model; docs/nebulagraph.md explains them. The last one has, at each anchor,
-// the revision up to which the partition has all changes, and whether a round has been begun since.
+// the revision up to which the partition has all changes, the last entry of the redo log then, and whether a round has been
+// begun since.
 var modelTables = []table{
 	{"data_store", false, append(texts("namespace", "name", "type", "platform", "owners", "aliases"), column{"deleted", "bool"})},
 	{"column", false, texts("namespace", "data_store", "name", "type")},
@@ -52,7 +56,7 @@ var modelTables = []table{
 	{"read_by", true, texts("origin")},
 	{"writes", true, texts("origin")},
 	{"precedes", true, texts("origin")},
-	{"internal_model_progress", true, []column{{"revision", "int64"}, {"begun", "bool"}}},
+	{"internal_model_progress", true, []column{{"revision", "int64"}, {"redo", "int64"}, {"begun", "bool"}}},
 }
 
 // indexedTags are the tags whose vertices can be found by name.
@@ -83,26 +87,26 @@ func (e *engine) updateModel(ctx context.Context, s *pebble.Store) error {
 		return err
 	}
 	m.known = false
-	from, clean, err := e.readModelProgress(ctx)
+	from, err := e.readModelProgress(ctx)
 	if err != nil {
 		return err
 	}
-	if from > mark.Revision { // the model has changes that a takeover has undone
-		from, clean = 0, false
+	if from.revision > mark.Revision { // the model has changes that a takeover has undone
+		from.revision, from.begun = 0, true
 	}
-	m.revision.Store(from)
-	if from < mark.Revision || !clean {
-		if err := e.writeModelProgress(ctx, from, true); err != nil {
+	m.revision.Store(from.revision)
+	if from.revision < mark.Revision || from.begun {
+		if err := e.beginRound(ctx, from); err != nil {
 			return err
 		}
-		to, err := e.runRound(ctx, s, from, mark.Revision, !clean)
+		to, err := e.runRound(ctx, s, from.revision, mark.Revision, from.begun)
 		if err != nil {
 			return err
 		}
 		if e.pool.failures.Load() != failures {
 			return nil // storaged may have restarted, and lost a part of the round
 		}
-		if err := e.writeModelProgress(ctx, to, false); err != nil {
+		if err := e.writeModelProgress(ctx, modelProgress{revision: to, redo: m.written}); err != nil {
 			return err
 		}
 		m.revision.Store(to)
@@ -111,34 +115,73 @@ func (e *engine) updateModel(ctx context.Context, s *pebble.Store) error {
 	return nil
 }
 
-// readModelProgress returns the revision that all partitions have. clean is set if none has anything beyond it.
-func (e *engine) readModelProgress(ctx context.Context) (revision uint64, clean bool, err error) {
-	rs, err := e.read(ctx, modelTables[modelProgressEdge].probe(e.pool.anchors), nil)
-	if err != nil {
-		return 0, false, err
-	}
-	rows := rs.GetRows()
-	if len(rows) < len(e.pool.anchors) {
-		return 0, len(rows) == 0, nil
-	}
-	revision, clean = math.MaxUint64, true
-	for _, row := range rows {
-		revision = min(revision, uint64(row.Values[3].GetIVal()))
-		clean = clean && !row.Values[4].GetBVal() && row.Values[3].GetIVal() == rows[0].Values[3].GetIVal()
-	}
-	return revision, clean, nil
+// A modelProgress is a row of the last of modelTables.
+type modelProgress struct {
+	revision, redo uint64
+	begun          bool
 }
 
-func (e *engine) writeModelProgress(ctx context.Context, revision uint64, begun bool) error {
+// readModelProgress returns what all partitions have. A round counts as begun if they differ.
+func (e *engine) readModelProgress(ctx context.Context) (least modelProgress, err error) {
+	rs, err := e.read(ctx, modelTables[modelProgressEdge].probe(e.pool.anchors), nil)
+	if err != nil {
+		return least, err
+	}
+	all := make([]modelProgress, len(e.pool.anchors)) // the zero value stays for a partition without a row
+	for i, row := range rs.GetRows()[:min(len(all), len(rs.GetRows()))] {
+		all[i] = modelProgress{uint64(row.Values[3].GetIVal()), uint64(row.Values[4].GetIVal()), row.Values[5].GetBVal()}
+	}
+	least = all[0]
+	for _, p := range all {
+		least = modelProgress{min(least.revision, p.revision), min(least.redo, p.redo), least.begun || p != all[0]}
+		e.model.written = max(e.model.written, p.redo)
+	}
+	return least, nil
+}
+
+func (e *engine) writeModelProgress(ctx context.Context, p modelProgress) error {
 	var w statementWriter
 	for _, anchor := range e.pool.anchors {
-		w.row(modelInsertHeads[modelProgressEdge], edgeText(anchor, anchor, 0), number(int64(revision)), boolean(begun))
+		w.row(modelInsertHeads[modelProgressEdge], edgeText(anchor, anchor, 0), number(int64(p.revision)), number(int64(p.redo)), boolean(p.begun))
 	}
 	return e.pool.sendOnce(ctx, w.statements()...)
 }
 
+// beginRound records that a round begins, and writes again what partitions may lack of earlier ones.
+func (e *engine) beginRound(ctx context.Context, from modelProgress) error {
+	m := &e.model
+	if m.redo.prefix == "" {
+		var redo redoLog
+		if err := redo.load(e.dir, privateModelRedo); err != nil {
+			return err
+		}
+		if m.redo = redo; len(redo.batches) > 0 {
+			m.written = max(m.written, redo.batches[len(redo.batches)-1].ordinal)
+		}
+	}
+	if err := e.writeModelProgress(ctx, modelProgress{from.revision, from.redo, true}); err != nil {
+		return err
+	}
+	return e.replay(ctx, privateModelRedo, from.redo+1)
+}
+
+// writeModel stores statements in the redo log, and sends them.
+func (e *engine) writeModel(ctx context.Context, statements []statement) error {
+	m := &e.model
+	redo, entries, err := m.redo.with(m.written+1, statements, time.Now(), e.opts.redoTime)
+	if err == nil {
+		err = e.dir.SetPrivate(entries)
+	}
+	if err != nil {
+		return err
+	}
+	m.redo = redo
+	m.written++
+	return e.pool.sendOnce(ctx, statements...)
+}
+
 // runRound updates the nodes that have changed after a revision, up to about another one, and returns the revision that it has
-// reached. With distrust it assumes that rows may be half written.
+// reached. With distrust it assumes that an earlier round has written any part of that, as the redo log may be gone.
 func (e *engine) runRound(ctx context.Context, s *pebble.Store, from, to uint64, distrust bool) (reached uint64, err error) {
 	changed := map[graph.ID]bool{}
 	reached = from

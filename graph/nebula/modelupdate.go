@@ -136,7 +136,7 @@ func (u *modelUpdate) update(ctx context.Context, ids []graph.ID, allTargets boo
 		}
 		delete(u.leaving, id)
 	}
-	return affected, u.e.pool.sendOnce(ctx, u.statements(existing)...)
+	return affected, u.e.writeModel(ctx, u.statements(existing))
 }
 
 // wantEdges collects the edges that enter nodes and their columns.

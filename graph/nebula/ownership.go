@@ -14,6 +14,10 @@ import (
 // ErrFenced means that another process has taken the space over.
 var ErrFenced = fmt.Errorf("%w: another process has taken over the space in NebulaGraph", graph.ErrUnavailable)
 
+// ErrInUse means that an empty directory meets the space of another one, without Options.TakeOver.
+var ErrInUse = errors.New("it is in use, but the region's directory is empty. If the region's former directory is lost, " +
+	"start with --take-over, which rebuilds it from the space and stops any process that still writes there")
+
 // Attach implements pebble.Journal. It makes this process the only writer of the space, and rebuilds the directory if that takes
 // the place of another one. A process that is refused has written nothing, and disturbs no other.
 func (e *engine) Attach(ctx context.Context, d pebble.Directory) error {
@@ -70,8 +74,7 @@ func (e *engine) admit(s *survey) (rebuild bool, err error) {
 		rebuild = true
 	case owner.folder == d.ID:
 	case d.Empty:
-		return false, errors.New("it is in use, but the region's directory is empty. If the region's former directory is lost, " +
-			"start with --take-over, which rebuilds it from the space and stops any process that still writes there")
+		return false, ErrInUse
 	default:
 		return false, errors.New("it belongs to another directory, which may have taken it over. " +
 			"To take it back, start on an empty directory with --take-over")
@@ -233,7 +236,7 @@ func (e *engine) rebuild(ctx context.Context, at progress) (err error) {
 	if e.journal, err = parseJournal(at.journal); err != nil {
 		return err
 	}
-	e.redo = redoLog{}
+	e.redo = redoLog{prefix: privateRedo}
 	e.opts.Log.Info("rebuilding the region's directory from NebulaGraph", "region", e.opts.Region, "batch", at.batch)
 	err = e.dir.Rebuild(e.readJournal(ctx), pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(e.journal.String())})
 	if err != nil {

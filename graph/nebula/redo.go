@@ -12,11 +12,12 @@ import (
 	"headwater/graph/pebble"
 )
 
-// Private entries of the directory. The key of a redo entry continues with an ordinal; its value is the time, followed by the
-// batch's statements.
+// Private entries of the directory. There is a redo log for batches, and one for the steps of the model. The key of an entry
+// continues with an ordinal; its value is the time, followed by the statements.
 const (
-	privateJournal = "J"
-	privateRedo    = "R"
+	privateJournal   = "J"
+	privateRedo      = "R"
+	privateModelRedo = "M"
 )
 
 // maxRedoBytes limits the size of the redo log, which is more than a minute of writing at full speed.
@@ -26,6 +27,7 @@ const maxRedoBytes = 256 << 20
 // loses the last seconds of writes in a power cut. The region's own log cannot repair that: each partition goes back to a batch
 // of its own, and the others have deleted rows that planning from there would need. A redoLog is not modified.
 type redoLog struct {
+	prefix  string
 	batches []redoBatch // consecutive
 	bytes   int
 	// notBefore is when a repair may begin again: a statement of an earlier one may still take effect until then.
@@ -38,7 +40,7 @@ type redoBatch struct {
 	bytes   int
 }
 
-func redoKey(ordinal uint64) []byte { return append([]byte(privateRedo), toBytes(ordinal)...) }
+func (r *redoLog) key(ordinal uint64) []byte { return append([]byte(r.prefix), toBytes(ordinal)...) }
 
 // with returns the log after a batch, and the entries that store it. Batches are dropped that are older than keep.
 func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, keep time.Duration) (redoLog, []pebble.LocalEntry, error) {
@@ -47,9 +49,9 @@ func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, kee
 		return r, nil, err
 	}
 	value := append(toBytes(uint64(now.UnixNano())), compress(encoded.Bytes())...)
-	entries := []pebble.LocalEntry{{Key: redoKey(ordinal), Value: value}}
+	entries := []pebble.LocalEntry{{Key: r.key(ordinal), Value: value}}
 	for len(r.batches) > 0 && (r.bytes > maxRedoBytes || r.batches[0].at < now.Add(-keep).UnixNano()) {
-		entries = append(entries, pebble.LocalEntry{Key: redoKey(r.batches[0].ordinal)})
+		entries = append(entries, pebble.LocalEntry{Key: r.key(r.batches[0].ordinal)})
 		r.bytes, r.batches = r.bytes-r.batches[0].bytes, r.batches[1:]
 	}
 	// This may overwrite what a failed attempt has appended, which nothing refers to.
@@ -67,15 +69,42 @@ func (e *engine) loadPrivate() error {
 			return err
 		}
 	}
-	for n, err := range e.dir.Private([]byte(privateRedo), nil) {
+	return e.redo.load(e.dir, privateRedo)
+}
+
+// load reads which batches the directory has under a prefix.
+func (r *redoLog) load(dir pebble.Directory, prefix string) error {
+	*r = redoLog{prefix: prefix}
+	for n, err := range dir.Private([]byte(prefix), nil) {
 		if err != nil {
 			return err
 		}
 		if len(n.Key) != 8 || len(n.Value) < 8 {
 			return fmt.Errorf("entry of the redo log: %w", graph.ErrFormat)
 		}
-		e.redo.batches = append(e.redo.batches, redoBatch{fromBytes(n.Key), int64(fromBytes(n.Value)), len(n.Value)})
-		e.redo.bytes += len(n.Value)
+		r.batches = append(r.batches, redoBatch{fromBytes(n.Key), int64(fromBytes(n.Value)), len(n.Value)})
+		r.bytes += len(n.Value)
+	}
+	return nil
+}
+
+// replay sends the statements of a redo log from an ordinal on, in order, until one fails.
+func (e *engine) replay(ctx context.Context, prefix string, from uint64) error {
+	for n, err := range e.dir.Private([]byte(prefix), toBytes(from)) {
+		if err != nil {
+			return err
+		}
+		encoded, err := decompress(n.Value[8:])
+		if err != nil {
+			return err
+		}
+		var statements []statement
+		if err := gob.NewDecoder(bytes.NewReader(encoded)).Decode(&statements); err != nil {
+			return fmt.Errorf("entry %d of the redo log: %w: %w", fromBytes(n.Key), err, graph.ErrFormat)
+		}
+		if err := e.pool.sendOnce(ctx, statements...); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -95,24 +124,11 @@ func (e *engine) repair(ctx context.Context, s *survey) error {
 	}
 	e.opts.Log.Warn("NebulaGraph has lost recent writes; writing them again. Set wal_sync at storaged to prevent that",
 		"region", e.opts.Region, "has", from, "needs", e.last)
-	for n, err := range e.dir.Private([]byte(privateRedo), toBytes(from)) {
-		if err != nil {
-			return err
+	if err := e.replay(ctx, privateRedo, from); err != nil {
+		if uncertain(err) { // a late deletion could remove a row that a later batch has written again
+			e.redo.notBefore = time.Now().Add(e.opts.settleTime)
 		}
-		encoded, err := decompress(n.Value[8:])
-		if err != nil {
-			return err
-		}
-		var statements []statement
-		if err := gob.NewDecoder(bytes.NewReader(encoded)).Decode(&statements); err != nil {
-			return fmt.Errorf("batch %d of the redo log: %w: %w", fromBytes(n.Key), err, graph.ErrFormat)
-		}
-		if err := e.pool.sendOnce(ctx, statements...); err != nil {
-			if uncertain(err) { // a late deletion could remove a row that a later batch has written again
-				e.redo.notBefore = time.Now().Add(e.opts.settleTime)
-			}
-			return err
-		}
+		return err
 	}
 	e.checkpointDue.Store(true) // checkpoints are not in the redo log
 	e.opts.Log.Info("the space in NebulaGraph is repaired", "region", e.opts.Region)

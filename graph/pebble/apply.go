@@ -56,7 +56,7 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 		}
 		if c.Visible() && extra == nil {
 			revision++
-			entry := Change{Position: b.Mark.Position, Contribution: c.Key, Nodes: c.Nodes()}
+			entry := Change{Position: b.Mark.Position, Contribution: c.Key, Nodes: changedNodes(c)}
 			a.set(a.newKey(spaceChange).u64(revision), entry.encode()...)
 		}
 	}

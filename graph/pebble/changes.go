@@ -5,10 +5,12 @@ import (
 	"encoding/binary"
 	"fmt"
 	"iter"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 )
 
 // A Change says which contribution made a revision, and which nodes it may have changed.
@@ -33,6 +35,17 @@ func (s *Store) Changes(ctx context.Context, after uint64) iter.Seq2[Change, err
 			yield(Change{}, err)
 		}
 	}
+}
+
+// changedNodes is c.Nodes with those that only history mentions, which may have begun or ceased to exist.
+func changedNodes(c *plan.Change) []graph.ID {
+	nodes := c.Nodes()
+	for _, e := range c.Index {
+		if at, ok := slices.BinarySearchFunc(nodes, e.Node, graph.ID.Compare); !ok {
+			nodes = slices.Insert(nodes, at, e.Node)
+		}
+	}
+	return nodes
 }
 
 func (c *Change) encode() []byte {

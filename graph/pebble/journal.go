@@ -81,6 +81,13 @@ func (d Directory) Private(prefix, from []byte) iter.Seq2[LocalEntry, error] {
 	}
 }
 
+// SetPrivate durably changes private entries apart from a batch.
+func (d Directory) SetPrivate(entries []LocalEntry) error {
+	b := d.s.db.NewBatch()
+	setEntries(b, spacePrivate, entries)
+	return b.Commit(pebble.Sync)
+}
+
 // Checkpoint calls emit with chunks that have all journaled rows of the newest state. It returns the value that a private entry
 // had in this state.
 func (d Directory) Checkpoint(private []byte, emit func(chunk []byte) error) (value []byte, err error) {

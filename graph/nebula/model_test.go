@@ -1,0 +1,106 @@
+package nebula
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"headwater/graph"
+	"headwater/internal/graphtest"
+	"headwater/internal/longtest"
+	"headwater/internal/nebulatest"
+)
+
+// modelRows returns all rows of the model, once it is current.
+func (p *testStore) modelRows(t *testing.T) (rows []string) {
+	t.Helper()
+	mark, err := p.store.Applied(t.Context())
+	must(t, err)
+	waitFor(t, "the model", func() bool {
+		must(t, p.store.e.updateModel(t.Context(), p.store.Store))
+		return p.store.e.model.known && p.store.ModelRevision() == mark.Revision
+	})
+	for _, table := range modelTables[:modelProgressEdge] {
+		for _, row := range p.server.Rows(p.opts.Space, table.name) {
+			rows = append(rows, table.name+" "+row)
+		}
+	}
+	return rows
+}
+
+func TestModelRows(t *testing.T) {
+	p := openOnFakeServer(t, modes["topology"], func(*Options) {})
+	d := jobDelta(0, "s3 \"in\"\n")
+	in, out := d.Content.Reads[0].Name, &d.Content.Writes[0]
+	table, next := in, d.Subject
+	table.Name, next.Name = "in", "next"
+	d.Content.Reads[0].Aliases = []graph.Alias{{From: in, To: table}}
+	d.Content.Processes = []graph.ProcessFlow{{From: d.Subject, To: next, Kinds: graph.Control}}
+	out.Facts = graph.Facts{Kind: "VIEW", Owners: []string{"ann", "bob"}, Columns: []graph.Field{{Path: "total", Type: "int", Ordinal: 1}}}
+	out.Lineage = &graph.Lineage{Columns: []graph.ColumnLineage{{Column: "total", Inputs: []graph.Source{{Name: in.Of("price"), Kinds: graph.Aggregation}}}}}
+	graphtest.Feed(t, p.store, d)
+
+	names := strings.NewReplacer(modelVID(table.Of("price").ID()), "PRICE", modelVID(out.Name.Of("total").ID()), "TOTAL",
+		table.ID().String(), "IN", out.Name.ID().String(), "OUT", d.Subject.ID().String(), "JOB", next.ID().String(), "NEXT")
+	got := strings.Split(names.Replace(strings.Join(p.modelRows(t), "\n")), "\n")
+	slices.Sort(got)
+	want := []string{
+		`column PRICE "ns" "in" "price" ""`,
+		`column TOTAL "ns" "out" "total" "int"`,
+		`column_feeds PRICE->TOTAL "job" "AGGREGATION"`,
+		`data_store IN "ns" "in" "TABLE" "" "" "ns s3 \"in\"\n" 0`,
+		`data_store OUT "ns" "out" "VIEW" "" "ann, bob" "" 0`,
+		`feeds IN->OUT "job" "AGGREGATION" 0`,
+		`has_column IN->PRICE 0`,
+		`has_column OUT->TOTAL 1`,
+		`precedes JOB->NEXT "openlineage"`,
+		`process JOB "ns" "job" "" "" 0`,
+		`process NEXT "ns" "next" "" "" 0`,
+		`read_by IN->JOB "openlineage"`,
+		`writes JOB->OUT "openlineage"`,
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+// A model that has followed a history, through failures and power cuts, equals one that is written at once.
+func TestModelFollowsChanges(t *testing.T) {
+	for seed := range uint64(longtest.Size(24, 6)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			m := modes[[]string{"topology", "cache"}[seed%2]]
+			p, h := openOnFakeServer(t, m, func(*Options) {}), graphtest.NewHistory(seed)
+			for round := range 40 {
+				cut := p.server.Sync(p.opts.Space)
+				feed(t, h, p.store, 1+h.IntN(2))
+				switch h.IntN(4) {
+				case 0:
+					failNext(p.server, "INSERT VERTEX data_store", nebulatest.PartialWrite)
+					_ = p.store.e.updateModel(t.Context(), p.store.Store) // it fails if there is anything to write
+					p.server.SetFaults(nil)
+				case 1:
+					p.modelRows(t)
+					cut(func(i int) bool { return i%2 == round%2 })
+					p.Reopen(t, 0)
+				default:
+					p.modelRows(t)
+				}
+				if round%10 < 9 {
+					continue
+				}
+				fresh := openOnFakeServer(t, m, func(o *Options) { o.Local.Import = true })
+				importFrom(t, fresh.store.Store, p.store.Store)
+				got, want := p.modelRows(t), fresh.modelRows(t)
+				if !slices.Equal(got, want) {
+					t.Fatalf("round %d: too many:\n%s\nmissing:\n%s", round, without(got, want), without(want, got))
+				}
+			}
+		})
+	}
+}
+
+func without(all, others []string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(others, s) }), "\n")
+}
