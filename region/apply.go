@@ -272,7 +272,8 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 			cursor = entry.Cursor()
 		}
 	}
-	return b, cursor, planned - len(b.Changes), nil
+	b.LogEdits, err = n.log.Edits(w.mark.Position+1, b.Mark.Position)
+	return b, cursor, planned - len(b.Changes), err
 }
 
 // planOne plans a delta and the lineage derived from it, and calls planned with the results.

@@ -19,7 +19,7 @@ type syncer interface {
 // costs more than such writes.
 func (n *Node) trimPeriodically(stop <-chan struct{}) {
 	synced := time.Now()
-	var cutLog, cutStream error // the last results
+	var cutLog, cutStream, flushed error // the last results
 	report := func(what string, before, err error) error {
 		if err != nil && before == nil {
 			n.options.Log.Error(what+" failed; trying again", "region", n.options.Region, "err", err)
@@ -40,6 +40,7 @@ func (n *Node) trimPeriodically(stop <-chan struct{}) {
 			cutLog = report("cutting the log", cutLog, err)
 		}
 		cutStream = report("cutting the change stream", cutStream, n.trimStream(time.Now()))
+		flushed = report("appending to the log", flushed, n.flushLogEdits())
 	}
 }
 

@@ -49,7 +49,7 @@ func parseDeadID(id string) (offset uint64, index uint32, err error) {
 
 // AddDeadLetter durably stores a dead letter. Its ID follows from Offset and Index, so storing it again has no effect.
 func (l *Log) AddDeadLetter(d DeadLetter) error {
-	return l.set(deadKey(d.Offset, d.Index), d.encode())
+	return l.setRecord(d.Offset, deadKey(d.Offset, d.Index), d.encode())
 }
 
 // undecodedFormat is the first byte of dead letters that are messages; others begin with graph.FormatVersion.
@@ -177,5 +177,11 @@ func (l *Log) DeleteDeadLetter(id string) error {
 		return err
 	}
 	defer release()
-	return l.db.Delete(k, pebble.Sync)
+	if err := l.db.Delete(k, pebble.Sync); err != nil {
+		return err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.noteEdit(0, k, nil)
+	return nil
 }

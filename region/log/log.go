@@ -19,6 +19,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -67,6 +68,10 @@ type Log struct {
 	// timelines are the parts of the log's history, oldest first.
 	timelines []timeline
 	positions positions
+	// mirrored is set if the log has a Mirror. pendingEdits are then kept until their entries are trimmed.
+	mirrored     bool
+	joinEntry    uint64 // the entry with which the mirror's records are replaced
+	pendingEdits []pendingEdit
 
 	stateCache stateCache
 
@@ -217,6 +222,7 @@ func (l *Log) Trim(through uint64) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.first = max(l.first, through+1)
+	l.pendingEdits = slices.DeleteFunc(l.pendingEdits, func(e pendingEdit) bool { return e.entry <= through })
 	return nil
 }
 
@@ -255,7 +261,21 @@ func (l *Log) Advance(applied uint64) error {
 
 // SetMeta durably stores a small value under a name, for the node's own use.
 func (l *Log) SetMeta(name string, value []byte) error {
-	return l.set(metaKey(name), value)
+	return l.setRecord(0, metaKey(name), value)
+}
+
+// setRecord durably stores a record. entry is as for noteEdit.
+func (l *Log) setRecord(entry uint64, k, v []byte) error {
+	if err := l.set(k, v); err != nil {
+		return err
+	}
+	if v == nil {
+		v = []byte{}
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.noteEdit(entry, k, v)
+	return nil
 }
 
 func metaKey(name string) []byte { return append([]byte("MK"), name...) }

@@ -174,6 +174,20 @@ func (t *Txn) appendChanges(b []byte) []byte {
 
 // applyChanges adds changes in binary form to a batch.
 func applyChanges(b *pebble.Batch, changes []byte) error {
+	return eachChange(changes, func(e graph.KeyEdit) {
+		switch { // a batch without an index returns no errors
+		case e.End != nil:
+			_ = b.DeleteRange(e.Key, e.End, nil)
+		case e.Value != nil:
+			_ = b.Set(e.Key, e.Value, nil)
+		default:
+			_ = b.Delete(e.Key, nil)
+		}
+	})
+}
+
+// eachChange calls f with changes in binary form, as edits of the database. A key is only valid during the call.
+func eachChange(changes []byte, f func(graph.KeyEdit)) error {
 	var key []byte
 	for len(changes) > 0 {
 		op, rest := changes[0], changes[1:]
@@ -186,16 +200,17 @@ func applyChanges(b *pebble.Batch, changes []byte) error {
 			fields[i], rest = rest[size:size+int(n)], rest[size+int(n):]
 		}
 		key, changes = append(append(key[:0], statePrefix...), fields[0]...), rest
-		switch second := fields[1]; { // a batch without an index returns no errors
+		e := graph.KeyEdit{Key: key}
+		switch second := fields[1]; {
 		case op == opSet && len(second) > 0:
-			_ = b.Set(key, second, nil)
+			e.Value = second
 		case op == opSet:
-			_ = b.Delete(key, nil)
 		case len(second) > 0:
-			_ = b.DeleteRange(key, append([]byte(statePrefix), second...), nil)
+			e.End = append([]byte(statePrefix), second...)
 		default:
-			_ = b.DeleteRange(key, prefixEnd([]byte(statePrefix)), nil)
+			e.End = prefixEnd([]byte(statePrefix))
 		}
+		f(e)
 	}
 	return nil
 }

@@ -155,11 +155,13 @@ func (l *Log) commit(group []*request) {
 	defer func() { _ = b.Close() }() // it only gives its memory back
 	_, first := l.Bounds()
 	last := first
+	var records []pendingEdit
 	for _, r := range group {
 		from := 0
 		for i, dead := range r.undecoded {
 			dead.At = now
-			_ = b.Set(deadKey(last+1+uint64(i), 0), dead.encode(), nil)
+			offset := last + 1 + uint64(i)
+			records = append(records, pendingEdit{graph.KeyEdit{Key: deadKey(offset, 0), Value: dead.encode()}, offset})
 		}
 		for _, end := range r.ends {
 			last++
@@ -179,7 +181,10 @@ func (l *Log) commit(group []*request) {
 	next, changed := l.positions.with(group, last)
 	l.mu.Unlock()
 	if changed {
-		_ = b.Set(metaKey(positionsKey), next.encode(), nil)
+		records = append(records, pendingEdit{graph.KeyEdit{Key: metaKey(positionsKey), Value: next.encode()}, last})
+	}
+	for _, r := range records {
+		_ = b.Set(r.Key, r.Value, nil)
 	}
 	if err := b.Commit(pebble.Sync); err != nil {
 		for _, r := range group {
@@ -197,6 +202,9 @@ func (l *Log) commit(group []*request) {
 			l.recent.add(Entry{Offset: first, Appended: at, Deltas: deltas}, r.ends[i]-from)
 			from = r.ends[i]
 		}
+	}
+	for _, r := range records {
+		l.noteEdit(r.entry, r.Key, r.Value)
 	}
 	l.syncs++
 	l.last = last
