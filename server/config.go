@@ -19,11 +19,18 @@ const DefaultURL = "http://127.0.0.1:8080"
 
 // A RegionConfig has the settings of a region. The method settings documents most of them.
 type RegionConfig struct {
-	Listen    string    `yaml:"listen"`
-	Data      string    `yaml:"data"`
-	Region    string    `yaml:"region"`
-	Store     string    `yaml:"store"`
-	Init      Bool      `yaml:"init"`
+	Listen string `yaml:"listen"`
+	Data   string `yaml:"data"`
+	Region string `yaml:"region"`
+	Store  string `yaml:"store"`
+	Init   Bool   `yaml:"init"`
+	// TakeOver lets an empty folder take over the space in NebulaGraph.
+	TakeOver Bool `yaml:"takeOver"`
+	// StoreTLS is for connections to NebulaGraph. It is implied by a CA or a certificate.
+	StoreTLS  Bool      `yaml:"storeTLS"`
+	StoreCA   string    `yaml:"storeCA"`
+	StoreCert string    `yaml:"storeCert"`
+	StoreKey  string    `yaml:"storeKey"`
 	TLS       TLSConfig `yaml:"tls"`
 	Retention Duration  `yaml:"retention"`
 	MinFree   Size      `yaml:"minFree"`
@@ -139,10 +146,10 @@ func (c *RegionConfig) check() error {
 		return fmt.Errorf("durability: %q is neither %s nor %s", c.Durability, localDurability, replicatedDurability)
 	case c.Durability == replicatedDurability && !c.ServeGateways:
 		return errors.New("durability: only `headwater region` can have standbys")
-	case c.Durability == replicatedDurability && c.Store != "":
-		return errors.New("durability: a region with NebulaGraph can't have standbys")
 	case bool(c.Init) && c.Store == "":
 		return errors.New("init: requires a store")
+	case c.Store == "" && (bool(c.TakeOver || c.StoreTLS) || c.StoreCA+c.StoreCert+c.StoreKey != ""):
+		return errors.New("take-over, store-tls, store-ca, store-cert and store-key require a store")
 	case c.MinFree == 0:
 		c.MinFree = -1
 	}
@@ -166,6 +173,11 @@ func (c *RegionConfig) settings() []setting {
 		{"region", "`name` of the region", (*Text)(&c.Region)},
 		{"store", "keep the large part of the graph in NebulaGraph, at the `URL` nebula://user:password@host:9669,host2:9669/space, instead of in the data folder", (*Text)(&c.Store)},
 		{"init", "create the space in NebulaGraph, or update its schema, if necessary", &c.Init},
+		{"take-over", "if the data folder is empty, rebuild it from the space in NebulaGraph, and stop the process that has written there", &c.TakeOver},
+		{"store-tls", "connect to NebulaGraph with TLS", &c.StoreTLS},
+		{"store-ca", "PEM `file` with the CA of graphd (default: those of the system); implies store-tls", (*Text)(&c.StoreCA)},
+		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},
+		{"store-key", "PEM `file` with the key of this certificate", (*Text)(&c.StoreKey)},
 		{"retention", "how long old versions are kept, as a `duration` like 90d; -1d keeps them forever", &c.Retention},
 		{"min-free", "refuse events while less disk space than this `size` is free", &c.MinFree},
 		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},

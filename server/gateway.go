@@ -53,6 +53,9 @@ func (s *Gateway) Open() (err error) {
 			err = errors.Join(err, s.close())
 		}
 	}()
+	if err := checkRestored(c.Data); err != nil {
+		return err
+	}
 	var client *tls.Config
 	if s.tls, client, err = c.TLS.Load(); err != nil {
 		return err
@@ -133,6 +136,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	members := s.Gateway.MembersHandler(authorOf)
 	s.router.handle("GET "+gateway.MembersPath, access.Read, members)
 	s.router.handle("POST "+gateway.MembersPath, access.Edit, members)
+	s.router.handleFunc("GET "+BackupPath, access.Administer, s.serveBackup)
 	s.routeAtlas()
 	s.router.handle("/metrics", access.Observe, s.metrics.handler())
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })

@@ -2,8 +2,6 @@ package server
 
 import (
 	"cmp"
-	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"net/url"
@@ -16,7 +14,6 @@ import (
 
 	"headwater/broker"
 	"headwater/ingest/querylog"
-	"headwater/internal/usertext"
 )
 
 // A KafkaConfig says how to connect to Kafka. It applies to all connections of a process.
@@ -167,26 +164,7 @@ func (c *KafkaConfig) cluster(brokers string) (broker.Cluster, error) {
 	if err := k.CheckCredentials(); err != nil {
 		return k, err
 	}
-	if !c.KafkaTLS && c.KafkaCA == "" && c.KafkaCert == "" {
-		return k, nil
-	}
-	k.TLS = &tls.Config{MinVersion: tls.VersionTLS12}
-	if c.KafkaCA != "" {
-		b, err := usertext.ReadLenient(c.KafkaCA)
-		if err != nil {
-			return k, fmt.Errorf("kafka-ca: %w", err)
-		}
-		k.TLS.RootCAs = x509.NewCertPool()
-		if !k.TLS.RootCAs.AppendCertsFromPEM(b) {
-			return k, fmt.Errorf("kafka-ca: %s contains no certificate", c.KafkaCA)
-		}
-	}
-	if c.KafkaCert != "" {
-		p := &certificate{cert: c.KafkaCert, key: c.KafkaKey}
-		if _, err := p.get(); err != nil {
-			return k, fmt.Errorf("kafka-cert: %w", err)
-		}
-		k.TLS.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return p.get() }
-	}
-	return k, nil
+	var err error
+	k.TLS, err = clientTLS("kafka", bool(c.KafkaTLS), c.KafkaCA, c.KafkaCert, c.KafkaKey)
+	return k, err
 }

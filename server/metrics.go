@@ -212,6 +212,7 @@ func (m *metrics) addNebula(s *nebula.Store) {
 	}
 	m.counter("headwater_nebula_statements_total", "Statements sent to NebulaGraph, including retries.", func() float64 { return float64(s.Counts().Statements) })
 	m.counter("headwater_nebula_rows_read_total", "Rows received from NebulaGraph.", func() float64 { return float64(s.Counts().Rows) })
+	m.gauge("headwater_nebula_model_revision", "Revision up to which the tags and edges for users in NebulaGraph have all changes.", func() float64 { return float64(s.ModelRevision()) })
 	m.counter("headwater_nebula_cache_hits_total", "Lists of flows served from the cache instead of NebulaGraph. None are needed if all flows are in memory.", func() float64 { return float64(s.Counts().Hits) })
 	m.counter("headwater_nebula_cache_misses_total", "Lists of flows read from NebulaGraph.", func() float64 { return float64(s.Counts().Misses) })
 }

@@ -12,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -68,6 +69,8 @@ type Region struct {
 	// serving ends when the region stops, and with it subscriptions and the change streams that gateways follow.
 	serving     context.Context
 	stopServing context.CancelFunc
+	// backups is held for reading while one is sent.
+	backups sync.RWMutex
 	// sources knows what scans and pulls have reported. Each of pulls reads a source until its context ends.
 	sources *pull.Tracker
 	pulls   []func(context.Context)
@@ -126,6 +129,9 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if s.Log, err = log.Open(filepath.Join(c.Data, "log"), log.Options{Log: logger}); err != nil {
 		return nil, err
 	}
+	if err := region.JoinLog(ctx, s.Store, s.Log); err != nil {
+		return nil, err
+	}
 	if s.cache, err = cache.New(int64(c.Answers)); err != nil {
 		return nil, err
 	}
@@ -144,7 +150,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	}
 	o.Splicer = s.splicer
 	if c.ServeGateways {
-		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, s.Store, logger); err != nil {
+		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, s.graphForStandbys(), logger); err != nil {
 			return nil, err
 		}
 		if err := s.standbys.Announce(ctx, s.peers); err != nil {
@@ -235,6 +241,9 @@ func (s *Region) close() error {
 	if s.partialWalks != nil {
 		errs = append(errs, s.partialWalks.Close())
 	}
+	s.stopServing()
+	s.backups.Lock()
+	defer s.backups.Unlock()
 	if s.Log != nil {
 		errs = append(errs, s.Log.Close())
 	}
@@ -305,6 +314,7 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	tracesReported := make(chan struct{})
 	g.Go(func() error { return s.Node.Run(applying) })
 	g.Go(func() error { return s.Node.Sweep(gctx) })
+	g.Go(func() error { return s.stopWhenFenced(gctx) })
 	g.Go(func() error { return s.replaceRenamedJobs(gctx) })
 	g.Go(func() error {
 		s.Node.ExpireState(gctx, s.expiries...)

@@ -51,6 +51,7 @@ func (s *Region) routes() (http.Handler, error) {
 	s.router.handle("POST "+trace.HTTPPath, access.Produce, unlimited(s.intake.WithBody(s.Traces.ServeHTTP)))
 	s.router.handle(trace.GRPCPath, access.Produce, unlimited(s.Traces.GRPC()))
 	s.router.handle("/api/v1/dead/", access.Edit, deadHandler(s.Node, s.intake.Decode))
+	s.router.handleFunc("GET "+BackupPath, access.Administer, s.serveBackup)
 	s.routeAtlas(catalog)
 	s.router.handle("/metrics", access.Observe, m.handler())
 	s.router.handleFunc("/healthz", access.Public, s.healthz)

@@ -7,8 +7,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"headwater/graph"
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
+	"headwater/region/standby"
 )
 
 // NebulaOptions returns where in NebulaGraph the large rows are. ok is false if everything is in the data folder.
@@ -19,8 +21,9 @@ func (c *RegionConfig) NebulaOptions() (o nebula.Options, ok bool, err error) {
 	if o, err = nebula.ParseURL(c.Store); err != nil {
 		return o, false, fmt.Errorf("store: %w", err)
 	}
-	o.Region, o.Init = c.Region, bool(c.Init)
-	return o, true, nil
+	o.Region, o.Init, o.TakeOver = c.Region, bool(c.Init), bool(c.TakeOver)
+	o.TLS, err = clientTLS("store", bool(c.StoreTLS), c.StoreCA, c.StoreCert, c.StoreKey)
+	return o, err == nil, err
 }
 
 // storeName returns the store's URL without user and password.
@@ -30,8 +33,16 @@ func storeName(o *nebula.Options) string {
 
 // OpenStore opens the graph. far is nil if everything is in the data folder.
 func OpenStore(ctx context.Context, c *RegionConfig, log *slog.Logger) (store *pebble.Store, far *nebula.Store, err error) {
+	if err := checkRestored(c.Data); err != nil {
+		return nil, nil, err
+	}
+	return openStore(ctx, c, false, log)
+}
+
+// openStore is OpenStore, for an import or not.
+func openStore(ctx context.Context, c *RegionConfig, forImport bool, log *slog.Logger) (store *pebble.Store, far *nebula.Store, err error) {
 	dir := filepath.Join(c.Data, "graph")
-	folder := pebble.Options{Region: c.Region, CacheBytes: int64(c.Cache) / 3 * 2, FactsBytes: int64(c.Cache) / 3, TopologyBytes: int64(c.FlowMemory), Log: log}
+	folder := pebble.Options{Region: c.Region, CacheBytes: int64(c.Cache) / 3 * 2, FactsBytes: int64(c.Cache) / 3, TopologyBytes: int64(c.FlowMemory), Import: forImport, Log: log}
 	o, ok, err := c.NebulaOptions()
 	if err != nil {
 		return nil, nil, err
@@ -51,4 +62,43 @@ func OpenStore(ctx context.Context, c *RegionConfig, log *slog.Logger) (store *p
 	}
 	log.Info("the large part of the graph is in NebulaGraph", "store", storeName(&o))
 	return far.Store, far, nil
+}
+
+// graphForStandbys returns the graph as standbys copy it.
+func (s *Region) graphForStandbys() standby.Graph {
+	if s.nebula != nil {
+		return graphInSpace{s.Store}
+	}
+	return s.Store
+}
+
+// A graphInSpace is a graph in NebulaGraph. Its copy is a folder that is rebuilt from there, so a standby only keeps the log.
+type graphInSpace struct{ store *pebble.Store }
+
+// Backup implements standby.Graph.
+func (g graphInSpace) Backup(dir string) (graph.Mark, error) {
+	if err := pebble.MarkForRebuild(dir, pebble.Options{}); err != nil {
+		return graph.Mark{}, err
+	}
+	return g.store.Durable()
+}
+
+// fenced returns a channel that is closed once another process has taken over the region's space, or nil if there is none.
+func (s *Region) fenced() <-chan struct{} {
+	if s.nebula == nil {
+		return nil
+	}
+	return s.nebula.Fenced()
+}
+
+// stopWhenFenced returns an error once another process has taken over the region's space, or nil when ctx ends.
+func (s *Region) stopWhenFenced(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	case <-s.fenced():
+		st := s.Node.Status()
+		return fmt.Errorf("%w. This one had applied its log in %s up to %d, and acknowledged it up to %d", nebula.ErrFenced,
+			s.config.Data, st.Mark.Position, st.Last)
+	}
 }

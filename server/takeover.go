@@ -3,13 +3,14 @@ package server
 import (
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"net/http"
+	"path/filepath"
 	"time"
 
 	"headwater/gateway"
 	"headwater/graph"
+	"headwater/graph/pebble"
 	"headwater/member"
 	"headwater/region/standby"
 	"headwater/region/term"
@@ -37,9 +38,6 @@ func (s *Region) takeOver(ctx context.Context) error {
 	if !wanted || state.ID != "" && state.Primary() {
 		return nil
 	}
-	if c.Store != "" {
-		return errors.New("store: a standby has its graph in the data folder, not in NebulaGraph")
-	}
 	var t standby.Takeover
 	if c.Takeover != nil {
 		t = *c.Takeover
@@ -48,6 +46,11 @@ func (s *Region) takeOver(ctx context.Context) error {
 	roster, err := standby.TakeOver(ctx, o, t)
 	if err != nil {
 		return fmt.Errorf("region %q was not taken over: %w", c.Region, err)
+	}
+	if c.Store != "" { // the standby may be a former primary, whose graph is out of date
+		if err := pebble.MarkForRebuild(filepath.Join(c.Data, "graph"), pebble.Options{Log: s.logger}); err != nil {
+			return fmt.Errorf("store: %w", err)
+		}
 	}
 	s.logger.Info("took over", "region", c.Region, "term", roster.Term, "position", roster.Floor, "standbys", len(roster.Standbys))
 	if c.Durability != replicatedDurability {

@@ -156,3 +156,33 @@ func loadKeyPair(certFile, keyFile string) (tls.Certificate, error) {
 	}
 	return tls.X509KeyPair(cert, key)
 }
+
+// clientTLS returns the configuration for connections to another system, or nil if no setting asks for TLS. Errors name the
+// settings, which begin with prefix.
+func clientTLS(prefix string, enabled bool, ca, cert, key string) (*tls.Config, error) {
+	if (cert == "") != (key == "") {
+		return nil, fmt.Errorf("%[1]s-cert and %[1]s-key must be set together", prefix)
+	}
+	if !enabled && ca == "" && cert == "" {
+		return nil, nil
+	}
+	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if ca != "" {
+		b, err := usertext.ReadLenient(ca)
+		if err != nil {
+			return nil, fmt.Errorf("%s-ca: %w", prefix, err)
+		}
+		config.RootCAs = x509.NewCertPool()
+		if !config.RootCAs.AppendCertsFromPEM(b) {
+			return nil, fmt.Errorf("%s-ca: %s contains no certificate", prefix, ca)
+		}
+	}
+	if cert != "" {
+		p := &certificate{cert: cert, key: key}
+		if _, err := p.get(); err != nil {
+			return nil, fmt.Errorf("%s-cert: %w", prefix, err)
+		}
+		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return p.get() }
+	}
+	return config, nil
+}

@@ -60,14 +60,37 @@ func (c client) graphql(ctx context.Context, query string, variables map[string]
 
 // do sends a request and decodes the JSON response.
 func (c client) do(ctx context.Context, method, path string, body []byte, into any) error {
-	if c.tokenErr != nil {
-		return c.tokenErr
-	}
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.timeout, time.Minute))
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.server, "/")+path, bytes.NewReader(body))
+	res, err := c.send(ctx, method, path, body)
 	if err != nil {
 		return err
+	}
+	defer func() { _ = res.Body.Close() }()
+	b, err := io.ReadAll(res.Body)
+	if err != nil {
+		return err
+	}
+	if res.StatusCode >= 300 && !strings.HasSuffix(path, "graphql") {
+		return statusError(res.StatusCode, b)
+	}
+	if into == nil || len(b) == 0 {
+		return nil
+	}
+	if err := json.Unmarshal(b, into); err != nil {
+		return fmt.Errorf("unexpected response from %s (status %d); is it a headwater server? %w", c.server, res.StatusCode, err)
+	}
+	return nil
+}
+
+// send sends a request. The caller closes the body of the response.
+func (c client) send(ctx context.Context, method, path string, body []byte) (*http.Response, error) {
+	if c.tokenErr != nil {
+		return nil, c.tokenErr
+	}
+	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.server, "/")+path, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
 	}
 	req.Header.Set("Content-Type", "application/json")
 	if c.token != "" {
@@ -78,28 +101,19 @@ func (c client) do(ctx context.Context, method, path string, body []byte, into a
 	}
 	res, err := http.DefaultClient.Do(req)
 	if err != nil {
-		return fmt.Errorf("%w; is a server running there? `headwater serve` starts one", err)
+		return nil, fmt.Errorf("%w; is a server running there? `headwater serve` starts one", err)
 	}
-	defer func() { _ = res.Body.Close() }()
-	b, err := io.ReadAll(res.Body)
-	if err != nil {
-		return err
+	return res, nil
+}
+
+// statusError returns the error for a response that refuses a request.
+func statusError(status int, body []byte) error {
+	var p struct{ Error string }
+	if json.Unmarshal(body, &p) != nil || p.Error == "" {
+		p.Error = http.StatusText(status)
 	}
-	if res.StatusCode >= 300 && !strings.HasSuffix(path, "graphql") {
-		var p struct{ Error string }
-		if json.Unmarshal(b, &p) != nil || p.Error == "" {
-			p.Error = http.StatusText(res.StatusCode)
-		}
-		if res.StatusCode == http.StatusNotFound {
-			return fmt.Errorf("%w: %s", errNotFound, p.Error)
-		}
-		return fmt.Errorf("the server answered %d: %s", res.StatusCode, p.Error)
+	if status == http.StatusNotFound {
+		return fmt.Errorf("%w: %s", errNotFound, p.Error)
 	}
-	if into == nil || len(b) == 0 {
-		return nil
-	}
-	if err := json.Unmarshal(b, into); err != nil {
-		return fmt.Errorf("unexpected response from %s (status %d); is it a headwater server? %w", c.server, res.StatusCode, err)
-	}
-	return nil
+	return fmt.Errorf("the server answered %d: %s", status, p.Error)
 }

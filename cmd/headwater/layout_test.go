@@ -89,6 +89,9 @@ var layout = map[string][]string{
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
 
+	// Archives of regions and of the catalog.
+	"backup": {"graph", "graph/pebble", "region/log"},
+
 	// How regions and gateways authenticate each other, and who else may do what.
 	"member": {},
 	// Connections to Kafka.
@@ -144,7 +147,7 @@ var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest",
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":    {"graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/release", "region", "region/log"},
+	"github.com/cockroachdb/pebble/v2":    {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/release", "region", "region/log"},
 	"github.com/dgraph-io/ristretto/v2":   {"gateway/cache", "graph/pebble"},
 	"github.com/jackc/pgx/v5":             {"ingest/dbcatalog", "internal/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":  {"graph/nebula", "internal/nebulatest"},
@@ -160,7 +163,7 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"server"},
 	"github.com/twmb/franz-go":            {"broker", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":      {"gateway/api", "gateway/api/internal/writergen"},
-	"github.com/klauspost/compress":       {"region/rpc", "server"},
+	"github.com/klauspost/compress":       {"backup", "graph/nebula", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":      {"broker"},
 	"github.com/apache/thrift":            {"ingest/dbcatalog"},
 	"github.com/go-sql-driver/mysql":      {"ingest/dbcatalog"},

@@ -44,6 +44,8 @@ func commands(out, log io.Writer) []command {
 		{"temporary", "check [PATTERN ...] | prune", "count the stored tables that rules for temporary tables match, or remove them", temporaryCommand(plain)},
 		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},
 		{"admin", "SUBJECT list|set|remove [ARGUMENT ...]", "show and change the catalog of regions, names and global tables", adminCommand(os.Stdin, plain)},
+		{"backup", "FILE|-", "save all that a running server has in an archive", backupCommand(out, log)},
+		{"restore", "FILE", "fill an empty data folder from an archive, with or without NebulaGraph", restoreCommand(plain, log)},
 		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
 		{"generate", "", "write events of a synthetic platform, for load tests", generateCommand(out, log)},
 		{"bench", "[FIGURE ...]", "deprecated: has moved to go run ./internal/bench", benchCommand},

@@ -102,6 +102,9 @@ func Open(o Options) (_ *Replica, err error) {
 // start starts raft. Without data, a single initial member forms a cluster, and
 // one of several is a newcomer, which start returns.
 func (r *Replica) start(config *raft.Config, t raft.Transport) (n *newcomer, err error) {
+	if err := r.startFromSeed(t); err != nil {
+		return nil, err
+	}
 	s := r.stores
 	hasData, err := raft.HasExistingState(s.log, s.votes, s.snapshots)
 	if err != nil {
