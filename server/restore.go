@@ -122,7 +122,7 @@ func (c *RestoreConfig) restoreRegion(ctx context.Context, h *backup.Header, id 
 		err = errors.New("store: the space has a graph, and a restore replaces nothing: name a new space, or drop this one")
 	}
 	if err != nil {
-		if !continued { // leave the folder as it was
+		if !continued && ctx.Err() == nil { // leave the folder as it was; after an interruption it may own the space
 			err = errors.Join(err, os.RemoveAll(filepath.Join(c.Data, "graph")), os.Remove(filepath.Join(c.Data, restoringFile)))
 		}
 		return err

@@ -1,7 +1,12 @@
 package main
 
 import (
+	"context"
+	"crypto/rand"
+	"fmt"
 	"io"
+	"log/slog"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -9,6 +14,7 @@ import (
 
 	"headwater/demo"
 	"headwater/demo/shop"
+	"headwater/graph/nebula"
 	"headwater/internal/nebulatest"
 )
 
@@ -21,6 +27,26 @@ func startNebula(t testing.TB) *nebulatest.Server {
 	}
 	t.Cleanup(s.Close)
 	return s
+}
+
+// spaceForTest returns the URL of a new space: in the NebulaGraph at HEADWATER_NEBULA (host:port), or else in a fake one.
+func spaceForTest(t testing.TB) string {
+	t.Helper()
+	address := os.Getenv("HEADWATER_NEBULA")
+	if address == "" {
+		return "nebula://" + startNebula(t).Addr() + "/space"
+	}
+	url := fmt.Sprintf("nebula://root:nebula@%s/headwater_%s", address, rand.Text())
+	t.Cleanup(func() {
+		o, err := nebula.ParseURL(url)
+		if o.Log = slog.New(slog.DiscardHandler); err == nil {
+			err = nebula.Drop(context.Background(), o)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+	})
+	return url
 }
 
 // recordSpaces returns a function that returns the spaces created and dropped since, in order.

@@ -30,6 +30,8 @@ type Options struct {
 	Dir string
 	// Inputs is a folder with graphs/debian-bookworm. If that is missing, postgres skips it.
 	Inputs string
+	// Store is the URL of a space in NebulaGraph that does not exist yet, for nebula.
+	Store string
 	// Results go to Out, progress to Log.
 	Out, Log io.Writer
 }
@@ -67,11 +69,12 @@ var benchmarks = []benchmark{
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
 	{"temporary", "a week of Atlas' messages, two thirds about temporary tables (20 minutes)", (*suite).temporary},
 	{"replay", "freshness during a day of changes, replayed 100 times as fast (15 minutes)", (*suite).replay},
+	{"nebula", "a platform moved from Pebble to NebulaGraph and back (needs -store)", (*suite).nebula},
 	{"postgres", "the same queries in PostgreSQL (needs the Debian package postgresql)", (*suite).postgres},
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"temporary", "replay", "postgres"}
+var optional = []string{"temporary", "replay", "nebula", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

@@ -158,8 +158,13 @@ func (r *suite) withServerCache(dir string, cache bool, f func(*benchServer, *cl
 	if err != nil {
 		return err
 	}
+	return s.use(f)
+}
+
+// use calls f with the server and a client, and then stops the server.
+func (s *benchServer) use(f func(*benchServer, *client) error) error {
 	c := newClient(s.URL)
-	err = f(s, c)
+	err := f(s, c)
 	c.close()
 	return errors.Join(err, s.Stop())
 }

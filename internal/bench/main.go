@@ -35,10 +35,11 @@ func main() {
 		"keep the generated platforms in this `folder` for the next run; by default they are deleted")
 	flag.StringVar(&o.Inputs, "inputs", cmp.Or(os.Getenv("HEADWATER_INPUTS"), "../shared/inputs"),
 		"`folder` with the package graph of Debian in graphs/debian-bookworm, for postgres")
+	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that nebula creates and drops")
 	flag.CommandLine.Usage = func() {
 		fmt.Fprintf(flag.CommandLine.Output(), "Usage: go run ./internal/bench [flags] [benchmark ...]\n\nFlags:\n")
 		flag.PrintDefaults()
-		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except the last three):")
+		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except the last four):")
 		for _, f := range benchmarks {
 			fmt.Fprintf(flag.CommandLine.Output(), "  %-10s %s\n", f.name, f.description)
 		}
