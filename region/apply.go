@@ -268,6 +268,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		b.Mark.Position = e.Offset
 		if b.Mark.Revision != before && n.streamStore != nil {
 			entry, kept := bus.NewEntry(cursor, b.Mark, e.Appended.UnixNano(), b.Changes[changes:])
+			kept.Edits = plan.EncodeEdits(b.Changes[changes:])
 			b.Stream = append(b.Stream, kept)
 			cursor = entry.Cursor()
 		}
