@@ -14,6 +14,7 @@ import (
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
 	"headwater/region/bus/kafka"
+	"headwater/region/cdc"
 	"headwater/region/rpc"
 )
 
@@ -28,7 +29,9 @@ type Link struct {
 	Write func(ctx context.Context, w rpc.Write) (receipt string, err error)
 	// Usage asks the region what its query logs show. If it is nil, the region is a gap in such answers.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
-	Close func() error
+	// Changes scans the region and reads its edits. If it is nil, the region is a gap of exports and of the change feed.
+	Changes cdc.Source
+	Close   func() error
 }
 
 // dial is the default of Options.Connect. It doesn't wait for a connection.
@@ -44,10 +47,12 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 		scheme = "https://"
 	}
 	streams := make([]bus.Stream, len(r.Addresses))
+	changes := &cdc.Client{HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	for i, address := range r.Addresses {
+		changes.URLs = append(changes.URLs, scheme+address)
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
-	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Close: c.Close}
+	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Changes: changes, Close: c.Close}
 	if len(o.Kafka.Addresses) > 0 {
 		topic := &kafka.Stream{Options: KafkaOptions(o.Kafka, o.Topic, r.Name), From: link.Stream}
 		link.Stream = &bus.Fallback{Preferred: topic, Direct: link.Stream, Log: o.Log.With("region", r.Name)}

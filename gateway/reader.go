@@ -14,12 +14,20 @@ type reader struct{ g *Gateway }
 
 // View implements view.Reader.
 func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
-	r.g.mu.Lock()
-	applied := r.g.catalogApplied
-	r.g.mu.Unlock()
-	if state, _ := r.g.Catalog.Now(); !applied || state.Version() == 0 {
-		return nil, fmt.Errorf("%w: gateway %q has not received the catalog yet; does a majority of the gateways run?",
-			graph.ErrUnavailable, r.g.o.Catalog.Self.Name)
+	if err := r.g.checkCatalog(); err != nil {
+		return nil, err
 	}
 	return r.g.federation.View(ctx, at)
+}
+
+// checkCatalog returns an error until a catalog is known.
+func (g *Gateway) checkCatalog() error {
+	g.mu.Lock()
+	applied := g.catalogApplied
+	g.mu.Unlock()
+	if state, _ := g.Catalog.Now(); !applied || state.Version() == 0 {
+		return fmt.Errorf("%w: gateway %q has not received the catalog yet; does a majority of the gateways run?",
+			graph.ErrUnavailable, g.o.Catalog.Self.Name)
+	}
+	return nil
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/klauspost/compress/gzhttp"
+
+	"headwater/gateway/feed"
 )
 
 // minCompressed is the size of the smallest response that is compressed. A smaller one fits into a packet or two.
@@ -29,7 +31,7 @@ func compress(next http.Handler) (http.Handler, error) {
 		switch p := r.URL.Path; {
 		case p == "/" || strings.HasPrefix(p, "/assets/"):
 			assets.ServeHTTP(w, r)
-		case strings.HasPrefix(p, "/graph"):
+		case strings.HasPrefix(p, "/graph") || p == feed.ExportPath:
 			answers.ServeHTTP(w, r)
 		default:
 			next.ServeHTTP(w, r)

@@ -86,6 +86,7 @@ type RegionConfig struct {
 
 	UsageConfig   `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
+	FeedConfig    `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
 
@@ -151,7 +152,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -193,6 +194,8 @@ func (c *RegionConfig) settings() []setting {
 		set = append(set, c.streamSettings()...)
 		set = append(set, setting{"kafka-replicas", "on how many Kafka brokers the region's topic is kept, as a `number`, if the region creates it (default: that of the brokers)", &c.Replicas})
 		set = append(set, c.ClusterConfig.settings()...)
+	} else {
+		set = append(set, c.FeedConfig.setting())
 	}
 	return set
 }

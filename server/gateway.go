@@ -18,6 +18,7 @@ import (
 	"headwater/gateway/api"
 	"headwater/gateway/cache"
 	"headwater/gateway/catalog"
+	"headwater/gateway/feed"
 	"headwater/ingest/derive"
 	"headwater/member"
 	"headwater/region/rpc"
@@ -37,6 +38,8 @@ type Gateway struct {
 	auth     *access.Authenticator
 	router   *router
 	metrics  *metrics
+	// publisher is nil unless the change feed is published to Kafka.
+	publisher *feed.Publisher
 	// serving ends when the gateway stops, and subscriptions with it.
 	serving     context.Context
 	stopServing context.CancelFunc
@@ -149,13 +152,14 @@ func (s *Gateway) routes() (http.Handler, error) {
 	if s.Fallback != nil {
 		s.router.handle("/", access.Administer, s.Fallback) // whatever it serves
 	}
-	return s.router, nil
+	return s.router, s.openFeed()
 }
 
 // Run serves until ctx ends, and calls up as soon as it does. It then finishes requests and closes the gateway.
 func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 	g, gctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return s.Gateway.Run(gctx) })
+	g.Go(func() error { return s.publishFeed(gctx) })
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

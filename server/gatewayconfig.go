@@ -30,6 +30,7 @@ type GatewayConfig struct {
 	AtlasClusters AtlasClusters `yaml:"atlasClusters"`
 
 	KafkaConfig   `yaml:",inline"`
+	FeedConfig    `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
 }
@@ -55,6 +56,7 @@ func (c *GatewayConfig) settings() []setting {
 		originsSetting(&c.AllowOrigin),
 		introspectionSetting(&c.Introspection),
 		c.AtlasClusters.setting(),
+		c.FeedConfig.setting(),
 		{"patience", "how long to wait for a region, as a `duration`, before it becomes a gap in the answer", &c.Patience},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
 	}...)
@@ -75,7 +77,7 @@ func (c *GatewayConfig) check() error {
 	case c.Patience <= 0:
 		return fmt.Errorf("patience: must be positive, not %s", c.Patience.String())
 	}
-	return cmp.Or(c.TLS.check(), c.KafkaConfig.check())
+	return cmp.Or(c.TLS.check(), c.KafkaConfig.check(), c.FeedConfig.check(false))
 }
 
 // Peers are gateways, written NAME=RAFT=URL and separated by commas. None is set for "-".

@@ -62,7 +62,7 @@ func (s *Region) routes() (http.Handler, error) {
 			return nil, err
 		}
 	}
-	return s.router, nil
+	return s.router, s.openFeed()
 }
 
 // routeGateways adds the routes on which the region answers gateways.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"headwater/access"
+	"headwater/gateway/feed"
 )
 
 // tokensForRoles writes a token file with a token for each role, and returns the tokens.
@@ -95,6 +96,9 @@ func routeTable(t *testing.T, s *router, tokens map[string]string) string {
 		path = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{format}", "queries").Replace(path)
 		if wildcard.MatchString(path) {
 			t.Fatalf("the test has no value for a wildcard in %s", pattern)
+		}
+		if path == feed.ChangesPath {
+			path += "?cursor=" // with a valid one the response would not end
 		}
 		r := httptest.NewRequest(method, path, strings.NewReader(""))
 		if token := tokens[column]; token != "" {

@@ -37,6 +37,7 @@ func commands(out, log io.Writer) []command {
 		{"lineage", "NAMESPACE NAME[#COLUMN]", "query where data comes from and what depends on it", lineageCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
+		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
 		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
 		{"declare", "FILE.csv", "declare or remove flows, owners and descriptions", declareCommand(plain)},

@@ -197,6 +197,15 @@ func (x *Index) TableOf(node graph.ID) *Table { return x.members[node] }
 // Members iterates over the members of all global tables.
 func (x *Index) Members() iter.Seq[graph.ID] { return maps.Keys(x.members) }
 
+// IDs returns all names on the border, sorted: those that resolve to others, their targets, global tables and their members.
+func (x *Index) IDs() []graph.ID {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	ids := slices.AppendSeq(slices.Collect(maps.Keys(x.regions)), maps.Keys(x.tables))
+	slices.SortFunc(ids, graph.ID.Compare)
+	return ids
+}
+
 func prefix(id graph.ID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // Position returns how much has been added so far.

@@ -1,0 +1,113 @@
+// Package feed gives other systems the graph of all regions: a scan of everything, and the changes since a cursor. Both
+// consist of [Event]s. docs/export.md describes them for consumers, and DESIGN.md has the reasons.
+//
+//	Feed.Scan     all nodes and flows, and their cursor     scan.go
+//	Feed.Follow   the changes after a cursor                follow.go, translate.go
+//	lookup        what names resolve to, and their nodes    lookup.go
+//	cursor        the position in all regions               cursor.go
+//	Handler       both over HTTP                            http.go
+//	Publisher     the changes in a topic of Kafka           kafka.go
+//
+// A consumer that applies the events after the cursor of a scan to that scan has what a later scan would give, because:
+//
+//  1. Flows come from the regions (package region/cdc), by the names that were reported. A scan has those of exactly
+//     its cursor, and each later edit follows in order.
+//  2. Nodes, and what names resolve to, are read from the present graph. They are never older than the cursor of any
+//     region, so whatever they lack is still to come as an edit, which reads them again.
+//  3. Batches are translated one after the other, so no event has an older state of a node than an event before it.
+//  4. What is read while a region is missing may lack its part. The cursor notes that, and all names on the border are
+//     read again when the region is back.
+//  5. What none of this can express, such as another naming in the catalog, is a [ResetError].
+package feed
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"headwater/gateway/border"
+	"headwater/gateway/federation"
+	"headwater/graph/view"
+	"headwater/region/cdc"
+)
+
+// A Feed scans and follows a graph. It is safe for concurrent use.
+type Feed struct {
+	// Graph returns the graph as it is put together now.
+	Graph func() (*Graph, error)
+	Stats Stats
+
+	naming atomic.Pointer[naming] // of the last version of the catalog that was used
+}
+
+// Stats count what a feed has done.
+type Stats struct {
+	// Scans counts the scans that reached their end, and Events the events of scans and of changes.
+	Scans, Events atomic.Uint64
+	// Gaps and Resets count how often consumers were told of a missing region, or of a cursor that is no longer valid.
+	Gaps, Resets atomic.Uint64
+	// Followers is the number of consumers that follow changes now.
+	Followers atomic.Int64
+}
+
+// A Graph is a set of regions with one naming.
+type Graph struct {
+	Regions map[string]Region
+	// Reader reads all of them as one graph.
+	Reader view.Reader
+	// Index is nil for a region on its own.
+	Index *border.Index
+}
+
+// A Region is one region of a Graph.
+type Region struct {
+	// Source is nil if the region can't be reached.
+	Source cdc.Source
+	// Names says whether the Index has the region's names. It is nil if there is no Index.
+	Names federation.Names
+}
+
+var errNotConnected = errors.New("the gateway is not connected to the region")
+
+// namesPatience is how long a region that was there a moment ago may be missing from the border index before it is a gap.
+const namesPatience = 2 * time.Second
+
+// awaitNames waits until the border index has the region's names, including those of a revision.
+func (r Region) awaitNames(ctx context.Context, revision uint64) error {
+	if r.Names == nil {
+		return nil
+	}
+	for deadline := time.Now().Add(namesPatience); ; {
+		err := r.Names.Wait(ctx, revision)
+		if reason := r.Names.Missing(); reason != "" {
+			err = errors.New(reason)
+		}
+		if err == nil || time.Now().After(deadline) || !sleep(ctx, 20*time.Millisecond) {
+			return err
+		}
+	}
+}
+
+// sleep waits for a time, and returns false if ctx ends before.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// counted returns emit with statistics.
+func (f *Feed) counted(emit func([]Event) error) func([]Event) error {
+	return func(events []Event) error {
+		f.Stats.Events.Add(uint64(len(events)))
+		for i := range events {
+			if events[i].Type == Gap {
+				f.Stats.Gaps.Add(1)
+			}
+		}
+		return emit(events)
+	}
+}

@@ -1,0 +1,227 @@
+package feed
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"headwater/broker"
+)
+
+// The headers of a record: the type of its event, and a cursor from which no later event is missing.
+const (
+	typeHeader   = "type"
+	cursorHeader = "cursor"
+)
+
+const (
+	// maxRecord is the size of the largest event, a little below what brokers accept by default.
+	maxRecord = 900_000
+	// kafkaTimeout limits one request, with its retries.
+	kafkaTimeout = 30 * time.Second
+)
+
+// A Publisher writes the changes of a feed to partition 0 of a topic, one event in each record, at least once.
+//
+// The topic is its only state: it resumes from the cursor in the last record. If it can't, it writes a Reset and goes on
+// from the present. A former leader may write a few stale records before it notices that it is one; the publisher sees
+// that from the offsets, and repeats the changes from the cursor of the first such record.
+type Publisher struct {
+	Feed    *Feed
+	Cluster broker.Cluster
+	// Topic is created if it does not exist.
+	Topic string
+	// Leads reports whether this process is the one that publishes.
+	Leads func() bool
+	Log   *slog.Logger
+
+	// Publishing is set while Kafka accepts records from this process. Published counts them.
+	Publishing atomic.Bool
+	Published  atomic.Uint64
+
+	client *kgo.Client
+	// next is the offset that the next record is expected to get, and cursor that of the last record.
+	next   int64
+	cursor string
+	// rewind is set if the record at next is another publisher's.
+	rewind bool
+}
+
+var (
+	errNotLeader      = errors.New("this gateway is no longer the leader")
+	errOtherPublisher = errors.New("another process has written to the topic")
+)
+
+// Run publishes until ctx ends. Errors are logged and retried.
+func (p *Publisher) Run(ctx context.Context) {
+	const firstWait, maxWait = 100 * time.Millisecond, 10 * time.Second
+	for wait := firstWait; sleep(ctx, wait); {
+		if !p.Leads() {
+			wait, p.rewind = firstWait, false
+			continue
+		}
+		err := p.publish(ctx)
+		if wait = min(2*wait, maxWait); p.Publishing.Swap(false) {
+			wait = firstWait
+		}
+		if ctx.Err() == nil && !errors.Is(err, errNotLeader) {
+			p.Log.Warn("publishing the change feed to Kafka failed; retrying", "topic", p.Topic, "err", err, "after", wait)
+		}
+	}
+}
+
+// publish resumes the topic and writes changes until an error occurs.
+func (p *Publisher) publish(ctx context.Context) (err error) {
+	if err := p.Cluster.EnsureTopic(ctx, broker.Topic{Name: p.Topic, Partitions: 1}); err != nil {
+		return err
+	}
+	p.client, err = p.Cluster.Client(kgo.WithContext(ctx), kgo.RecordPartitioner(kgo.ManualPartitioner()),
+		kgo.DefaultProduceTopic(p.Topic), kgo.ProducerLinger(0), kgo.RecordDeliveryTimeout(kafkaTimeout))
+	if err != nil {
+		return err
+	}
+	defer p.client.Close()
+	err = p.resume(ctx)
+	for {
+		if err == nil {
+			err = p.Feed.Follow(ctx, p.cursor, func(events []Event) error { return p.write(ctx, events) })
+		}
+		reset, ok := errors.AsType[*ResetError](err)
+		if !ok {
+			return err
+		}
+		if p.cursor, err = p.Feed.Now(ctx); err != nil {
+			return err
+		}
+		p.Log.Warn("the change feed in Kafka starts anew; its consumers need a new export", "topic", p.Topic, "why", reset.Reason)
+		err = p.write(ctx, []Event{{Type: Reset, Reason: reset.Error()}})
+	}
+}
+
+// resume sets the offset and the cursor at which to continue.
+func (p *Publisher) resume(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, kafkaTimeout)
+	defer cancel()
+	admin := kadm.NewClient(p.client)
+	start, err := p.offset(ctx, admin.ListStartOffsets)
+	if err != nil {
+		return err
+	}
+	end, err := p.offset(ctx, admin.ListEndOffsets)
+	if err != nil {
+		return err
+	}
+	at := end - 1
+	if p.rewind {
+		at = max(start, min(at, p.next))
+	}
+	switch {
+	case end == 0:
+		p.cursor, err = p.Feed.Now(ctx)
+	case start == end:
+		err = &ResetError{"Kafka has deleted all records of the topic, and with them its cursor"}
+	default:
+		if p.cursor, err = p.cursorAt(ctx, at); err != nil {
+			return err
+		}
+	}
+	p.next, p.rewind = end, false
+	return err
+}
+
+// offset returns the offset of the partition that list finds.
+func (p *Publisher) offset(ctx context.Context, list func(context.Context, ...string) (kadm.ListedOffsets, error)) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, kafkaTimeout)
+	defer cancel()
+	listed, err := list(ctx, p.Topic)
+	if err != nil {
+		return 0, err
+	}
+	found, ok := listed.Lookup(p.Topic, 0)
+	if !ok {
+		return 0, errors.New("the topic has no partition 0")
+	}
+	return found.Offset, found.Err
+}
+
+// cursorAt returns the cursor of the record at an offset.
+func (p *Publisher) cursorAt(ctx context.Context, offset int64) (string, error) {
+	p.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{p.Topic: {0: kgo.NewOffset().At(offset)}})
+	defer p.client.RemoveConsumePartitions(map[string][]int32{p.Topic: {0}})
+	for {
+		fetched := p.client.PollRecords(ctx, 1)
+		if err := fetched.Err(); err != nil {
+			return "", fmt.Errorf("read record %d: %w", offset, err)
+		}
+		for _, r := range fetched.Records() {
+			for _, h := range r.Headers {
+				if h.Key == cursorHeader {
+					return string(h.Value), nil
+				}
+			}
+			return "", fmt.Errorf("record %d is not one of a change feed; use a topic that nothing else writes to", offset)
+		}
+	}
+}
+
+// write writes events. Without events it checks that the topic still ends with the last of them.
+func (p *Publisher) write(ctx context.Context, events []Event) error {
+	if !p.Leads() {
+		return errNotLeader
+	}
+	if len(events) == 0 {
+		end, err := p.offset(ctx, kadm.NewClient(p.client).ListEndOffsets)
+		if p.rewind = err == nil && end != p.next; p.rewind {
+			return errOtherPublisher
+		}
+		return err
+	}
+	records := make([]*kgo.Record, len(events))
+	for i, e := range events {
+		if e.Type == Checkpoint {
+			p.cursor = e.Cursor
+		}
+		value, err := encodeRecord(e)
+		if err != nil {
+			return err
+		}
+		records[i] = &kgo.Record{Value: value, Headers: []kgo.RecordHeader{
+			{Key: typeHeader, Value: []byte(e.Type)}, {Key: cursorHeader, Value: []byte(p.cursor)},
+		}}
+	}
+	if err := p.client.ProduceSync(ctx, records...).FirstErr(); err != nil {
+		return err
+	}
+	p.Published.Add(uint64(len(records)))
+	for _, r := range records {
+		if p.rewind = r.Offset != p.next; p.rewind {
+			return errOtherPublisher
+		}
+		p.next++
+	}
+	p.Publishing.Store(true)
+	return nil
+}
+
+// encodeRecord returns the JSON of an event. One that is too large loses its lists, since it would block the topic.
+func encodeRecord(e Event) ([]byte, error) {
+	b, err := json.Marshal(&e)
+	if err != nil || len(b) <= maxRecord {
+		return b, err
+	}
+	e.Truncated = true
+	if n := e.Node; n != nil {
+		e.Node = &Node{ID: n.ID, Type: n.Type, Name: n.Name, Kind: n.Kind, Platform: n.Platform, Updated: n.Updated, Deleted: n.Deleted}
+	}
+	if s := e.Schema; s != nil {
+		e.Schema = &Schema{Of: s.Of, Since: s.Since}
+	}
+	return json.Marshal(&e)
+}

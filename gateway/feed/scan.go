@@ -1,0 +1,215 @@
+package feed
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	"headwater/gateway/federation"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/region/cdc"
+)
+
+// A Selection says what a scan reads besides the data stores and processes.
+type Selection struct {
+	// Layers are the layers of flows. graph.TableLayer includes FanInLayer and FanOutLayer.
+	Layers []graph.Layer
+	// Columns adds the columns of data stores.
+	Columns bool
+}
+
+// Everything selects all layers, and columns.
+var Everything = Selection{[]graph.Layer{graph.TableLayer, graph.ColumnLayer, graph.UseLayer, graph.ControlLayer}, true}
+
+// lookupTries is how often a scan reads nodes before a region that does not answer becomes a gap.
+const lookupTries = 3
+
+// Scan calls emit with all nodes and flows, each once, and with a Gap for each region that is missing in whole or in part.
+// The last event is an End. emit may keep the events. A scan takes memory for the IDs of nodes, but none for flows.
+func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) error) error {
+	g, err := f.Graph()
+	if err != nil {
+		return err
+	}
+	s := &scan{
+		feed: f, what: what, emit: f.counted(emit), cursor: f.newCursor(g),
+		resolver: resolver{g.Index, map[graph.ID]graph.ID{}}, emitted: map[[16]byte]struct{}{},
+		gaps: map[string]bool{}, stop: map[string]context.CancelFunc{},
+	}
+	var reading sync.WaitGroup
+	defer reading.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+
+	// All regions take their snapshots before any node is read: see invariant 2 in the package comment.
+	var opened sync.WaitGroup
+	results := make(chan result)
+	for name, r := range g.Regions {
+		own, stop := context.WithCancel(ctx)
+		s.stop[name] = stop
+		opened.Add(1)
+		reading.Go(func() {
+			send := func(r result) error {
+				select {
+				case results <- r:
+				case <-ctx.Done():
+				}
+				return own.Err()
+			}
+			err := r.scan(own, what.Layers, sync.OnceFunc(opened.Done), func(b *cdc.Batch) error { return send(result{name, b, nil}) })
+			_ = send(result{region: name, err: err})
+		})
+	}
+	opened.Wait()
+	for running := len(g.Regions); running > 0; {
+		var r result
+		select {
+		case r = <-results:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		if r.batch != nil {
+			err = s.add(ctx, r.region, r.batch)
+		} else if running--; r.err != nil {
+			err = s.addGap(r.region, federation.GapReason(r.err))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	end := Event{Type: End}
+	if len(s.gaps) == 0 {
+		end.Cursor = s.cursor.String()
+	}
+	if err := ctx.Err(); err != nil {
+		return err // regions have failed only because of it
+	}
+	f.Stats.Scans.Add(1)
+	return s.emit([]Event{end})
+}
+
+// A result is a batch of a region, or why there is none.
+type result struct {
+	region string
+	batch  *cdc.Batch
+	err    error
+}
+
+// scan scans a region. It calls opened once the border index has the names of the snapshot, or that has failed.
+func (r Region) scan(ctx context.Context, layers []graph.Layer, opened func(), emit func(*cdc.Batch) error) error {
+	defer opened()
+	if r.Source == nil {
+		return errNotConnected
+	}
+	first := true
+	return r.Source.Scan(ctx, layers, func(b *cdc.Batch) error {
+		if first {
+			if err := r.awaitNames(ctx, b.Revision); err != nil {
+				return err
+			}
+			first = false
+			opened()
+		}
+		return emit(b)
+	})
+}
+
+// A scan is the state of one call of Feed.Scan.
+type scan struct {
+	feed   *Feed
+	what   Selection
+	emit   func([]Event) error
+	cursor *cursor
+	// resolver has all names of a region before its flows arrive, so those need no lookups.
+	resolver
+	emitted map[[16]byte]struct{}
+	gaps    map[string]bool
+	// stop ends the scan of a region.
+	stop map[string]context.CancelFunc
+}
+
+func (s *scan) addGap(region, reason string) error {
+	if s.gaps[region] {
+		return nil
+	}
+	s.gaps[region] = true
+	if stop := s.stop[region]; stop != nil {
+		stop()
+	}
+	return s.emit([]Event{{Type: Gap, Region: region, Reason: reason}})
+}
+
+// add emits the nodes and flows of a batch.
+func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
+	s.cursor.Regions[region] = b.Cursor
+	flows := flowConverter{&s.resolver, region, b.Paths, func(name graph.ID) Ref {
+		return Ref{Node: ID(s.resolve(name)), Reported: ID(name)}
+	}}
+	for i := range b.Entries {
+		edits := &b.Entries[i].Edits
+		if len(edits.Nodes) > 0 && !s.gaps[region] {
+			if err := s.addNodes(ctx, region, edits.Nodes); err != nil {
+				return err
+			}
+		}
+		if len(edits.Flows) == 0 || s.gaps[region] {
+			continue
+		}
+		events := make([]Event, 0, len(edits.Flows))
+		for j := range edits.Flows {
+			events = flows.append(events, &edits.Flows[j], 0)
+		}
+		if err := s.emit(events); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addNodes emits the nodes that names of a region resolve to, unless they have been emitted.
+func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (err error) {
+	var l *lookup
+	var ids []graph.ID
+	isNew := func(region string) bool { return !s.gaps[region] }
+	for range lookupTries {
+		l, err = s.feed.lookUp(ctx, s.cursor, s.gaps, region, names, func(l *lookup) (err error) {
+			if !s.what.Columns {
+				l.want = 0
+			}
+			ids, err = l.fetchAffected(ctx, names)
+			return err
+		})
+		if err != nil || !slices.ContainsFunc(slices.Collect(maps.Keys(l.gaps)), isNew) {
+			break
+		}
+	}
+	if reset, ok := errors.AsType[*ResetError](err); ok {
+		return &ResetError{reset.Reason + " during the export"}
+	} else if err != nil {
+		return err
+	}
+	for _, missing := range slices.Sorted(maps.Keys(l.gaps)) {
+		if err := s.addGap(missing, l.gaps[missing]); err != nil {
+			return err
+		}
+	}
+	maps.Copy(s.targets, l.targets)
+	var events []Event
+	for _, id := range ids {
+		if n := l.nodes[id]; n != nil && s.markEmitted(n) {
+			events = append(events, Event{Type: NodeSet, Node: newNode(n, s.what.Columns)})
+		}
+	}
+	return s.emit(events)
+}
+
+// markEmitted notes that a node is emitted, and reports whether it is for the first time.
+func (s *scan) markEmitted(n *view.Node) bool {
+	key := [16]byte(n.ID[:16])
+	_, before := s.emitted[key]
+	s.emitted[key] = struct{}{}
+	return !before
+}

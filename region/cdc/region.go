@@ -1,0 +1,242 @@
+package cdc
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/pebble"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/bus"
+)
+
+// A Node applies the log of a region. *region.Node implements it.
+type Node interface {
+	view.Reader
+	// Head returns how far the region is, and a channel that is closed when it advances.
+	Head() (bus.Head, <-chan struct{})
+}
+
+// A Region is the Source of a region in this process. Its callers read from the store at their own pace: a slow one
+// neither blocks the region nor takes memory in it.
+type Region struct {
+	Store *pebble.Store
+	Node  Node
+}
+
+var _ Source = Region{}
+
+// A batch ends once it has this many names or flows, or, since comparing schemas reads the history, after batchTime.
+const (
+	batchNames = 1000
+	batchFlows = 10_000
+	batchTime  = time.Second
+)
+
+// errRecovering is returned after a crash, while the graph lacks changes that callers may have seen.
+var errRecovering = errors.New("the region is still applying its log after a restart")
+
+func (r Region) head() (bus.Head, <-chan struct{}, error) {
+	head, moved := r.Node.Head()
+	if head.Mark.Position < head.RecoveryEnd {
+		return head, moved, errRecovering
+	}
+	return head, moved, nil
+}
+
+// Head implements Source.
+func (r Region) Head(context.Context) (bus.Cursor, error) {
+	head, _, err := r.head()
+	return head.Cursor, err
+}
+
+// Scan implements Source.
+func (r Region) Scan(ctx context.Context, layers []graph.Layer, emit func(*Batch) error) (err error) {
+	head, _, err := r.head()
+	if err != nil {
+		return err
+	}
+	snapshot, err := r.Store.Snapshot()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, snapshot.Close()) }()
+	cursor, err := cursorOf(snapshot, head)
+	if err != nil {
+		return err
+	}
+	var edits plan.Edits
+	flush := func() error {
+		b := &Batch{Cursor: cursor, Head: cursor, Revision: snapshot.Mark().Revision, Entries: []Entry{{Edits: edits}}}
+		if err := b.addPaths(snapshot, edits.Flows); err != nil {
+			return err
+		}
+		edits = plan.Edits{}
+		return emit(b)
+	}
+	if err := flush(); err != nil {
+		return err
+	}
+	if err := snapshot.Names(ctx, func(id graph.ID) error {
+		if edits.Nodes = append(edits.Nodes, id); len(edits.Nodes) < batchNames {
+			return nil
+		}
+		return flush()
+	}); err != nil {
+		return err
+	}
+	if err := flush(); err != nil {
+		return err
+	}
+	for _, layer := range layers {
+		if err := snapshot.Flows(ctx, layer, func(from graph.ID, by graph.Key, targets []graph.Target) error {
+			for _, to := range targets {
+				edits.Flows = append(edits.Flows, plan.EditedFlow{Contribution: by, Layer: layer, From: from, To: to})
+			}
+			if len(edits.Flows) < batchFlows {
+				return nil
+			}
+			return flush()
+		}); err != nil {
+			return err
+		}
+	}
+	return flush()
+}
+
+// cursorOf returns the cursor of a snapshot. head must have been read before the snapshot was taken.
+func cursorOf(snapshot *pebble.Snapshot, head bus.Head) (bus.Cursor, error) {
+	stored, err := snapshot.LastStreamEntry()
+	if err != nil || stored == nil {
+		return head.Cursor, err // trimming keeps the newest entry, so there was none at head either
+	}
+	e, err := bus.DecodeEntry(stored)
+	return e.Cursor(), err
+}
+
+// Read implements Source.
+func (r Region) Read(ctx context.Context, after bus.Cursor, wait time.Duration) (*Batch, error) {
+	timeout := time.NewTimer(wait)
+	defer timeout.Stop()
+	for {
+		head, moved, err := r.head()
+		if err != nil {
+			return nil, err
+		}
+		entries, err := bus.ReadAfter(ctx, r.Store, after, head)
+		if err != nil {
+			return nil, err
+		}
+		b := &Batch{Cursor: after, Head: head.Cursor, Revision: head.Mark.Revision}
+		if len(entries) > 0 {
+			return b, r.fill(ctx, b, entries)
+		}
+		select {
+		case <-moved:
+		case <-timeout.C:
+			return b, nil
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// fill adds the edits of entries to a batch until it is full, and advances its cursor.
+func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err error) {
+	snapshot, err := r.Store.Snapshot()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, snapshot.Close()) }()
+	began, names, flows := time.Now(), 0, 0
+	for i := range entries {
+		stored, err := r.Store.Edits(entries[i].Sequence)
+		if err != nil {
+			return err
+		}
+		if stored == nil { // it has just been trimmed, or an earlier release wrote it
+			return &bus.CursorError{Reason: bus.ErrExpired, Cursor: b.Cursor, Newest: b.Head}
+		}
+		e := Entry{At: entries[i].At}
+		if err := e.Edits.UnmarshalBinary(stored); err != nil {
+			return fmt.Errorf("entry %d of the change stream: %w", entries[i].Sequence, err)
+		}
+		if e.Edits.Aliases, err = withSources(snapshot.Aliases(), e.Edits.Aliases); err != nil {
+			return err
+		}
+		if e.Schemas, err = schemaChanges(ctx, r.Node, e.Edits.Schemas); err != nil {
+			return err
+		}
+		if err := b.addPaths(snapshot, e.Edits.Flows); err != nil {
+			return err
+		}
+		b.Entries, b.Cursor = append(b.Entries, e), entries[i].Cursor()
+		names, flows = names+len(e.Edits.Nodes), flows+len(e.Edits.Flows)
+		if names >= batchNames || flows >= batchFlows || time.Since(began) > batchTime {
+			break
+		}
+	}
+	return nil
+}
+
+// withSources adds to edited aliases the current aliases of all names that lead to them. Those names may resolve to other
+// nodes now, and their targets may have lost them.
+func withSources(aliases view.AliasReader, edited []plan.EditedAlias) ([]plan.EditedAlias, error) {
+	var pending []graph.ID
+	for _, a := range edited {
+		pending = append(pending, a.From)
+	}
+	visited := map[graph.ID]bool{}
+	for len(pending) > 0 {
+		name := pending[0]
+		if pending = pending[1:]; visited[name] {
+			continue
+		}
+		visited[name] = true
+		sources, err := aliases.AliasSources(name)
+		if err != nil {
+			return nil, err
+		}
+		targets, err := aliases.AliasTargets(name)
+		if err != nil {
+			return nil, err
+		}
+		deletions, err := aliases.Deletions(name)
+		if err != nil {
+			return nil, err
+		}
+		if d := deletions.At(plan.Forever); d != nil && !d.RenamedTo.IsZero() {
+			targets = append(slices.Clip(targets), d.RenamedTo.ID())
+		}
+		for _, to := range targets {
+			edited = append(edited, plan.EditedAlias{From: name, To: to})
+		}
+		pending = append(pending, sources...)
+	}
+	return edited, nil
+}
+
+// addPaths adds the paths of the columns in flows.
+func (b *Batch) addPaths(snapshot *pebble.Snapshot, flows []plan.EditedFlow) error {
+	if b.Paths == nil {
+		b.Paths = map[uint64]string{}
+	}
+	for i := range flows {
+		for _, id := range [...]graph.ID{flows[i].From, flows[i].To.ID} {
+			if _, ok := b.Paths[id.ColumnHash()]; ok || !id.IsColumn() {
+				continue
+			}
+			path, err := snapshot.ColumnPath(id)
+			if err != nil {
+				return err
+			}
+			b.Paths[id.ColumnHash()] = strings.ToLower(path)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strings"
+
+	"headwater/access"
+	"headwater/gateway/feed"
+	"headwater/region/cdc"
+)
+
+// A FeedConfig says where the change feed is published.
+type FeedConfig struct {
+	// FeedKafka is written BROKERS/TOPIC, or empty.
+	FeedKafka string `yaml:"feedKafka"`
+}
+
+func (c *FeedConfig) setting() setting {
+	return setting{"feed-kafka", "publish the change feed to Kafka, at `BROKERS/TOPIC`, like kafka-1:9092,kafka-2:9092/lineage-changes", (*Text)(&c.FeedKafka)}
+}
+
+// check returns an error if the setting is invalid. ofRegion is set for one of several regions.
+func (c *FeedConfig) check(ofRegion bool) error {
+	if c.FeedKafka == "" {
+		return nil
+	}
+	if ofRegion {
+		return errors.New("feed-kafka: the gateways publish the changes of all regions; set it there")
+	}
+	if brokers, topic, _ := strings.Cut(c.FeedKafka, "/"); strings.Trim(brokers, ", ") == "" || topic == "" || strings.ContainsAny(topic, "/? ") {
+		return fmt.Errorf("feed-kafka: %q is not BROKERS/TOPIC, like kafka-1:9092,kafka-2:9092/lineage-changes", c.FeedKafka)
+	}
+	return nil
+}
+
+// publisher returns the publisher of a feed, or nil if there is none.
+func (c *FeedConfig) publisher(f *feed.Feed, kafka *KafkaConfig, leads func() bool, m *metrics, log *slog.Logger) (*feed.Publisher, error) {
+	if c.FeedKafka == "" {
+		return nil, nil
+	}
+	brokers, topic, _ := strings.Cut(c.FeedKafka, "/")
+	cluster, err := kafka.cluster(brokers)
+	if err != nil {
+		return nil, err
+	}
+	p := &feed.Publisher{Feed: f, Cluster: cluster, Topic: topic, Leads: leads, Log: log}
+	m.counter("headwater_feed_kafka_records_total", "Events of the change feed that were written to Kafka.", func() float64 { return float64(p.Published.Load()) })
+	m.gauge("headwater_feed_kafka_publishing", "Whether this process publishes the change feed, and Kafka accepts it.", func() float64 {
+		if p.Publishing.Load() {
+			return 1
+		}
+		return 0
+	})
+	return p, nil
+}
+
+// routeFeed adds the routes and metrics of exports and of the change feed.
+func routeFeed(serving context.Context, r *router, m *metrics, f *feed.Feed) {
+	h := feed.NewHandler(serving, f)
+	r.handle("GET "+feed.ExportPath, access.Read, h)
+	r.handle("GET "+feed.ChangesPath, access.Read, h)
+	st := &f.Stats
+	m.counter("headwater_exports_total", "Whole exports that were sent to their end.", func() float64 { return float64(st.Scans.Load()) })
+	m.counter("headwater_feed_events_total", "Events of exports and of the change feed.", func() float64 { return float64(st.Events.Load()) })
+	m.counter("headwater_feed_gaps_total", "Times that an export or the change feed lacked a region.", func() float64 { return float64(st.Gaps.Load()) })
+	m.counter("headwater_feed_resets_total", "Cursors from which the change feed could not continue.", func() float64 { return float64(st.Resets.Load()) })
+	m.gauge("headwater_feed_followers", "Clients that follow the change feed, including the publisher for Kafka.", func() float64 { return float64(st.Followers.Load()) })
+}
+
+// openFeed serves exports and the change feed of the region's own graph, and its changes to gateways.
+func (s *Region) openFeed() error {
+	source := cdc.Region{Store: s.Store, Node: s.Node}
+	own := &feed.Graph{Reader: s.Node.Doubted(s.doubt), Regions: map[string]feed.Region{s.config.Region: {Source: source}}}
+	f := &feed.Feed{Graph: func() (*feed.Graph, error) { return own, nil }}
+	routeFeed(s.serving, s.router, s.metrics, f)
+	if s.config.ServeGateways {
+		changes := cdc.Handler(source)
+		s.router.handleFunc("POST "+cdc.Path, access.Members, func(w http.ResponseWriter, r *http.Request) {
+			ctx, cancel := context.WithCancel(r.Context())
+			defer cancel()
+			defer context.AfterFunc(s.serving, cancel)()
+			changes.ServeHTTP(w, r.WithContext(ctx))
+		})
+	}
+	p, err := s.config.publisher(f, &s.config.KafkaConfig, func() bool { return true }, s.metrics, s.logger)
+	if p != nil {
+		s.pulls = append(s.pulls, p.Run)
+	}
+	return err
+}
+
+// openFeed serves exports and the change feed of all regions.
+func (s *Gateway) openFeed() (err error) {
+	f := &feed.Feed{Graph: s.Gateway.FeedGraph}
+	routeFeed(s.serving, s.router, s.metrics, f)
+	s.publisher, err = s.Config.publisher(f, &s.Config.KafkaConfig, s.Gateway.Catalog.Leads, s.metrics, s.Logger)
+	return err
+}
+
+// publishFeed publishes the change feed to Kafka until ctx ends, if that is configured.
+func (s *Gateway) publishFeed(ctx context.Context) error {
+	if s.publisher != nil {
+		s.publisher.Run(ctx)
+	}
+	return nil
+}
