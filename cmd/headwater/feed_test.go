@@ -18,6 +18,7 @@ import (
 
 	"headwater/broker"
 	"headwater/demo"
+	"headwater/gateway/export"
 	"headwater/gateway/feed"
 	"headwater/internal/kafkatest"
 	"headwater/internal/longtest"
@@ -33,27 +34,48 @@ func TestFeedOfOneServer(t *testing.T) {
 				}
 			})
 			random := rand.New(rand.NewPCG(3, 1))
-			r := newReplica(t, base)
-			for n := range longtest.Size(1000, 100) {
-				post(t, base, randomEvent(random, n))
-				// The region derives some changes in the background. The cursors are equal if none came in between.
-				var want *replica
-				eventually(t, "the region is idle", func() bool {
-					readExport(t, base, r.cursor, r.apply)
-					want = newReplica(t, base)
-					readExport(t, base, r.cursor, r.apply)
-					return want.cursor == r.cursor
-				})
-				if diff := r.diff(want); diff != "" {
-					t.Fatalf("after event %d (-export +replica):\n%s", n, diff)
-				}
-			}
-			for _, kind := range []feed.Type{feed.FlowRemoved, feed.NodeRemoved, feed.AliasSet, feed.SchemaChanged} {
-				if r.count(kind) == 0 {
-					t.Errorf("no event of type %s", kind)
-				}
-			}
+			compareAfterEachEvent(t, base, func(n int) { post(t, base, randomEvent(random, n)) })
 		})
+	}
+}
+
+func TestFeedOfSeveralRegions(t *testing.T) {
+	c := startFeedCluster(t)
+	base := c.gateways[0].url
+	compareAfterEachEvent(t, base, func(int) { c.send(t, 1, c.regions...) })
+
+	cursor := newReplica(t, base).cursor
+	post(t, c.region.url, jobEvent(0, "alias", nil, []string{dataset("s3://lake", "orders", symlinkTo("global", "orders"))}))
+	if _, err := export.Request(t.Context(), c.region.url, "", cursor); err == nil || !strings.Contains(err.Error(), "410: cursors of gateways") {
+		t.Errorf("a gateway's cursor at a region: %v", err)
+	}
+	if code, _, log := runCommand("export", "--server", base, "--since", cursor, t.TempDir()); code != 1 || !strings.Contains(log, `alias of the global table "orders"; take a new export`) {
+		t.Errorf("an alias of a global table: exit code %d, %s", code, log)
+	}
+}
+
+// compareAfterEachEvent checks that a replica equals a new export after each event that send sends.
+func compareAfterEachEvent(t *testing.T, base string, send func(n int)) {
+	r := newReplica(t, base)
+	for n := range longtest.Size(500, 100) {
+		send(n)
+		// Regions derive some changes in the background. The cursors are equal if none came in between.
+		var want *replica
+		eventually(t, "the regions are idle", func() bool {
+			readExport(t, base, r.cursor, r.apply)
+			before := r.cursor
+			want = newReplica(t, base)
+			readExport(t, base, r.cursor, r.apply)
+			return before == r.cursor
+		})
+		if diff := r.diff(want); diff != "" {
+			t.Fatalf("after event %d (-export +replica):\n%.6000s", n, diff)
+		}
+	}
+	for _, kind := range []feed.Type{feed.FlowRemoved, feed.NodeRemoved, feed.AliasSet, feed.SchemaChanged} {
+		if r.count(kind) == 0 {
+			t.Errorf("no event of type %s", kind)
+		}
 	}
 }
 
@@ -134,7 +156,10 @@ func (c *feedCluster) send(t *testing.T, events int, regions ...*member) {
 func TestFeedThroughKills(t *testing.T) {
 	c := startFeedCluster(t)
 	c.send(t, 60, c.regions...)
+	var sending sync.WaitGroup
+	sending.Go(func() { c.send(t, 20, c.regions...) }) // the graph changes during the export
 	r := newReplica(t, c.gateways[0].url)
+	sending.Wait()
 	ctx, cancel := context.WithCancel(t.Context())
 	var following sync.WaitGroup
 	defer following.Wait()

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"time"
 
 	"headwater/graph"
@@ -70,7 +71,10 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h *Handler) serve(ctx context.Context, r *http.Request, out *response) (err error) {
 	// A client that reconnects repeats its first URL, so the header is newer. An empty cursor is a mistake of a script,
 	// which must not lose changes silently.
-	query := r.URL.Query()
+	query, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
+		return fmt.Errorf("%w: %v", errParameter, err)
+	}
 	cursor := cmp.Or(r.Header.Get("Last-Event-ID"), query.Get("cursor"))
 	given := cursor != "" || query.Has("cursor")
 	for name := range query {
@@ -91,7 +95,7 @@ func (h *Handler) serve(ctx context.Context, r *http.Request, out *response) (er
 	return h.feed.Follow(ctx, cursor, out.write)
 }
 
-var errParameter = errors.New("unknown parameter")
+var errParameter = errors.New("invalid parameter")
 
 // A response writes events as server-sent events, or one on each line.
 type response struct {

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -50,21 +51,18 @@ type Publisher struct {
 	// next is the offset that the next record is expected to get, and cursor that of the last record.
 	next   int64
 	cursor string
-	// rewind is set if the record at next is another publisher's.
-	rewind bool
+	// foreign, unless nil, is the offset of another publisher's record, from whose cursor the changes must be repeated.
+	foreign *int64
 }
 
-var (
-	errNotLeader      = errors.New("this gateway is no longer the leader")
-	errOtherPublisher = errors.New("another process has written to the topic")
-)
+var errNotLeader = errors.New("this gateway is no longer the leader")
 
 // Run publishes until ctx ends. Errors are logged and retried.
 func (p *Publisher) Run(ctx context.Context) {
 	const firstWait, maxWait = 100 * time.Millisecond, 10 * time.Second
 	for wait := firstWait; sleep(ctx, wait); {
 		if !p.Leads() {
-			wait, p.rewind = firstWait, false
+			wait, p.foreign = firstWait, nil
 			continue
 		}
 		err := p.publish(ctx)
@@ -119,8 +117,8 @@ func (p *Publisher) resume(ctx context.Context) error {
 		return err
 	}
 	at := end - 1
-	if p.rewind {
-		at = max(start, min(at, p.next))
+	if p.foreign != nil {
+		at = max(start, min(at, *p.foreign))
 	}
 	switch {
 	case end == 0:
@@ -132,7 +130,7 @@ func (p *Publisher) resume(ctx context.Context) error {
 			return err
 		}
 	}
-	p.next, p.rewind = end, false
+	p.next = end
 	return err
 }
 
@@ -178,8 +176,8 @@ func (p *Publisher) write(ctx context.Context, events []Event) error {
 	}
 	if len(events) == 0 {
 		end, err := p.offset(ctx, kadm.NewClient(p.client).ListEndOffsets)
-		if p.rewind = err == nil && end != p.next; p.rewind {
-			return errOtherPublisher
+		if err == nil && end != p.next {
+			return p.noteForeign()
 		}
 		return err
 	}
@@ -201,13 +199,20 @@ func (p *Publisher) write(ctx context.Context, events []Event) error {
 	}
 	p.Published.Add(uint64(len(records)))
 	for _, r := range records {
-		if p.rewind = r.Offset != p.next; p.rewind {
-			return errOtherPublisher
+		if r.Offset != p.next {
+			return p.noteForeign()
 		}
 		p.next++
 	}
+	p.foreign = nil
 	p.Publishing.Store(true)
 	return nil
+}
+
+// noteForeign notes that another publisher has written the record at the expected offset, and returns that as an error.
+func (p *Publisher) noteForeign() error {
+	p.foreign = cmp.Or(p.foreign, new(p.next))
+	return errors.New("another process has written to the topic")
 }
 
 // encodeRecord returns the JSON of an event. One that is too large loses its lists, since it would block the topic.

@@ -2,6 +2,7 @@ package cdc
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/gob"
 	"encoding/json"
@@ -56,9 +57,23 @@ func Handler(s Source) http.Handler {
 		}
 		w.Header().Set("Content-Type", "application/octet-stream")
 		control, out := http.NewResponseController(w), gob.NewEncoder(w)
-		defer func() { _ = control.SetWriteDeadline(time.Time{}) }() // the connection may be reused
+		// A region that stops must not wait for a gateway that does not read: the scan has a snapshot of its store.
+		interrupted := make(chan struct{})
+		stop := context.AfterFunc(r.Context(), func() {
+			_ = control.SetWriteDeadline(time.Now())
+			close(interrupted)
+		})
+		defer func() {
+			if !stop() {
+				<-interrupted
+			}
+			_ = control.SetWriteDeadline(time.Time{}) // the connection may be reused
+		}()
 		send := func(f frame) error {
-			return errors.Join(control.SetWriteDeadline(time.Now().Add(writeTimeout)), out.Encode(f), control.Flush())
+			if err := errors.Join(control.SetWriteDeadline(time.Now().Add(writeTimeout)), r.Context().Err()); err != nil {
+				return err
+			}
+			return cmp.Or(out.Encode(f), control.Flush())
 		}
 		var last frame
 		if err := q.call(r.Context(), s, func(b *Batch) error { return send(frame{Batch: b}) }); err != nil {

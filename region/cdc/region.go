@@ -17,7 +17,8 @@ import (
 
 // A Node applies the log of a region. *region.Node implements it.
 type Node interface {
-	view.Reader
+	// Background reads the graph without secrets.
+	Background() view.Reader
 	// Head returns how far the region is, and a channel that is closed when it advances.
 	Head() (bus.Head, <-chan struct{})
 }
@@ -169,7 +170,7 @@ func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err er
 		if e.Edits.Aliases, err = withSources(snapshot.Aliases(), e.Edits.Aliases); err != nil {
 			return err
 		}
-		if e.Schemas, err = schemaChanges(ctx, r.Node, e.Edits.Schemas); err != nil {
+		if e.Schemas, err = schemaChanges(ctx, r.Node.Background(), e.Edits.Schemas); err != nil {
 			return err
 		}
 		if err := b.addPaths(snapshot, e.Edits.Flows); err != nil {
