@@ -87,6 +87,7 @@ type RegionConfig struct {
 	UsageConfig   `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
 	FeedConfig    `yaml:",inline"`
+	ForwardConfig `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
 
@@ -152,7 +153,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -186,6 +187,7 @@ func (c *RegionConfig) settings() []setting {
 	}
 	set = append(set, setting{"temporary", "`pattern` like tmp.* for the names of temporary tables, which lineage passes through; can be repeated", &c.Temporary})
 	set = append(set, c.UsageConfig.settings()...)
+	set = append(set, c.ForwardConfig.settings()...)
 	set = append(set, c.TLS.settings()...)
 	set = append(set, c.connectionSettings()...)
 	set = append(set, c.AccessConfig.settings()...)

@@ -74,10 +74,11 @@ func routeFeed(serving context.Context, r *router, m *metrics, f *feed.Feed) {
 // openFeed serves exports and the change feed of the region's own graph, and its changes to gateways.
 func (s *Region) openFeed() error {
 	source := cdc.Region{Store: s.Store, Node: s.Node}
-	own := &feed.Graph{Reader: s.Node.Doubted(s.doubt), Regions: map[string]feed.Region{s.config.Region: {Source: source}}}
+	own := &feed.Graph{Reader: s.Node.Background(), Regions: map[string]feed.Region{s.config.Region: {Source: source}}}
 	f := &feed.Feed{Graph: func() (*feed.Graph, error) { return own, nil }}
 	routeFeed(s.serving, s.router, s.metrics, f)
 	if s.config.ServeGateways {
+		own.Reader = s.Node.Doubted(s.doubt) // a standby may have taken over
 		changes := cdc.Handler(source)
 		s.router.handleFunc("POST "+cdc.Path, access.Members, func(w http.ResponseWriter, r *http.Request) {
 			ctx, cancel := context.WithCancel(r.Context())
@@ -88,7 +89,7 @@ func (s *Region) openFeed() error {
 	}
 	p, err := s.config.publisher(f, &s.config.KafkaConfig, func() bool { return true }, s.metrics, s.logger)
 	if p != nil {
-		s.pulls = append(s.pulls, p.Run)
+		s.senders = append(s.senders, p.Run)
 	}
 	return err
 }

@@ -71,6 +71,8 @@ type Region struct {
 	// sources knows what scans and pulls have reported. Each of pulls reads a source until its context ends.
 	sources *pull.Tracker
 	pulls   []func(context.Context)
+	// senders publish and forward changes until their contexts end.
+	senders []func(context.Context)
 	// expiries remove from the state of the log what is no longer needed.
 	expiries []ingest.Expiry
 	// topics have events.
@@ -353,7 +355,7 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	for _, topic := range s.topics {
 		g.Go(func() error { return topic.Run(gctx) })
 	}
-	for _, run := range s.pulls {
+	for _, run := range append(s.pulls, s.senders...) {
 		g.Go(func() error {
 			run(gctx)
 			return nil

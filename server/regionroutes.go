@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"time"
 
@@ -62,7 +63,7 @@ func (s *Region) routes() (http.Handler, error) {
 			return nil, err
 		}
 	}
-	return s.router, s.openFeed()
+	return s.router, errors.Join(s.openFeed(), s.openForwarders())
 }
 
 // routeGateways adds the routes on which the region answers gateways.

@@ -83,6 +83,7 @@ var layout = map[string][]string{
 	"region/bus/embedded": {"graph", "region/bus"},
 	"region/bus/kafka":    {"broker", "graph", "region/bus"},
 	"region/cdc":          {"graph", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
+	"region/forward":      {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus"},
 	"region/standby":      {"graph", "region/log", "region/term"},
 	"region/term":         {},
 	"region/rpc":          {"graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},

@@ -23,6 +23,8 @@ type event struct {
 	job                  job
 	subject              datasetList // the dataset of a dataset event: at most one element
 	inputs, outputs      datasetList
+	// forwarded is set if the producer is Forwarder.
+	forwarded bool
 	// dataset is the dataset that is being read.
 	dataset dataset
 	// rawFacets holds the uninterpreted facets of all nodes. Each node has a span of it, and so has each group of the
@@ -52,6 +54,8 @@ func (e *event) read() {
 			e.eventType = r.untyped()
 		case "eventTime":
 			e.eventTime = r.untyped()
+		case "producer":
+			e.forwarded = r.untyped().s == Forwarder
 		case "run":
 			e.readPart(partRun, e.readRun)
 		case "job":
@@ -138,6 +142,9 @@ func (e *event) result(received time.Time) ingest.Decoded {
 	}
 	for i := range deltas {
 		deltas[i].Origin, deltas[i].Time = cmp.Or(deltas[i].Origin, Origin), at
+		if e.forwarded {
+			deltas[i].Origin = OriginForwarded
+		}
 	}
 	d := ingest.Decoded{Deltas: deltas}
 	d.Rejected, _ = e.faults.rejected(e.requires)

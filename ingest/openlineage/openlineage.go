@@ -32,6 +32,13 @@ const Origin = "openlineage"
 // not replace each other.
 const OriginInputs = Origin + "/inputs"
 
+// Forwarder is the producer of the events that headwater forwards. Their deltas have OriginForwarded, so that they are not
+// forwarded again, and do not replace what the same jobs report directly.
+const (
+	Forwarder       = "https://headwater.invalid/forward"
+	OriginForwarded = Origin + "/forwarded"
+)
+
 // Decode decodes one event. The first delta is that of the event's subject: the job, or the dataset if there is no job.
 // Further deltas hold the lineage that the event reports for its inputs. The deltas do not share memory with the
 // message.

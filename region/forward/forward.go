@@ -1,0 +1,251 @@
+// Package forward sends the lineage of a region to another receiver of OpenLineage events, whatever source it came from.
+//
+// The queue is the store's log of changes, in which each [Forwarder] has a position. So intake does no work for
+// forwarding, the queue is bounded and on disk, and a receiver that is down holds up nobody else. For each subject that
+// has changed, the forwarder sends what the graph has about it at that moment (event.go): secrets are removed, and SQL is
+// analyzed.
+//
+// What another headwater has forwarded is not forwarded again. Otherwise two that forward to each other would not only
+// echo events, but bring back lineage that one of them has removed.
+package forward
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/pebble"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest/openlineage"
+	"headwater/region/bus"
+)
+
+// A Node applies the log of a region. *region.Node implements it.
+type Node interface {
+	// Background reads the graph without secrets.
+	Background() view.Reader
+	// Head returns how far the region is, and a channel that is closed when it advances.
+	Head() (bus.Head, <-chan struct{})
+}
+
+// Positions keeps the positions of forwarders. The log of a region implements it.
+type Positions interface {
+	Meta(name string) ([]byte, error)
+	SetMeta(name string, value []byte) error
+}
+
+// A Forwarder sends the changes of a region to one receiver, in order and at least once. A new receiver first gets those
+// that the store still has.
+type Forwarder struct {
+	Receiver  *Receiver
+	Store     *pebble.Store
+	Node      Node
+	Positions Positions
+	Log       *slog.Logger
+	Stats     Stats
+
+	// saved is the position that is on disk, and savedAt when it was written.
+	saved   uint64
+	savedAt time.Time
+	// rejectedAt is when a rejection was last logged.
+	rejectedAt time.Time
+}
+
+// Stats count what a forwarder has done.
+type Stats struct {
+	// Sent and Rejected count the events that the receiver has accepted, and refused for good. Failures counts the
+	// attempts that are repeated.
+	Sent, Rejected, Failures atomic.Uint64
+	// Skipped counts the changes that the store deleted before they were sent.
+	Skipped atomic.Uint64
+	// Position is the revision up to which all changes have been dealt with.
+	Position atomic.Uint64
+}
+
+const (
+	// batchChanges is how many changes are read at a time. Those of one subject among them are one event.
+	batchChanges = 256
+	// saveEvery limits how often the position is written, since that takes an fsync of the log.
+	saveEvery = 10 * time.Second
+	// logEvery limits how often a rejection is logged.
+	logEvery = 10 * time.Second
+	// A failed attempt is repeated after firstBackoff, and then after twice as long each time, up to maxBackoff.
+	firstBackoff = 200 * time.Millisecond
+	maxBackoff   = 30 * time.Second
+)
+
+// Run forwards changes until ctx ends. Errors are logged and retried.
+func (f *Forwarder) Run(ctx context.Context) {
+	if !f.retry(ctx, f.loadPosition) {
+		return
+	}
+	for ctx.Err() == nil {
+		head, moved := f.Node.Head()
+		// After a crash the graph is behind the position until it has applied its log again.
+		recovered := head.Mark.Position >= head.RecoveryEnd
+		switch position := f.Stats.Position.Load(); {
+		case recovered && position < head.Mark.Revision:
+			f.forwardBatch(ctx)
+		case recovered && position > head.Mark.Revision:
+			f.Log.Warn("the graph is older than what was forwarded; forwarding it again", "receiver", f.Receiver)
+			f.Stats.Position.Store(0)
+		default:
+			select {
+			case <-moved:
+			case <-time.After(saveEvery):
+			case <-ctx.Done():
+			}
+		}
+		if time.Since(f.savedAt) > saveEvery {
+			f.savePosition()
+		}
+	}
+	f.savePosition()
+}
+
+// forwardBatch sends the subjects of the next changes, unless ctx ends.
+func (f *Forwarder) forwardBatch(ctx context.Context) {
+	var changes []pebble.Change
+	if !f.retry(ctx, func() (err error) {
+		changes, err = f.nextChanges(ctx)
+		return err
+	}) {
+		return
+	}
+	if lost := changes[0].Revision - f.Stats.Position.Load() - 1; lost > 0 {
+		f.Stats.Skipped.Add(lost)
+		f.Log.Warn("changes were deleted before they were forwarded; the receiver lacks their lineage until it changes again",
+			"receiver", f.Receiver, "changes", lost)
+		f.Stats.Position.Add(lost)
+	}
+	for i, c := range changes {
+		// An event has the present state, so the last change of a subject covers those before it.
+		repeats := func(later pebble.Change) bool {
+			return later.Contribution.Subject == c.Contribution.Subject && !isForwarded(later.Contribution.Origin)
+		}
+		if !isForwarded(c.Contribution.Origin) && !slices.ContainsFunc(changes[i+1:], repeats) &&
+			!f.retry(ctx, func() error { return f.forward(ctx, c.Contribution.Subject) }) {
+			return
+		}
+		f.Stats.Position.Store(c.Revision)
+	}
+}
+
+// nextChanges returns at least one change after the position.
+func (f *Forwarder) nextChanges(ctx context.Context) (changes []pebble.Change, _ error) {
+	for c, err := range f.Store.Changes(ctx, f.Stats.Position.Load()) {
+		if err != nil {
+			return nil, err
+		}
+		if changes = append(changes, c); len(changes) == batchChanges {
+			break
+		}
+	}
+	if len(changes) == 0 {
+		return nil, errors.New("the store has no log of its changes")
+	}
+	return changes, nil
+}
+
+// isForwarded reports whether an origin is that of events from another forwarder.
+func isForwarded(origin string) bool { return origin == openlineage.OriginForwarded }
+
+// forward makes one attempt to send what the graph has about a subject.
+func (f *Forwarder) forward(ctx context.Context, subject graph.ID) error {
+	v, err := f.Node.Background().View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	var versions []plan.Version
+	var revision uint64
+	for _, mark := range v.Marks() {
+		revision = mark.Revision
+	}
+	_, err = v.Contributions(ctx, []graph.ID{subject}, func(version plan.Version) error {
+		// The view adds the contributions of a data store's other names, which are subjects of their own.
+		if !isForwarded(version.Record.Origin) && version.Record.Subject.ID() == subject {
+			versions = append(versions, version)
+		}
+		return nil
+	})
+	if err = errors.Join(err, v.Close()); err != nil || len(versions) == 0 {
+		return err
+	}
+	for _, e := range newEvents(versions, revision) {
+		err := f.Receiver.send(ctx, e)
+		if rejected, ok := errors.AsType[*rejectedError](err); ok {
+			if f.Stats.Rejected.Add(1); time.Since(f.rejectedAt) > logEvery {
+				f.rejectedAt = time.Now()
+				f.Log.Warn("a receiver rejected an event, which is skipped", "receiver", f.Receiver, "node", subject, "err", rejected)
+			}
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		f.Stats.Sent.Add(1)
+	}
+	return nil
+}
+
+// retry calls attempt until it succeeds, and returns false if ctx ends before.
+func (f *Forwarder) retry(ctx context.Context, attempt func() error) bool {
+	for backoff := firstBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		err := attempt()
+		if err == nil && backoff > firstBackoff {
+			f.Log.Info("forwarding works again", "receiver", f.Receiver)
+		}
+		if err == nil || ctx.Err() != nil {
+			return err == nil
+		}
+		if f.Stats.Failures.Add(1); backoff == firstBackoff {
+			f.Log.Warn("forwarding failed; retrying", "receiver", f.Receiver, "err", err)
+		}
+		wait := backoff
+		if busy, ok := errors.AsType[*retryError](err); ok {
+			wait = max(wait, busy.after)
+		}
+		select {
+		case <-time.After(wait):
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
+// positionName returns the name of the position. It hashes the URL, which may have a secret.
+func (f *Forwarder) positionName() string {
+	return fmt.Sprintf("forward/%x", sha256.Sum256([]byte(f.Receiver.url.String())))
+}
+
+func (f *Forwarder) loadPosition() error {
+	b, err := f.Positions.Meta(f.positionName())
+	if len(b) == 8 {
+		f.saved = binary.BigEndian.Uint64(b)
+	}
+	f.Stats.Position.Store(f.saved)
+	f.savedAt = time.Now()
+	return err
+}
+
+// savePosition writes the position if it has changed.
+func (f *Forwarder) savePosition() {
+	position := f.Stats.Position.Load()
+	if position == f.saved {
+		return
+	}
+	f.savedAt = time.Now()
+	if err := f.Positions.SetMeta(f.positionName(), binary.BigEndian.AppendUint64(nil, position)); err != nil {
+		f.Log.Warn("saving the position of a receiver failed; it gets events again after a restart", "receiver", f.Receiver, "err", err)
+		return
+	}
+	f.saved = position
+}

@@ -1,0 +1,104 @@
+package server
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"sync/atomic"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"headwater/region/forward"
+)
+
+// A ForwardConfig has the receivers to which a region forwards its lineage as OpenLineage events.
+type ForwardConfig struct {
+	// Forward is the URL of one receiver, which flags can set. ForwardToken and ForwardTokenFile have its token.
+	Forward          string `yaml:"forward"`
+	ForwardToken     string `yaml:"-"`
+	ForwardTokenFile string `yaml:"forwardTokenFile"`
+	// Receivers are further ones, each with a token of its own.
+	Receivers []ReceiverConfig `yaml:"receivers"`
+}
+
+// A ReceiverConfig describes a receiver. Its token, if it has one, is in a file or in an environment variable.
+type ReceiverConfig struct {
+	URL           string `yaml:"url"`
+	TokenFile     string `yaml:"tokenFile"`
+	TokenVariable string `yaml:"tokenVariable"`
+}
+
+func (c *ForwardConfig) settings() []setting {
+	return []setting{
+		{"forward", "`URL` of a receiver of OpenLineage events, to which all lineage is forwarded; a file of settings can list more under receivers", (*Text)(&c.Forward)},
+		{"forward-token", "", secret{(*Text)(&c.ForwardToken)}},
+		{"forward-token-file", "`file` with the bearer token for this receiver (default: HEADWATER_FORWARD_TOKEN)", (*Text)(&c.ForwardTokenFile)},
+	}
+}
+
+func (c *ForwardConfig) check() error {
+	_, err := c.receivers()
+	return err
+}
+
+// receivers returns the receivers, or an error if one is invalid or its token can't be read.
+func (c *ForwardConfig) receivers() (list []*forward.Receiver, _ error) {
+	add := func(setting, url string, token func() (string, error)) error {
+		r, err := forward.NewReceiver(url, token)
+		if err != nil {
+			return fmt.Errorf("%s: %w", setting, err)
+		}
+		if slices.ContainsFunc(list, func(other *forward.Receiver) bool { return other.String() == r.String() }) {
+			return fmt.Errorf("%s: %s is listed twice", setting, r)
+		}
+		list = append(list, r)
+		_, err = token()
+		return err
+	}
+	if c.Forward != "" {
+		token := func() (string, error) { return secretFrom("forward-token-file", c.ForwardToken, c.ForwardTokenFile) }
+		if err := add("forward", c.Forward, token); err != nil {
+			return nil, err
+		}
+	} else if c.ForwardTokenFile != "" {
+		return nil, errors.New("forward-token-file: requires forward")
+	}
+	for i, r := range c.Receivers {
+		setting := fmt.Sprintf("receivers: receiver %d", i+1)
+		value := os.Getenv(r.TokenVariable)
+		switch {
+		case r.TokenVariable != "" && r.TokenFile != "":
+			return nil, fmt.Errorf("%s: has both tokenFile and tokenVariable; remove one", setting)
+		case r.TokenVariable != "" && value == "":
+			return nil, fmt.Errorf("%s: the variable of its token is not set", setting)
+		}
+		if err := add(setting, r.URL, func() (string, error) { return secretFrom(setting, value, r.TokenFile) }); err != nil {
+			return nil, err
+		}
+	}
+	return list, nil
+}
+
+// openForwarders prepares a forwarder and its metrics for each receiver.
+func (s *Region) openForwarders() error {
+	receivers, err := s.config.receivers()
+	for _, r := range receivers {
+		f := &forward.Forwarder{Receiver: r, Store: s.Store, Node: s.Node, Positions: s.Log, Log: s.logger}
+		s.senders = append(s.senders, f.Run)
+		labels := prometheus.Labels{"receiver": r.String()}
+		counter := func(name, help string, count *atomic.Uint64) {
+			s.metrics.registry.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{Name: name, Help: help, ConstLabels: labels},
+				func() float64 { return float64(count.Load()) }))
+		}
+		counter("headwater_forward_events_total", "Events that a receiver has accepted.", &f.Stats.Sent)
+		counter("headwater_forward_rejected_total", "Events that a receiver has rejected, which are not sent again.", &f.Stats.Rejected)
+		counter("headwater_forward_failures_total", "Attempts to forward an event that failed and are repeated.", &f.Stats.Failures)
+		counter("headwater_forward_skipped_total", "Changes that were deleted from the queue before they were forwarded.", &f.Stats.Skipped)
+		s.metrics.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "headwater_forward_queue", ConstLabels: labels,
+			Help: "Changes that have not been forwarded yet."}, func() float64 {
+			return max(0, float64(s.Node.Status().Mark.Revision)-float64(f.Stats.Position.Load()))
+		}))
+	}
+	return err
+}
