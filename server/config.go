@@ -93,6 +93,8 @@ type RegionConfig struct {
 
 	UsageConfig   `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
+	FeedConfig    `yaml:",inline"`
+	ForwardConfig `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
 
@@ -158,7 +160,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -197,6 +199,7 @@ func (c *RegionConfig) settings() []setting {
 	}
 	set = append(set, setting{"temporary", "`pattern` like tmp.* for the names of temporary tables, which lineage passes through; can be repeated", &c.Temporary})
 	set = append(set, c.UsageConfig.settings()...)
+	set = append(set, c.ForwardConfig.settings()...)
 	set = append(set, c.TLS.settings()...)
 	set = append(set, c.connectionSettings()...)
 	set = append(set, c.AccessConfig.settings()...)
@@ -205,6 +208,8 @@ func (c *RegionConfig) settings() []setting {
 		set = append(set, c.streamSettings()...)
 		set = append(set, setting{"kafka-replicas", "on how many Kafka brokers the region's topic is kept, as a `number`, if the region creates it (default: that of the brokers)", &c.Replicas})
 		set = append(set, c.ClusterConfig.settings()...)
+	} else {
+		set = append(set, c.FeedConfig.setting())
 	}
 	return set
 }

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"time"
 
@@ -63,7 +64,7 @@ func (s *Region) routes() (http.Handler, error) {
 			return nil, err
 		}
 	}
-	return s.router, nil
+	return s.router, errors.Join(s.openFeed(), s.openForwarders())
 }
 
 // routeGateways adds the routes on which the region answers gateways.
