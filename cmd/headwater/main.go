@@ -33,6 +33,7 @@ func commands(out, log io.Writer) []command {
 		{"standby", "", "keep a copy of a region on another machine, which can take its place", standbyCommand(log)},
 		{"takeover", "[OTHER-STANDBY ...]", "run a region on the folder of its standby, with all that any standby has", takeoverCommand(log)},
 		{"gateway", "", "run a gateway, which answers over all regions", gatewayCommand(log)},
+		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain)},
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
 		{"lineage", "NAMESPACE NAME[#COLUMN]", "query where data comes from and what depends on it", lineageCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},

@@ -1,0 +1,44 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// maxReadyAnswer is how many bytes of a response to /readyz are printed. A server of another kind may send a whole page.
+const maxReadyAnswer = 1024
+
+// readyCommand requests /readyz of a server. It is the health check of containers, which have neither a shell nor curl.
+func readyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		server := serverFlag(f)
+		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer")
+		return func(ctx context.Context, args []string) error {
+			if len(args) > 0 || *timeout <= 0 {
+				return errUsage
+			}
+			ctx, cancel := context.WithTimeout(ctx, *timeout)
+			defer cancel()
+			res, err := client{server: *server}.send(ctx, http.MethodGet, "/readyz", nil)
+			if err != nil {
+				return err
+			}
+			defer func() { _ = res.Body.Close() }()
+			body, err := io.ReadAll(io.LimitReader(res.Body, maxReadyAnswer))
+			if err != nil {
+				return fmt.Errorf("read the answer of %s: %w", *server, err)
+			}
+			answer := strings.TrimSpace(string(body))
+			if res.StatusCode != http.StatusOK {
+				return fmt.Errorf("%s is not ready (status %d): %s", *server, res.StatusCode, answer)
+			}
+			_, err = fmt.Fprintln(out, answer)
+			return err
+		}
+	}
+}
