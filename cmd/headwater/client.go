@@ -27,6 +27,8 @@ type client struct {
 	user string
 	// timeout limits a request; by default to a minute.
 	timeout time.Duration
+	// contentType is the media type of requests; by default JSON.
+	contentType string
 }
 
 // graphql sends a query and decodes the data of the response.
@@ -92,7 +94,7 @@ func (c client) send(ctx context.Context, method, path string, body []byte) (*ht
 	if err != nil {
 		return nil, err
 	}
-	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("Content-Type", cmp.Or(c.contentType, "application/json"))
 	if c.token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.token)
 	}

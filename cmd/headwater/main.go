@@ -48,6 +48,7 @@ func commands(out, log io.Writer) []command {
 		{"backup", "FILE|-", "save all that a running server has in an archive", backupCommand(out, log)},
 		{"restore", "FILE", "fill an empty data folder from an archive, with or without NebulaGraph", restoreCommand(plain, log)},
 		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
+		{"sample", "eu=URL us=URL [ap=URL]", "load the sample platform of the demo into running regions and gateways", sampleCommand(plain)},
 		{"generate", "", "write events of a synthetic platform, for load tests", generateCommand(out, log)},
 		{"bench", "[FIGURE ...]", "deprecated: has moved to go run ./internal/bench", benchCommand},
 		{"version", "", "print the version", versionCommand(out)},
