@@ -1,10 +1,17 @@
-# Three gateways over two regions. Each region stores its graph in a space of its
-# own in NebulaGraph, and publishes its changes to Kafka.
+# Three gateways over two regions, with the sample shop of `headwater demo`. Each
+# region stores its graph in a space of its own in NebulaGraph, and publishes its
+# changes to Kafka.
 #
 #   export HEADWATER_CLUSTER_TOKEN=$(openssl rand -hex 32) HEADWATER_TOKEN=$(openssl rand -hex 32)
 #   docker compose up --build
-#   docker compose exec g1 /headwater admin region set eu eu:8080
-#   docker compose exec g1 /headwater admin region set us us:8080
+#
+# When the service "sample" has exited, open http://127.0.0.1:8081, enter
+# HEADWATER_TOKEN, and search for "email". Starting again keeps all data, and does
+# not load the sample twice. `docker compose down --volumes` deletes all data.
+#
+# To leave the sample data out, delete the service "sample", or always start with
+#
+#   docker compose up --build --scale sample=0
 #
 # Send queries to the gateways, on ports 8081, 8082 and 8083, and events to the
 # regions, on 8091 (eu) and 8092 (us), with HEADWATER_TOKEN as the bearer token.
@@ -12,15 +19,30 @@
 # of one region: its folder and its space must have one writer.
 #
 # To store the graphs in the regions' folders instead, remove HEADWATER_STORE,
-# HEADWATER_INIT, hosts and the services of NebulaGraph. Existing graphs are not
-# moved.
+# HEADWATER_INIT, the services metad, storaged, graphd and hosts, and the regions'
+# dependencies on them. To move an existing graph, in either direction, use
+# `headwater backup` and `headwater restore`: see docs/backup.md.
 
-x-gateway: &gateway
+# Failed checks do not count during start_period, which ends with the first success.
+x-healthy: &healthy
+  interval: 5s
+  timeout: 5s
+  retries: 6
+  start_period: 5m
+x-headwater: &headwater
   build: .
   restart: unless-stopped
-  depends_on: [kafka]
+  # A server takes up to 15 seconds to finish its requests, and then closes its data.
+  stop_grace_period: 1m
   healthcheck:
-    test: ["CMD", "/headwater", "version"]
+    <<: *healthy
+    test: ["CMD", "/headwater", "ready", "--server", "http://127.0.0.1:8080"]
+# A new gateway is not ready until two of the three have elected a leader, so no
+# gateway may wait for another. It needs no region to become ready.
+x-gateway: &gateway
+  <<: *headwater
+  depends_on:
+    kafka: {condition: service_healthy}
 x-gateway-environment: &gateway-environment
   HEADWATER_LISTEN: 0.0.0.0:8080
   HEADWATER_DATA: /data
@@ -29,11 +51,11 @@ x-gateway-environment: &gateway-environment
   HEADWATER_TOKEN: ${HEADWATER_TOKEN:?set a token for changes}
   HEADWATER_CLUSTER_TOKEN: ${HEADWATER_CLUSTER_TOKEN:?set a token for regions and gateways}
 x-region: &region
-  build: .
-  restart: unless-stopped
+  <<: *headwater
   command: ["region"]
   depends_on:
-    kafka: {condition: service_started}
+    kafka: {condition: service_healthy}
+    storaged: {condition: service_healthy}
     graphd: {condition: service_healthy}
     hosts: {condition: service_completed_successfully}
 x-region-environment: &region-environment
@@ -43,16 +65,18 @@ x-region-environment: &region-environment
   HEADWATER_INIT: "true"
   HEADWATER_TOKEN: ${HEADWATER_TOKEN:?set a token for changes}
   HEADWATER_CLUSTER_TOKEN: ${HEADWATER_CLUSTER_TOKEN:?set a token for regions and gateways}
+# A command that runs once at each start. It is repeated if it fails, for example
+# while the gateways elect a leader.
+x-setup: &setup
+  build: .
+  restart: on-failure:10
+  environment:
+    HEADWATER_TOKEN: ${HEADWATER_TOKEN:?set a token for changes}
 # NebulaGraph checks no password unless graphd runs with --enable_authorize=true.
 # Only containers of this file can connect to it.
 x-nebula: &nebula
   restart: unless-stopped
   environment: {USER: root}
-x-healthy: &healthy
-  interval: 5s
-  timeout: 5s
-  retries: 24
-  start_period: 10s
 
 services:
   g1:
@@ -89,6 +113,25 @@ services:
       HEADWATER_STORE: nebula://root:nebula@graphd:9669/headwater_us
     ports: ["8092:8080"]
     volumes: ["us:/data"]
+  add-eu:
+    <<: *setup
+    command: ["admin", "region", "set", "eu", "eu:8080", "--server", "http://g1:8080", "--user", "compose"]
+    depends_on:
+      g1: {condition: service_healthy}
+      eu: {condition: service_healthy}
+  add-us:
+    <<: *setup
+    command: ["admin", "region", "set", "us", "us:8080", "--server", "http://g1:8080", "--user", "compose"]
+    depends_on:
+      g1: {condition: service_healthy}
+      us: {condition: service_healthy}
+  sample:
+    <<: *setup
+    command: ["sample", "--server", "http://g1:8080", "eu=http://eu:8080", "us=http://us:8080"]
+    depends_on:
+      add-eu: {condition: service_completed_successfully}
+      add-us: {condition: service_completed_successfully}
+  # Without --wal_sync, metad and storaged acknowledge writes that a power cut can undo.
   metad:
     <<: *nebula
     image: vesoft/nebula-metad:v3.8.0
@@ -99,6 +142,7 @@ services:
       - --port=9559
       - --ws_http_port=19559
       - --data_path=/data/meta
+      - --wal_sync=true
       - --logtostderr=true
       - --redirect_stdout=false
     healthcheck:
@@ -115,6 +159,7 @@ services:
       - --port=9779
       - --ws_http_port=19779
       - --data_path=/data/storage
+      - --wal_sync=true
       - --logtostderr=true
       - --redirect_stdout=false
     depends_on:
@@ -140,7 +185,8 @@ services:
       <<: *healthy
       test: ["CMD", "curl", "-sf", "http://graphd:19669/status"]
   # Adds storaged to the cluster, and repeats that until storaged is online. Adding
-  # it twice is a harmless error.
+  # it twice is a harmless error. This must not wait for storaged to be healthy: it
+  # only becomes so after it has been added.
   hosts:
     image: vesoft/nebula-console:v3.8.0
     depends_on:
@@ -149,13 +195,20 @@ services:
     command:
       - |
         ask() { nebula-console -addr graphd -port 9669 -u root -p nebula -e "$$1"; }
-        until ask 'SHOW HOSTS' | grep -q ONLINE; do
+        for attempt in $$(seq 150); do
+          ask 'SHOW HOSTS' | grep -q ONLINE && exit 0
           ask 'ADD HOSTS "storaged":9779'
           sleep 2
         done
+        echo 'storaged is not online; see: docker compose logs storaged' >&2
+        exit 1
   kafka:
     image: apache/kafka:4.1.0
+    restart: unless-stopped
     environment:
+      # The volume is formatted with this ID, and cannot be used with another.
+      CLUSTER_ID: aGVhZHdhdGVyLWthZmthIQ
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
@@ -166,6 +219,12 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
       KAFKA_LOG_RETENTION_HOURS: 24
+    healthcheck:
+      <<: *healthy
+      test: ["CMD", "/opt/kafka/bin/kafka-broker-api-versions.sh", "--bootstrap-server", "kafka:9092"]
+      # Each check starts a JVM.
+      interval: 20s
+      timeout: 30s
     volumes: ["kafka:/var/lib/kafka/data"]
 
 volumes: {g1: {}, g2: {}, g3: {}, eu: {}, us: {}, kafka: {}, metad: {}, storaged: {}}
