@@ -26,7 +26,7 @@ const (
 	Edit       Right = "edit"       // change the catalog, delete nodes, handle dead letters
 	Observe    Right = "observe"    // read metrics
 	Audit      Right = "audit"      // see who has read tagged tables
-	Administer Right = "administer" // add and remove gateways
+	Administer Right = "administer" // add and remove gateways, take backups
 	Members    Right = "members"
 )
 

@@ -82,6 +82,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot publish its changes to Kafka; gateways follow it directly."
           runbook: docs/kafka.md#the-brokers-are-down
+      - alert: HeadwaterForwardingSkipped
+        expr: increase(headwater_forward_skipped_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has skipped changes that {{ $labels.receiver }} did not take in time."
+          runbook: docs/export.md#forwarding
       - alert: HeadwaterIncompleteAnswers
         expr: sum by (instance, cause) (rate(headwater_answers_incomplete_total[5m])) > 0.1
         for: 5m

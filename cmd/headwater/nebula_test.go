@@ -37,16 +37,20 @@ func spaceForTest(t testing.TB) string {
 		return "nebula://" + startNebula(t).Addr() + "/space"
 	}
 	url := fmt.Sprintf("nebula://root:nebula@%s/headwater_%s", address, rand.Text())
+	dropAfterTest(t, url)
+	return url
+}
+
+func dropAfterTest(t testing.TB, url string) {
 	t.Cleanup(func() {
 		o, err := nebula.ParseURL(url)
-		if o.Log = slog.New(slog.DiscardHandler); err == nil {
+		if o.Region, o.Log = "any", slog.New(slog.DiscardHandler); err == nil {
 			err = nebula.Drop(context.Background(), o)
 		}
 		if err != nil {
 			t.Error(err)
 		}
 	})
-	return url
 }
 
 // recordSpaces returns a function that returns the spaces created and dropped since, in order.

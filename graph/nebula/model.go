@@ -48,7 +48,7 @@ const (
 // begun since.
 var modelTables = []table{
 	{"data_store", false, append(texts("namespace", "name", "type", "platform", "owners", "aliases"), column{"deleted", "bool"})},
-	{"column", false, texts("namespace", "data_store", "name", "type")},
+	{"column", false, append(texts("namespace", "data_store", "name", "type"), column{"deleted", "bool"})},
 	{"process", false, append(texts("namespace", "name", "type", "owners"), column{"deleted", "bool"})},
 	{"has_column", true, []column{{"position", "int64"}}},
 	{"feeds", true, append(texts("process", "kinds"), column{"coarse", "bool"})},

@@ -46,8 +46,8 @@ func TestModelRows(t *testing.T) {
 	got := strings.Split(names.Replace(strings.Join(p.modelRows(t), "\n")), "\n")
 	slices.Sort(got)
 	want := []string{
-		`column PRICE "ns" "in" "price" ""`,
-		`column TOTAL "ns" "out" "total" "int"`,
+		`column PRICE "ns" "in" "price" "" 0`,
+		`column TOTAL "ns" "out" "total" "int" 0`,
 		`column_feeds PRICE->TOTAL "job" "AGGREGATION"`,
 		`data_store IN "ns" "in" "TABLE" "" "" "ns s3 \"in\"\n" 0`,
 		`data_store OUT "ns" "out" "VIEW" "" "ann, bob" "" 0`,

@@ -182,8 +182,8 @@ func (u *modelUpdate) wantEdges(ctx context.Context, nodes []graph.ID) error {
 		for _, c := range n.Facts.Columns {
 			if column := id.Column(c.Path); !seen[column] && id.Kind() == graph.DataStoreKind {
 				seen[column] = true
-				u.want(hasColumnEdge, id, column,
-					[]value{number(int64(c.Ordinal)), text(n.Name.Namespace), text(n.Name.Name), text(c.Path), text(c.Type)})
+				u.want(hasColumnEdge, id, column, []value{number(int64(c.Ordinal)),
+					text(n.Name.Namespace), text(n.Name.Name), text(c.Path), text(c.Type), boolean(n.Deleted != 0)})
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"regexp"
 	"runtime"
 	"runtime/metrics"
 	"slices"
@@ -52,6 +53,9 @@ func (r *suite) nebula(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, nebula.Drop(ctx, space)) }()
+	if err := using(inNebula, r.path("nebula"), func(_ *benchServer, c *client) error { return m.settle(ctx, c) }); err != nil {
+		return err
+	}
 	if err := os.RemoveAll(r.path("nebula")); err != nil {
 		return err
 	}
@@ -110,6 +114,9 @@ func (m *move) original(ctx context.Context, s *benchServer, c *client, file str
 		_, _, err := m.sendAll(ctx, s, c, again[len(again)/4:], 1)
 		return err
 	})
+	for began := time.Now(); s.Pending() == 0 && time.Since(began) < time.Second; {
+		time.Sleep(time.Millisecond)
+	}
 	header, err := m.backup(ctx, s, file)
 	if err = errors.Join(err, writing.Wait()); err != nil {
 		return err
@@ -163,12 +170,29 @@ func (m *move) askOriginal(ctx context.Context, c *client, archived int) error {
 	return nil
 }
 
+var revisions = regexp.MustCompile(`(?m)^headwater_(?:nebula_model_)?revision (.*)$`)
+
+// settle waits until the events in the archive's log are applied, and the tags and edges for users are written.
+func (m *move) settle(ctx context.Context, c *client) error {
+	began := time.Now()
+	var answer bytes.Buffer
+	if err := c.post(ctx, "/api/v1/lineage/batch?wait=applied", []byte("[]"), &answer); err != nil {
+		return err
+	}
+	for ; ; time.Sleep(time.Second) {
+		if err := c.post(ctx, "/metrics", nil, &answer); err != nil {
+			return err
+		}
+		if both := revisions.FindAllSubmatch(answer.Bytes(), 2); bytes.Equal(both[0][1], both[1][1]) {
+			m.report("tags and edges for users: %s", m.rate(began))
+			return nil
+		}
+	}
+}
+
 // compare checks the answers of a copy, and returns its time for three hops in microseconds.
 func (m *move) compare(ctx context.Context, name string, c *client) (float64, error) {
 	var answer bytes.Buffer
-	if err := c.post(ctx, "/api/v1/lineage/batch?wait=applied", []byte("[]"), &answer); err != nil {
-		return 0, err
-	}
 	different := 0
 	for i, query := range m.queries {
 		if err := c.post(ctx, "/graphql", query, &answer); err != nil {
