@@ -14,6 +14,17 @@ var defaultSchemas = map[string]string{
 // It is empty for databases whose tables have no schema, or none by default.
 func DefaultSchema(scheme string) string { return defaultSchemas[scheme] }
 
+// CurrentSchema returns Database.Schema for a connection to a database, in which a schema may have been chosen.
+func CurrentSchema(scheme, database, schema string) string {
+	if schema == "" {
+		schema = DefaultSchema(scheme)
+	}
+	if schema == "" && scheme != "bigquery" { // a project has no default, and a single part would be a dataset
+		return database
+	}
+	return database + "." + schema
+}
+
 // DefaultSchemaNames returns the two names that producers use for a table in the default schema of its database:
 // shop.orders, and shop.public.orders. It returns false if n is neither.
 func (n Name) DefaultSchemaNames() (short, full Name, ok bool) {

@@ -8,7 +8,7 @@
 //	store.go        Store: marks, durability, closing
 //	open.go         options, opening
 //	keys.go         the key spaces
-//	apply.go        turning a batch into one atomic write
+//	apply.go        turning a batch into one atomic write; applynames.go for names and their search entries
 //	writer.go       collecting and sorting the writes of a batch
 //	merge.go        merge operator for observed facets and partitions
 //	existence.go    in-memory filter for lookups of new names
