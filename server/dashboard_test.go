@@ -157,3 +157,10 @@ exposures:
 	s.wantLineage("postgres://db:5432 raw.sales#amount", "raw.sales#amount", "shop.orders#amount", "Revenue (metric revenue)#revenue")
 	s.wantLineage("dbt://shop board", "raw.sales", "shop.orders", "Revenue (metric revenue)", "board")
 }
+
+func TestChartOnBigQueryReadsTablesOfItsProject(t *testing.T) {
+	s, _ := startRegion(t, regionConfigForTest(t))
+	s.send(`{"dashboard": {"namespace": "bi://x", "id": "1", "title": "Sales", "database": "bigquery://project",
+		"charts": [{"id": "2", "sql": "select amount from mart.orders"}]}}`)
+	s.wantDashboards("bigquery project.mart.orders", "Sales")
+}

@@ -31,10 +31,7 @@ type execution struct {
 func (e *execution) database() database {
 	schema := e.Schema
 	if e.Database != "" {
-		scheme := naming.PlatformOf(e.Namespace).Scheme
-		if schema = e.Database + "." + cmp.Or(e.Schema, graph.DefaultSchema(scheme)); scheme != "bigquery" { // a project has no default
-			schema = strings.TrimSuffix(schema, ".")
-		}
+		schema = graph.CurrentSchema(naming.PlatformOf(e.Namespace).Scheme, e.Database, e.Schema)
 	}
 	return database{graph.Database{Namespace: e.Namespace, Schema: schema}, e.Dialect}
 }

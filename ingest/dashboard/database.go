@@ -85,8 +85,7 @@ func (c Connection) HasCatalogs() bool {
 func (c Connection) In(schema string) graph.Database {
 	d := graph.Database{Namespace: c.Namespace, Schema: cmp.Or(schema, c.Path)}
 	if database, current, _ := strings.Cut(c.Path, "."); database != "" && c.HasCatalogs() && !strings.Contains(schema, ".") {
-		d.Schema = database + "." + cmp.Or(schema, current, graph.DefaultSchema(c.Scheme))
-		d.Schema = strings.TrimSuffix(d.Schema, ".")
+		d.Schema = graph.CurrentSchema(c.Scheme, database, cmp.Or(schema, current))
 	}
 	if dialect := syntax.Lookup(c.Dialect); dialect != nil && dialect.Fold == syntax.FoldUpper && d.Schema == strings.ToLower(d.Schema) {
 		d.Schema = strings.ToUpper(d.Schema)
