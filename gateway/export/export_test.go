@@ -1,10 +1,14 @@
 package export
 
 import (
+	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/parquet-go/parquet-go"
 )
 
 func TestWriteLeavesNothingOfABrokenExport(t *testing.T) {
@@ -27,5 +31,32 @@ func TestWriteLeavesNothingOfABrokenExport(t *testing.T) {
 				t.Errorf("files are left: %v, %v", left, err)
 			}
 		})
+	}
+}
+
+// The writer handles rows in words of 64 bits, so a single value is tried at each position of one.
+func TestMissingValuesAreNull(t *testing.T) {
+	var events strings.Builder
+	has := func(row int) bool { return row%64 == row/64 }
+	for row := range 64 * 64 {
+		description := map[bool]string{true: "text"}[has(row)]
+		fmt.Fprintf(&events, `{"type":"node","node":{"id":"TXk_rEKtJDSt_gdPPTVZAg","name":"t","description":%q}}`+"\n", description)
+	}
+	dir := t.TempDir()
+	if _, err := Write(dir, "", func() (io.ReadCloser, error) {
+		return io.NopCloser(strings.NewReader(events.String() + `{"type":"end","cursor":"c"}` + "\n")), nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+	rows, err := parquet.ReadFile[struct {
+		Description *string `parquet:"description"`
+	}](filepath.Join(dir, "nodes.parquet"))
+	if err != nil || len(rows) != 64*64 {
+		t.Fatalf("%d rows, %v", len(rows), err)
+	}
+	for i, row := range rows {
+		if (row.Description != nil) != has(i) {
+			t.Fatalf("row %d has a description: %t", i, !has(i))
+		}
 	}
 }

@@ -14,51 +14,53 @@ import (
 	"headwater/graph"
 )
 
-// The rows of the tables. Optional fields are NULL if they are zero. Sequence is the position of the row's event in the
-// export: of several rows for one ID, which an export of changes may have, the last counts.
+// The rows of the tables. Sequence is the position of the row's event in the export: of several rows for one ID, which an
+// export of changes may have, the last counts.
+//
+// Optional fields are pointers. parquet-go 0.32 would write NULL for other fields that are zero, but not in every row.
 type (
 	nodeRow struct {
-		ID          string    `parquet:"id"`
-		Type        string    `parquet:"type,optional,dict"`
-		Region      string    `parquet:"region,optional,dict"`
-		Namespace   string    `parquet:"namespace,optional,dict"`
-		Name        string    `parquet:"name,optional"`
-		Kind        string    `parquet:"kind,optional,dict"`
-		Platform    string    `parquet:"platform,optional,dict"`
-		URL         string    `parquet:"url,optional"`
-		Description string    `parquet:"description,optional"`
-		Owners      []string  `parquet:"owners,list"`
-		Tags        []tag     `parquet:"tags,list"`
-		Aliases     []name    `parquet:"aliases,list"`
-		Updated     time.Time `parquet:"updated,optional,timestamp(microsecond)"`
-		Deleted     time.Time `parquet:"deleted,optional,timestamp(microsecond)"`
-		Removed     bool      `parquet:"removed"`
-		Sequence    int64     `parquet:"sequence,delta"`
+		ID          string     `parquet:"id"`
+		Type        *string    `parquet:"type,optional,dict"`
+		Region      *string    `parquet:"region,optional,dict"`
+		Namespace   *string    `parquet:"namespace,optional,dict"`
+		Name        *string    `parquet:"name,optional"`
+		Kind        *string    `parquet:"kind,optional,dict"`
+		Platform    *string    `parquet:"platform,optional,dict"`
+		URL         *string    `parquet:"url,optional"`
+		Description *string    `parquet:"description,optional"`
+		Owners      []string   `parquet:"owners,list"`
+		Tags        []tag      `parquet:"tags,list"`
+		Aliases     []name     `parquet:"aliases,list"`
+		Updated     *time.Time `parquet:"updated,optional,timestamp(microsecond)"`
+		Deleted     *time.Time `parquet:"deleted,optional,timestamp(microsecond)"`
+		Removed     bool       `parquet:"removed"`
+		Sequence    int64      `parquet:"sequence,delta"`
 	}
 	columnRow struct {
-		ID          string `parquet:"id"`
-		Node        string `parquet:"node,dict"`
-		Name        string `parquet:"name,dict"`
-		Path        string `parquet:"path,dict"`
-		Type        string `parquet:"type,optional,dict"`
-		Position    int32  `parquet:"position,optional"`
-		Description string `parquet:"description,optional"`
-		Tags        []tag  `parquet:"tags,list"`
-		Sequence    int64  `parquet:"sequence,delta"`
+		ID          string  `parquet:"id"`
+		Node        string  `parquet:"node,dict"`
+		Name        string  `parquet:"name,dict"`
+		Path        string  `parquet:"path,dict"`
+		Type        *string `parquet:"type,optional,dict"`
+		Position    *int32  `parquet:"position,optional"`
+		Description *string `parquet:"description,optional"`
+		Tags        []tag   `parquet:"tags,list"`
+		Sequence    int64   `parquet:"sequence,delta"`
 	}
 	flowRow struct {
 		ID           string   `parquet:"id"`
 		Layer        string   `parquet:"layer,dict"`
 		FromNode     string   `parquet:"from_node,dict"`
-		FromColumn   string   `parquet:"from_column,optional,dict"`
+		FromColumn   *string  `parquet:"from_column,optional,dict"`
 		ToNode       string   `parquet:"to_node,dict"`
-		ToColumn     string   `parquet:"to_column,optional,dict"`
+		ToColumn     *string  `parquet:"to_column,optional,dict"`
 		Kinds        []string `parquet:"kinds,list"`
 		Coarse       bool     `parquet:"coarse"`
 		ByNode       string   `parquet:"by_node,dict"`
 		Origin       string   `parquet:"origin,dict"`
 		Region       string   `parquet:"region,dict"`
-		Via          string   `parquet:"via,optional,dict"`
+		Via          *string  `parquet:"via,optional,dict"`
 		FromReported string   `parquet:"from_reported,dict"`
 		ToReported   string   `parquet:"to_reported,dict"`
 		ByReported   string   `parquet:"by_reported,dict"`
@@ -71,13 +73,13 @@ type (
 		Sequence int64  `parquet:"sequence,delta"`
 	}
 	tag struct {
-		Name  string `parquet:"name"`
-		Value string `parquet:"value,optional"`
+		Name  string  `parquet:"name"`
+		Value *string `parquet:"value,optional"`
 	}
 	name struct {
-		Region    string `parquet:"region,optional"`
-		Namespace string `parquet:"namespace"`
-		Name      string `parquet:"name"`
+		Region    *string `parquet:"region,optional"`
+		Namespace string  `parquet:"namespace"`
+		Name      string  `parquet:"name"`
 	}
 )
 
@@ -129,9 +131,9 @@ func (t *tables) add(e *feed.Event, sequence int64) error {
 	case e.Flow != nil:
 		f := e.Flow
 		return t.flows.add(flowRow{
-			ID: f.ID, Layer: f.Layer, FromNode: f.From.Node.String(), FromColumn: f.From.Column,
-			ToNode: f.To.Node.String(), ToColumn: f.To.Column, Kinds: f.Kinds, Coarse: f.Coarse,
-			ByNode: f.By.Node.String(), Origin: f.Origin, Region: e.Region, Via: f.Via,
+			ID: f.ID, Layer: f.Layer, FromNode: f.From.Node.String(), FromColumn: orNull(f.From.Column),
+			ToNode: f.To.Node.String(), ToColumn: orNull(f.To.Column), Kinds: f.Kinds, Coarse: f.Coarse,
+			ByNode: f.By.Node.String(), Origin: f.Origin, Region: e.Region, Via: orNull(f.Via),
 			FromReported: f.From.Reported.String(), ToReported: f.To.Reported.String(), ByReported: f.By.Reported.String(),
 			Removed: e.Type == feed.FlowRemoved, Sequence: sequence,
 		})
@@ -141,17 +143,17 @@ func (t *tables) add(e *feed.Event, sequence int64) error {
 
 func (t *tables) addNode(n *feed.Node, removed bool, sequence int64) error {
 	row := nodeRow{
-		ID: n.ID.String(), Type: n.Type, Region: n.Region, Namespace: n.Namespace, Name: n.Name.Name, Kind: n.Kind,
-		Platform: n.Platform, URL: n.URL, Description: n.Description, Owners: n.Owners, Tags: newTags(n.Tags),
-		Updated: n.Updated, Deleted: n.Deleted, Removed: removed, Sequence: sequence,
+		ID: n.ID.String(), Type: orNull(n.Type), Region: orNull(n.Region), Namespace: orNull(n.Namespace), Name: orNull(n.Name.Name),
+		Kind: orNull(n.Kind), Platform: orNull(n.Platform), URL: orNull(n.URL), Description: orNull(n.Description), Owners: n.Owners,
+		Tags: newTags(n.Tags), Updated: orNull(n.Updated.UTC()), Deleted: orNull(n.Deleted.UTC()), Removed: removed, Sequence: sequence,
 	}
 	for _, a := range n.Aliases {
-		row.Aliases = append(row.Aliases, name(a))
+		row.Aliases = append(row.Aliases, name{orNull(a.Region), a.Namespace, a.Name})
 	}
 	for _, c := range n.Columns {
 		if err := t.columns.add(columnRow{
-			ID: graph.ID(n.ID).Column(c.Path).String(), Node: row.ID, Name: strings.ToLower(c.Path), Path: c.Path, Type: c.Type,
-			Position: int32(c.Position), Description: c.Description, Tags: newTags(c.Tags), Sequence: sequence,
+			ID: graph.ID(n.ID).Column(c.Path).String(), Node: row.ID, Name: strings.ToLower(c.Path), Path: c.Path, Type: orNull(c.Type),
+			Position: orNull(int32(c.Position)), Description: orNull(c.Description), Tags: newTags(c.Tags), Sequence: sequence,
 		}); err != nil {
 			return err
 		}
@@ -161,9 +163,18 @@ func (t *tables) addNode(n *feed.Node, removed bool, sequence int64) error {
 
 func newTags(tags []feed.Tag) (rows []tag) {
 	for _, t := range tags {
-		rows = append(rows, tag(t))
+		rows = append(rows, tag{t.Name, orNull(t.Value)})
 	}
 	return rows
+}
+
+// orNull returns nil for the zero value.
+func orNull[T comparable](v T) *T {
+	var zero T
+	if v == zero {
+		return nil
+	}
+	return &v
 }
 
 const (
