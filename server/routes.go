@@ -2,15 +2,18 @@ package server
 
 import (
 	"cmp"
+	"context"
 	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"headwater/access"
 	"headwater/gateway/atlasapi"
+	"headwater/gateway/feed"
 	"headwater/graph"
 	"headwater/member"
 )
@@ -21,10 +24,12 @@ type router struct {
 	auth    *access.Authenticator
 	members *tls.Config
 	needs   map[string]access.Right // by pattern
+	// recheck is how often the client of an endless response is authenticated again.
+	recheck time.Duration
 }
 
 func newRouter(a *access.Authenticator, members *tls.Config) *router {
-	return &router{auth: a, members: members, needs: map[string]access.Right{}}
+	return &router{auth: a, members: members, needs: map[string]access.Right{}, recheck: 5 * time.Second}
 }
 
 // checkMembers returns an error if no region or gateway can be authenticated, although others have to be. It may then be a
@@ -60,10 +65,36 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				refuse(w, r, err)
 				return
 			}
-			r = r.WithContext(access.NewContext(r.Context(), who))
+			ctx := access.NewContext(r.Context(), who)
+			if r.URL.Path == feed.ChangesPath || strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
+				var stop context.CancelFunc
+				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, needs)
+				defer stop()
+			}
+			r = r.WithContext(ctx)
 		}
 		h.ServeHTTP(w, r)
 	})
+}
+
+// whileAllowed returns a context for an endless response. It ends when the client's token has expired or been revoked.
+func (s *router) whileAllowed(ctx context.Context, r *http.Request, identify func(*http.Request) (*access.Identity, error),
+	needs access.Right) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		defer cancel()
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(s.recheck):
+			}
+			if who, err := identify(r); err != nil || checkRight(who, needs) != nil {
+				return
+			}
+		}
+	}()
+	return ctx, cancel
 }
 
 func (s *router) handleFunc(pattern string, needs access.Right, h http.HandlerFunc) {

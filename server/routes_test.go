@@ -148,6 +148,36 @@ func freeAddress(t *testing.T) string {
 	}
 }
 
+func TestEndlessResponseEndsWithItsToken(t *testing.T) {
+	c := regionConfigForTest(t)
+	file, tokens := tokensForRoles(t)
+	c.Tokens, c.Cluster = file, "cluster"
+	region, err := OpenRegion(t.Context(), c, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer region.close()
+	region.router.recheck = time.Millisecond
+	opened := make(chan struct{})
+	region.router.handleFunc("/stream", access.Read, func(_ http.ResponseWriter, r *http.Request) {
+		close(opened)
+		<-r.Context().Done()
+	})
+	request := httptest.NewRequest(http.MethodGet, "/stream", nil)
+	request.Header = http.Header{"Accept": {"text/event-stream"}, "Authorization": {"Bearer " + tokens["reader"]}}
+	var serving sync.WaitGroup
+	serving.Go(func() { region.router.ServeHTTP(httptest.NewRecorder(), request) })
+	<-opened
+	if err := access.WriteTokens(file, nil); err != nil {
+		t.Fatal(err)
+	}
+	serving.Wait()
+	again := httptest.NewRecorder()
+	if region.router.ServeHTTP(again, request); again.Code != http.StatusUnauthorized {
+		t.Errorf("the client connects again with status %d", again.Code)
+	}
+}
+
 func TestRights(t *testing.T) {
 	file, tokens := tokensForRoles(t)
 	rc, gc := regionConfigForTest(t), gatewayConfigForTest(t)
