@@ -206,7 +206,8 @@ func TestFeedThroughKills(t *testing.T) {
 }
 
 func TestFeedInKafka(t *testing.T) {
-	kafka := broker.Cluster{Addresses: []string{kafkatest.Start(t).Address}}
+	b := kafkatest.Start(t)
+	kafka := broker.Cluster{Addresses: []string{b.Address}}
 	c := startFeedCluster(t)
 	for _, g := range c.gateways {
 		g.kill(t)
@@ -273,4 +274,9 @@ func TestFeedInKafka(t *testing.T) {
 	flows := r.count(feed.FlowSet)
 	c.send(t, 10, c.regions...)
 	eventually(t, "the topic goes on", func() bool { return r.count(feed.FlowSet) > flows })
+
+	leader = publisher()
+	b.Kill()
+	c.send(t, 10, c.regions...)
+	eventually(t, "the outage shows", func() bool { return metric(t, leader.url, "headwater_feed_kafka_publishing") == 0 })
 }

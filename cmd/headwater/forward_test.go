@@ -112,6 +112,19 @@ func TestForwardingTheDemo(t *testing.T) {
 	}
 }
 
+func TestColumnWithoutSourcesIsForwarded(t *testing.T) {
+	receiver := serveForTest(t)
+	sender := serveForTest(t, func(c *server.RegionConfig) { c.Forward = receiver })
+	post(t, sender, jobEvent(1, "count", []string{dataset("db", "orders")}, []string{dataset("db", "daily",
+		`"columnLineage":{"fields":{"n":{"inputFields":[]},"day":{"inputFields":[{"namespace":"db","name":"orders","field":"day"}]}}}`)}))
+	awaitForwarded(t, sender)
+	applyAll(t, receiver)
+	const query = `{ lineage(of: {namespace: "db", name: "daily"}, depth: 0) { root { ... on DataStore { columns { nodes { path } } } } } }`
+	if got, want := postQuery(t, receiver, query), postQuery(t, sender, query); got != want || !strings.Contains(got, `"n"`) {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestForwardingToEachOther(t *testing.T) {
 	addresses, err := demo.FreeAddresses(2)
 	if err != nil {

@@ -27,6 +27,8 @@ const (
 	maxRecord = 900_000
 	// kafkaTimeout limits one request, with its retries.
 	kafkaTimeout = 30 * time.Second
+	// stallTime is how long a request may take before the publisher no longer counts as publishing.
+	stallTime = 5 * time.Second
 )
 
 // A Publisher writes the changes of a feed to partition 0 of a topic, one event in each record, at least once.
@@ -174,10 +176,19 @@ func (p *Publisher) write(ctx context.Context, events []Event) error {
 	if !p.Leads() {
 		return errNotLeader
 	}
+	// The client waits without end for records that it has sent, since it can't know whether they were written.
+	defer time.AfterFunc(stallTime, func() {
+		if p.Publishing.Swap(false) {
+			p.Log.Warn("Kafka does not answer; the change feed waits for it", "topic", p.Topic)
+		}
+	}).Stop()
 	if len(events) == 0 {
 		end, err := p.offset(ctx, kadm.NewClient(p.client).ListEndOffsets)
 		if err == nil && end != p.next {
 			return p.noteForeign()
+		}
+		if err == nil {
+			p.Publishing.Store(true)
 		}
 		return err
 	}

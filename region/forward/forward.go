@@ -24,6 +24,7 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/ingest/redact"
 	"headwater/ingest/openlineage"
 	"headwater/region/bus"
 )
@@ -184,7 +185,8 @@ func (f *Forwarder) forward(ctx context.Context, subject graph.ID) error {
 		if rejected, ok := errors.AsType[*rejectedError](err); ok {
 			if f.Stats.Rejected.Add(1); time.Since(f.rejectedAt) > logEvery {
 				f.rejectedAt = time.Now()
-				f.Log.Warn("a receiver rejected an event, which is skipped", "receiver", f.Receiver, "node", subject, "err", rejected)
+				f.Log.Warn("a receiver rejected an event, which is skipped", "receiver", f.Receiver, "node", subject,
+					"name", redact.Name(versions[0].Record.Subject), "err", rejected)
 			}
 			continue
 		}

@@ -89,6 +89,9 @@ func (r *report) add(v *plan.Version) {
 		if w.Lineage != nil {
 			addSources("", w.Lineage.Inputs)
 			for _, column := range w.Lineage.Columns {
+				if _, known := out.columns[column.Column]; !known && len(column.Inputs) == 0 { // such as count(*)
+					out.columns[column.Column] = nil
+				}
 				addSources(column.Column, column.Inputs)
 			}
 		}
