@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 )
@@ -69,6 +70,41 @@ func TestClusterFormsOnceAllInitialMembersRun(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		if _, err := c.node("a").Change(t.Context(), testNotice("together")); err != nil {
 			t.Error(err)
+		}
+	})
+}
+
+func TestSeededGatewaysBeginWithTheirCatalog(t *testing.T) {
+	withCluster(t, 3, func(t *testing.T, c *cluster) {
+		c.leader()
+		if _, err := c.node("g1").Change(t.Context(), testNotice("kept")); err != nil {
+			t.Fatal(err)
+		}
+		snapshot := snapshotOf(t, c.converged())
+		c.close()
+		c.dir = t.TempDir()
+		seed := func(p Peer) {
+			if err := errors.Join(os.RemoveAll(filepath.Join(c.dir, p.Name)), Seed(filepath.Join(c.dir, p.Name), []byte(snapshot))); err != nil {
+				t.Fatal(err)
+			}
+		}
+		seed(c.peers[0])
+		for _, p := range c.peers {
+			c.open(p, c.peers)
+		}
+		time.Sleep(20 * time.Second)
+		if _, err := c.node("g2").Change(t.Context(), testNotice("empty")); !errors.Is(err, ErrNoQuorum) {
+			t.Errorf("a change while one of three is seeded: %v, want %v", err, ErrNoQuorum)
+		}
+		c.kill("g2")
+		seed(c.peers[1])
+		c.open(c.peers[1], c.peers)
+		time.Sleep(20 * time.Second)
+		if _, err := c.node("g3").Change(t.Context(), testNotice("later")); err != nil {
+			t.Fatal(err)
+		}
+		if n := len(slices.Collect(c.converged().Notices())); n != 2 {
+			t.Errorf("%d notices, want the restored one and the later one", n)
 		}
 	})
 }

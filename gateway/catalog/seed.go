@@ -14,8 +14,8 @@ import (
 // seedFile is the name of the file in Options.Dir that has a restored catalog until the first start.
 const seedFile = "restored"
 
-// Seed prepares the directory of a replica that has never run, so that it begins with the catalog of a snapshot. All initial members
-// of the new cluster must be seeded with the same one. The gateways of the old cluster are left out.
+// Seed prepares the directory of a replica that has never run, so that it begins with the catalog of a snapshot. Most initial members
+// of the new cluster must be seeded, all with the same one. The gateways of the old cluster are left out.
 func Seed(dir string, snapshot []byte) error {
 	s, err := Restore(bytes.NewReader(snapshot))
 	if err != nil {
@@ -54,7 +54,8 @@ func (r *Replica) startFromSeed(t raft.Transport) error {
 		if len(r.options.InitialMembers) == 0 {
 			return fmt.Errorf("%s is a restored catalog, which begins a new cluster: this gateway must be an initial member", name)
 		}
-		sink, err := s.snapshots.Create(raft.SnapshotVersionMax, 1, 1, r.initialConfiguration(), 1, t)
+		// With an index above 1 this gateway has data, so others that were not seeded do not form a cluster of their own.
+		sink, err := s.snapshots.Create(raft.SnapshotVersionMax, 2, 1, r.initialConfiguration(), 1, t)
 		if err != nil {
 			return err
 		}
