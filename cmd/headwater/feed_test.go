@@ -169,7 +169,7 @@ func TestFeedThroughKills(t *testing.T) {
 	following.Go(func() {
 		for n := 0; ctx.Err() == nil; n++ {
 			current.Store(c.gateways[n%3])
-			if r.follow(ctx, c.gateways[n%3].url) == http.StatusGone {
+			if r.follow(ctx, c.gateways[n%3].url) == http.StatusGone || r.count(feed.Reset) > 0 {
 				return
 			}
 			time.Sleep(10 * time.Millisecond) // limits the load
@@ -197,11 +197,11 @@ func TestFeedThroughKills(t *testing.T) {
 		r.awaitEqual(t, c.gateways[0].url)
 	}
 
-	c.admin(t, "namespace set s3://lake us")
-	following.Wait()
-	if r.count(feed.Reset) != 1 {
-		t.Errorf("%d resets, want one after the catalog has changed", r.count(feed.Reset))
+	if r.count(feed.Reset) > 0 {
+		t.Error("a reset before the catalog has changed")
 	}
+	c.admin(t, "namespace set s3://lake us")
+	following.Wait() // until the reset
 	t.Logf("%d events sent, %d gateways and 2 regions killed; the replica has %d nodes and %d flows from %v", c.sent, rounds, len(r.nodes), len(r.flows), r.seen)
 }
 

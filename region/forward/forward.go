@@ -94,7 +94,7 @@ func (f *Forwarder) Run(ctx context.Context) {
 		recovered := head.Mark.Position >= head.RecoveryEnd
 		switch position := f.Stats.Position.Load(); {
 		case recovered && position < head.Mark.Revision:
-			f.forwardBatch(ctx)
+			f.forwardBatch(ctx, head.Mark.Revision)
 		case recovered && position > head.Mark.Revision:
 			f.Log.Warn("the graph is older than what was forwarded; forwarding it again", "receiver", f.Receiver)
 			f.Stats.Position.Store(0)
@@ -112,11 +112,11 @@ func (f *Forwarder) Run(ctx context.Context) {
 	f.savePosition()
 }
 
-// forwardBatch sends the subjects of the next changes, unless ctx ends.
-func (f *Forwarder) forwardBatch(ctx context.Context) {
+// forwardBatch sends the subjects of the next changes up to a revision, unless ctx ends.
+func (f *Forwarder) forwardBatch(ctx context.Context, through uint64) {
 	var changes []pebble.Change
 	if !f.retry(ctx, func() (err error) {
-		changes, err = f.nextChanges(ctx)
+		changes, err = f.nextChanges(ctx, through)
 		return err
 	}) {
 		return
@@ -140,13 +140,14 @@ func (f *Forwarder) forwardBatch(ctx context.Context) {
 	}
 }
 
-// nextChanges returns at least one change after the position.
-func (f *Forwarder) nextChanges(ctx context.Context) (changes []pebble.Change, _ error) {
+// nextChanges returns at least one change after the position. It stops at a revision that has been applied: the store lists a
+// change before views have it.
+func (f *Forwarder) nextChanges(ctx context.Context, through uint64) (changes []pebble.Change, _ error) {
 	for c, err := range f.Store.Changes(ctx, f.Stats.Position.Load()) {
 		if err != nil {
 			return nil, err
 		}
-		if changes = append(changes, c); len(changes) == batchChanges {
+		if changes = append(changes, c); len(changes) == batchChanges || c.Revision >= through {
 			break
 		}
 	}
