@@ -51,6 +51,7 @@ type engine struct {
 
 	// The following fields are used by the writer only.
 	last    uint64 // ordinal of the last committed batch
+	begun   int64  // see privateBegun; as of the start
 	journal journal
 	redo    redoLog
 	// pending has the keys of rows that an uncommitted batch with the next ordinal may have written.

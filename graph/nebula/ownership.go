@@ -89,7 +89,7 @@ func (e *engine) checkBatches(s *survey, rebuild bool) error {
 	case rebuild && newest > oldest.batch+1:
 		return fmt.Errorf("a partition has lost the batches %d to %d, as after a power cut without wal_sync. "+
 			"Only the directory that wrote them can repair that; without it, restore a backup into a new space", oldest.batch+1, newest)
-	case !rebuild && newest > e.journal.Batch+1:
+	case !rebuild && newest > max(e.journal.Batch, e.begun):
 		return fmt.Errorf("it has batch %d, the region's directory only batch %d: the directory is older, perhaps from a backup. "+
 			"Start on an empty directory with --take-over", newest, e.journal.Batch)
 	}
@@ -238,7 +238,8 @@ func (e *engine) rebuild(ctx context.Context, at progress) (err error) {
 	}
 	e.redo = redoLog{prefix: privateRedo}
 	e.opts.Log.Info("rebuilding the region's directory from NebulaGraph", "region", e.opts.Region, "batch", at.batch)
-	err = e.dir.Rebuild(e.readJournal(ctx), pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(e.journal.String())})
+	err = e.dir.Rebuild(e.readJournal(ctx), pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(e.journal.String())},
+		begunEntry(at.batch+1)) // some partitions may have that one
 	if err != nil {
 		return fmt.Errorf("rebuild the region's directory: %w", err)
 	}

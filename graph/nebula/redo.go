@@ -6,6 +6,7 @@ import (
 	"encoding/gob"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"headwater/graph"
@@ -18,6 +19,8 @@ const (
 	privateJournal   = "J"
 	privateRedo      = "R"
 	privateModelRedo = "M"
+	// privateBegun has the last batch that the directory has begun. It tells a crash in that batch from an older copy.
+	privateBegun = "B"
 )
 
 // maxRedoBytes limits the size of the redo log, which is more than a minute of writing at full speed.
@@ -69,7 +72,19 @@ func (e *engine) loadPrivate() error {
 			return err
 		}
 	}
+	for n, err := range e.dir.Private([]byte(privateBegun), nil) {
+		if err != nil {
+			return err
+		}
+		if e.begun, err = strconv.ParseInt(string(n.Value), 10, 64); err != nil {
+			return fmt.Errorf("last batch of the directory: %w", graph.ErrFormat)
+		}
+	}
 	return e.redo.load(e.dir, privateRedo)
+}
+
+func begunEntry(batch int64) pebble.LocalEntry {
+	return pebble.LocalEntry{Key: []byte(privateBegun), Value: strconv.AppendInt(nil, batch, 10)}
 }
 
 // load reads which batches the directory has under a prefix.

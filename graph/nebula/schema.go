@@ -89,7 +89,7 @@ func (p *pool) ensureSpace(ctx context.Context) (parts int, err error) {
 	case errors.Is(err, graph.ErrUnavailable):
 		return 0, fmt.Errorf("space %s: %w", o.Space, err)
 	case o.Init || isDenied(err):
-		return 0, fmt.Errorf("user %s cannot use space %s. Let root run %s; GRANT ROLE ADMIN ON %[2]s TO %[1]s; the error was: %[4]w",
+		return 0, fmt.Errorf("user %s cannot use space %s. Let root run %s; and 20 seconds later GRANT ROLE ADMIN ON %[2]s TO %[1]s; the error was: %[4]w",
 			o.User, o.Space, fmt.Sprintf(createSpace, o.Space, o.Partitions, o.Replicas, vidBytes), err)
 	default:
 		return 0, fmt.Errorf("space %s: does it exist? --init creates it: %w", o.Space, err)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"syscall"
 	"time"
 
 	"github.com/vesoft-inc/fbthrift/thrift/lib/go/thrift"
@@ -62,6 +63,9 @@ func connect(ctx context.Context, address string, o *Options) (*session, error) 
 			thrift.NewHeaderProtocolFactory())}
 	if err := s.authenticate(ctx, o.User, o.Password); err != nil {
 		_ = conn.Close()
+		if o.TLS == nil && errors.Is(err, syscall.ECONNRESET) {
+			err = fmt.Errorf("%w (if graphd has TLS, set --store-tls)", err)
+		}
 		return nil, err
 	}
 	return s, nil
@@ -76,7 +80,7 @@ func secure(ctx context.Context, conn net.Conn, address string, config *tls.Conf
 	secured := tls.Client(conn, config)
 	if err := secured.HandshakeContext(ctx); err != nil {
 		_ = conn.Close()
-		return nil, &transportError{address: address, err: fmt.Errorf("TLS: %w", err)}
+		return nil, &transportError{address: address, err: fmt.Errorf("TLS: %w (has graphd TLS, and does --store-ca name its CA?)", err)}
 	}
 	return secured, nil
 }

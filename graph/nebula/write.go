@@ -18,6 +18,9 @@ func (e *engine) Write(context.Context) ([]pebble.LocalEntry, error) {
 // Commit implements pebble.Journal.
 func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.LocalEntry, err error) {
 	p := &e.plan
+	if err := e.dir.SetPrivate([]pebble.LocalEntry{begunEntry(int64(p.ordinal))}); err != nil {
+		return nil, err
+	}
 	e.unfinished = true
 	var w statementWriter
 	for _, id := range e.intents {
