@@ -24,8 +24,8 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/ingest/redact"
 	"headwater/ingest/openlineage"
+	"headwater/ingest/redact"
 	"headwater/region/bus"
 )
 
