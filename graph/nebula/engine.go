@@ -60,7 +60,8 @@ type engine struct {
 	// intents are the blobs of intents that have not been deleted.
 	intents []graph.ID
 	plan    writePlan
-	// unfinished is set from when a batch sends statements until it is committed.
+	// unfinished is set from when a batch sends statements until it is committed. It stays set after writePlan.late, so
+	// that the next batch has a new writer.
 	unfinished bool
 	// knownIndex caches rows of contributorsTable and writersTable that exist for certain.
 	knownIndex map[rowKey]struct{}
@@ -92,6 +93,8 @@ type writePlan struct {
 	position   position
 	intent     []graph.ID
 	redo       redoLog
+	// late is set if the progress may be written again after that of a later batch, which would look like a loss.
+	late bool
 }
 
 // Open implements pebble.RemoteStore.

@@ -62,6 +62,7 @@ func (e *engine) sendBatch(ctx context.Context, statements []statement, deletes 
 		if err != nil && deletes && uncertain(err) {
 			return finalError{err} // a deletion may take effect later, so its row must stay hidden: plan the batch again
 		}
+		e.plan.late = e.plan.late || err != nil && uncertain(err)
 		return err
 	})
 }
@@ -119,7 +120,7 @@ func (e *engine) Committed() {
 	}
 	e.cache.endWrite()
 	e.rowsWritten.Add(uint64(len(p.inserts)))
-	e.last, e.journal, e.redo, e.intents, e.unfinished = p.ordinal, p.journal, p.redo, p.intent, false
+	e.last, e.journal, e.redo, e.intents, e.unfinished = p.ordinal, p.journal, p.redo, p.intent, p.late
 	e.committed.Store(new(p.position))
 	e.checkpoint.CompareAndSwap(p.checkpoint, nil)
 	e.pendingEntries = 0
