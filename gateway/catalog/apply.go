@@ -56,6 +56,15 @@ func (s *State) ApplyEncoded(b []byte) (*State, Result, error) {
 	if err != nil {
 		return s, Result{}, err
 	}
+	if _, ok := c.Change.(LedgerWrite); ok {
+		// Its revision keeps it from being applied twice. Receipts for these
+		// frequent writes would displace those of people's changes.
+		d := &draft{State: *s}
+		if err := d.execute(c); err != nil {
+			return s, Result{}, err
+		}
+		return &d.State, Result{Version: s.version, Seq: s.seq}, nil
+	}
 	content := fingerprint(c)
 	if r, ok := s.receipts.get(c.ID); ok {
 		if r.Fingerprint != content {
@@ -100,6 +109,7 @@ func (d *draft) execute(c Command) (err error) {
 	if err := checkText("who", c.Who, 200); err != nil {
 		return err
 	}
+	d.who, d.at, d.level = c.Who, c.At, max(d.level, levelOf(c.Change))
 	return c.Change.apply(d)
 }
 

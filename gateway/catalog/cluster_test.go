@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ type cluster struct {
 	partition  map[string]int // gateways in different partitions are disconnected
 	loseEvery  int            // every n-th reply is lost; 0 loses none
 	forwarded  int
+	old        string // the gateway that answers as a release before level 1 does
 }
 
 func newCluster(t *testing.T, n int) *cluster {
@@ -191,6 +193,9 @@ func (f forwarder) Forward(ctx context.Context, to Peer, b []byte) ([]byte, erro
 	f.c.mu.Lock()
 	r, cut := f.c.nodes[to.Name], f.c.partition[f.from] != f.c.partition[to.Name]
 	f.c.forwarded++
+	if to.Name == f.c.old {
+		b = bytes.Replace(b, []byte(`"op":"level"`), []byte(`"op":"unknown"`), 1)
+	}
 	lost := f.c.loseEvery > 0 && f.c.forwarded%f.c.loseEvery == 0
 	f.c.mu.Unlock()
 	switch {

@@ -37,8 +37,8 @@ type Change interface {
 	apply(d *draft) error
 }
 
-// changesByKind has the decoder of each kind of change. Add a new kind in one
-// release and send it from the next, because all gateways must know it first.
+// changesByKind has the decoder of each kind of change. A new kind needs a level:
+// see knownLevel.
 var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	SetRegion{}.kind():           decode[SetRegion],
 	RemoveRegion{}.kind():        decode[RemoveRegion],
@@ -59,6 +59,14 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	SetNotice{}.kind():           decode[SetNotice],
 	RemoveNotice{}.kind():        decode[RemoveNotice],
 	BeginGeneration{}.kind():     decode[BeginGeneration],
+
+	SetDeadline{}.kind():            decode[SetDeadline],
+	RemoveDeadline{}.kind():         decode[RemoveDeadline],
+	SignDeadline{}.kind():           decode[SignDeadline],
+	SetNotificationRule{}.kind():    decode[SetNotificationRule],
+	RemoveNotificationRule{}.kind(): decode[RemoveNotificationRule],
+	Announce{}.kind():               decode[Announce],
+	LedgerWrite{}.kind():            decode[LedgerWrite],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -94,6 +94,13 @@ func (r *Replica) join(ctx context.Context, p Peer, who string) reply {
 			return r.proposeChange(ctx, who, SetGateway{Gateway{p.Name, p.URL}})
 		}
 	}
+	level, err := r.committedLevel(ctx)
+	if err != nil {
+		return failed(failureNotDone, err)
+	}
+	if err := r.confirmLevel(ctx, p, level); err != nil {
+		return failed(failureRefused, fmt.Errorf("a new gateway must know all commands that are in use, but %w", err))
+	}
 	// The new gateway counts towards the quorum at once, so the reachable
 	// members must be a majority of the larger cluster.
 	if down := r.unreachableAmong(members); len(members)+1-len(down) <= (len(members)+1)/2 {

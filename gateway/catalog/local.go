@@ -114,7 +114,8 @@ var errRunsAlone = refused("this server runs alone; regions, gateways, namespace
 // checkLocal refuses a change that would have no effect without gateways.
 func checkLocal(c Change) error {
 	switch c.(type) {
-	case SetFilter, RemoveFilter, SetNotice, RemoveNotice:
+	case SetFilter, RemoveFilter, SetNotice, RemoveNotice, SetDeadline, RemoveDeadline, SignDeadline,
+		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return nil
 	case SetAlias, RemoveAlias:
 		return refused("this server runs alone, and takes aliases from the key `aliases` of its configuration file")

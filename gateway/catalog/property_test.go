@@ -33,7 +33,17 @@ func drawChange(t *rapid.T) Change {
 	kind := rapid.SampledFrom([]TableKind{Partitioned, Replicated, Partitioned, ""}).Draw(t, "kind")
 	n := drawName(t, "at")
 	prefix := rapid.SampledFrom([]string{"", "x.", "x.x."})
-	switch rapid.IntRange(0, 15).Draw(t, "what") {
+	switch rapid.IntRange(0, 20).Draw(t, "what") {
+	case 16:
+		return SetDeadline{Deadline{Name: table, Of: NodeOf(n.Graph()), At: "06:00"}}
+	case 17:
+		return SignDeadline{table, Signature{Owner: region, Leads: map[string]int64{"a": 60, n.Name: 120}}}
+	case 18:
+		return SetNotificationRule{NotificationRule{Name: table, Owner: region, Events: Events(), Receiver: "chat"}}
+	case 19:
+		return Announce{Announcement{Of: NodeOf(n.Graph()), Text: "is retired"}}
+	case 20:
+		return RemoveDeadline{table}
 	case 0, 1:
 		return SetRegion{Region{region, []string{region + rapid.SampledFrom([]string{":1", ":2"}).Draw(t, "port")}, ""}}
 	case 2:

@@ -3,6 +3,7 @@ package catalog
 import (
 	"fmt"
 	"net"
+	"reflect"
 	"slices"
 	"strings"
 	"unicode"
@@ -99,6 +100,14 @@ func setEntry[T comparable](d *draft, in *list[T], name string, v T) {
 	}
 	*in = in.with(name, v)
 	d.recordSet(name, old, ok, v)
+}
+
+// setDeepEntry is setEntry for values that contain slices or maps.
+func setDeepEntry[T any](d *draft, in *list[T], name string, v T) {
+	if old, ok := in.get(name); !ok || !reflect.DeepEqual(old, v) {
+		*in = in.with(name, v)
+		d.recordSet(name, old, ok, v)
+	}
 }
 
 // removeEntry removes an entry from a list and records it, or returns false if
@@ -225,6 +234,14 @@ func checkIdentifier(what, s string) error {
 		}
 	}
 	return nil
+}
+
+// checkOptionalText is checkText for text that may be empty.
+func checkOptionalText(what, s string, max int) error {
+	if s == "" {
+		return nil
+	}
+	return checkText(what, s, max)
 }
 
 // checkText refuses text that is empty, longer than max bytes, not UTF-8, or

@@ -14,7 +14,7 @@ import (
 // A request is sent by a replica to the leader.
 type request struct {
 	Format  int    `json:"format"`
-	Op      string `json:"op"` // "change", "join", "leave" or opHasData
+	Op      string `json:"op"` // "change", "join", "leave", opHasData or opLevel
 	Command []byte `json:"command,omitempty"`
 	Peer    Peer   `json:"peer,omitzero"`
 	Who     string `json:"who,omitempty"`
@@ -35,6 +35,8 @@ type reply struct {
 	Reason  string  `json:"reason,omitempty"`
 	// HasData answers opHasData.
 	HasData *bool `json:"hasData,omitempty"`
+	// Level answers opLevel.
+	Level int `json:"level,omitempty"`
 }
 
 // A failure says whether a request that failed may have had an effect, and
@@ -173,6 +175,8 @@ func (r *Replica) Serve(ctx context.Context, b []byte) []byte {
 	} else if q.Format == requestFormat && q.Op == opHasData {
 		hasData := r.raft.LastIndex() > 1 // the first entry has the initial members
 		rep = reply{Format: requestFormat, HasData: &hasData}
+	} else if q.Format == requestFormat && q.Op == opLevel {
+		rep = reply{Format: requestFormat, Level: knownLevel}
 	} else if q.Format == requestFormat {
 		rep = r.serveAsLeader(ctx, q)
 	}
@@ -208,8 +212,12 @@ func (r *Replica) serveAsLeader(ctx context.Context, q request) reply {
 // propose appends a command to raft's log and waits until it is applied.
 func (r *Replica) propose(ctx context.Context, command []byte) reply {
 	// Don't replicate a command that no replica can decode.
-	if _, err := DecodeCommand(command); err != nil {
+	c, err := DecodeCommand(command)
+	if err != nil {
 		return failed(failureRefused, err)
+	}
+	if rep := r.checkLevel(ctx, c.Change); rep.Failure != "" {
+		return rep
 	}
 	var f raft.ApplyFuture
 	err, done := r.await(ctx, func() error {

@@ -21,6 +21,9 @@ type snapshotHeader struct {
 	Seq            uint64 `json:"seq"`
 	Version        uint64 `json:"version"`
 	LastGeneration uint64 `json:"lastGeneration"`
+	// Both are omitted at level 0, which older releases can then read.
+	Level          int    `json:"level,omitempty"`
+	LedgerRevision uint64 `json:"ledgerRevision,omitempty"`
 }
 
 // A snapshotTrailer is the last line. If it is missing or its checksum differs,
@@ -40,7 +43,7 @@ type snapshotRow struct {
 // second copy in memory at either end. Equal states write equal bytes.
 func (s *State) Snapshot(w io.Writer) error {
 	out := &snapshotWriter{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New()}
-	out.writeLine(snapshotHeader{snapshotFormat, s.seq, s.version, s.lastGeneration})
+	out.writeLine(snapshotHeader{snapshotFormat, s.seq, s.version, s.lastGeneration, s.level, s.ledger.revision})
 	writeRows(out, "region", s.regions)
 	writeRows(out, "gateway", s.gateways)
 	writeRows(out, "namespace", s.namespaces)
@@ -50,6 +53,10 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "filter", s.filters)
 	writeRows(out, "notice", s.notices)
 	writeRows(out, "generation", s.generations)
+	writeRows(out, "deadline", s.deadlines)
+	writeRows(out, "notification", s.notifications)
+	writeRows(out, "announcement", s.announcements)
+	writeRows(out, "ledger", s.ledger.entries)
 	for _, e := range s.audit {
 		out.writeRow("audit", e)
 	}
@@ -76,7 +83,6 @@ type snapshotWriter struct {
 	err  error
 }
 
-// !1 func (l *snapshotWriter) writeLine(
 func (l *snapshotWriter) writeLine(v any) {
 	b, err := json.Marshal(v)
 	if err == nil && l.err == nil {
@@ -126,8 +132,12 @@ func restore(r *bufio.Reader) (*State, error) {
 	case h.Catalog != snapshotFormat:
 		return nil, fmt.Errorf("it has format %d, but this version of headwater knows only %d", h.Catalog,
 			snapshotFormat)
+	case h.Level > knownLevel:
+		return nil, fmt.Errorf("it has commands of level %d, but this version of headwater knows only %d", h.Level,
+			knownLevel)
 	}
-	s := &State{seq: h.Seq, version: h.Version, lastGeneration: h.LastGeneration}
+	s := &State{seq: h.Seq, version: h.Version, lastGeneration: h.LastGeneration, level: h.Level,
+		ledger: Ledger{revision: h.LedgerRevision}}
 	sum := sha256.New()
 	for rows := 0; ; rows++ {
 		sum.Write(b)
@@ -181,6 +191,14 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.notices, func(n Notice) string { return n.Name })
 	case "generation":
 		return readRow(l.Value, &s.generations, func(g Generation) string { return g.Region })
+	case "deadline":
+		return readRow(l.Value, &s.deadlines, func(d Deadline) string { return d.Name })
+	case "notification":
+		return readRow(l.Value, &s.notifications, func(r NotificationRule) string { return r.Name })
+	case "announcement":
+		return readRow(l.Value, &s.announcements, Announcement.key)
+	case "ledger":
+		return readRow(l.Value, &s.ledger.entries, func(e LedgerEntry) string { return e.Key })
 	case "audit":
 		e, err := decodeStrictly[AuditEntry](l.Value)
 		s.audit = append(s.audit, e)

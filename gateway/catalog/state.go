@@ -1,6 +1,7 @@
 // Package catalog is the configuration that all gateways agree on: regions and
 // their addresses, aliases and other rules for names, global tables, filters,
-// notices, and the generation of each region's border index.
+// notices, deadlines, rules for notifications, and the generation of each
+// region's border index.
 //
 // It is a replicated state machine in two layers:
 //
@@ -51,11 +52,15 @@ import (
 //     whichever of its names.
 //  8. A global table is declared or has members.
 //  9. Generation numbers grow across all regions and are never reused.
+//
+// A LedgerWrite is exempt from 3 and 4: see Ledger.
 type State struct {
 	// seq counts the commands that were applied, version those that changed
 	// something.
 	seq, version   uint64
 	lastGeneration uint64
+	// level is the highest level of the commands that were applied.
+	level int
 
 	regions     list[Region]
 	gateways    list[Gateway]
@@ -66,6 +71,11 @@ type State struct {
 	filters     list[Filter]
 	notices     list[Notice]
 	generations list[Generation]
+
+	deadlines     list[Deadline]
+	notifications list[NotificationRule]
+	announcements list[Announcement]
+	ledger        Ledger
 
 	// memberships is derived from tables: the table of each member, by the key
 	// of the name that the member resolves to.
@@ -155,6 +165,8 @@ func (s *State) Audit() iter.Seq[AuditEntry] {
 // it was copied from does not change.
 type draft struct {
 	State
+	who           string // Command.Who
+	at            int64  // Command.At
 	changed       bool   // by the command
 	subject       string // name of what was changed
 	before, after any    // nil if it did not exist

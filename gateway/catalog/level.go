@@ -1,0 +1,83 @@
+package catalog
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+)
+
+// knownLevel is the highest level of commands that this release knows.
+//
+// A gateway that refused a command which the others apply would diverge from
+// them. So each kind of command has a level, and the leader appends the first
+// command of a level only after every member has confirmed that it knows the
+// level. From then on the State has that level: commands of it need no more than
+// a quorum, and older gateways cannot join.
+//
+// A release that adds a kind of command, or a field or value to one, raises
+// knownLevel and returns the new level from levelOf.
+const knownLevel = 1
+
+// levelOf returns the level of a change.
+func levelOf(c Change) int {
+	switch c.(type) {
+	case SetDeadline, RemoveDeadline, SignDeadline, SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
+		return 1
+	}
+	return 0
+}
+
+// opLevel asks a replica, whether it is the leader or not, for its knownLevel.
+// Releases before level 1 answer with a failure and no level.
+const opLevel = "level"
+
+// checkLevel returns a failure unless all members know the level of a change.
+func (r *Replica) checkLevel(ctx context.Context, c Change) reply {
+	level := levelOf(c)
+	if level <= r.fsm.current.Load().state.level {
+		return reply{}
+	}
+	current, err := r.committedLevel(ctx)
+	if err != nil {
+		return failed(failureNotDone, err)
+	}
+	if level <= current {
+		return reply{}
+	}
+	for _, p := range r.Members() {
+		if err := r.confirmLevel(ctx, p, level); err != nil {
+			return failed(failureRefused, fmt.Errorf("all gateways must know %s before its first use, but %w", c.kind(), err))
+		}
+	}
+	return reply{}
+}
+
+// committedLevel returns the level of the State once this leader has applied
+// what earlier leaders committed.
+func (r *Replica) committedLevel(ctx context.Context) (int, error) {
+	err, _ := r.await(ctx, func() error { return r.raft.Barrier(r.options.Heartbeat).Error() })
+	return r.fsm.current.Load().state.level, err
+}
+
+// confirmLevel returns an error unless a gateway answers that it knows a level.
+func (r *Replica) confirmLevel(ctx context.Context, p Peer, level int) error {
+	if p.Name == r.options.Self.Name || level == 0 {
+		return nil
+	}
+	b, err := json.Marshal(request{Format: requestFormat, Op: opLevel})
+	if err != nil {
+		return err
+	}
+	// A gateway that forwarded the request waits for four heartbeats.
+	ctx, cancel := context.WithTimeout(ctx, 2*r.options.Heartbeat)
+	defer cancel()
+	got, err := r.options.Forwarder.Forward(ctx, p, b)
+	if err != nil {
+		return fmt.Errorf("gateway %q does not answer; start it or remove it (%w)", p.Name, err)
+	}
+	var rep reply
+	if err := json.Unmarshal(got, &rep); err != nil || rep.Level < level {
+		return fmt.Errorf("gateway %q runs an older release; upgrade it", p.Name)
+	}
+	return nil
+}
