@@ -135,6 +135,7 @@ var layout = map[string][]string{
 	"internal/longtest":   {},
 	"internal/nebulatest": {},
 	"internal/release":    {"graph/pebble/disk"},
+	"internal/sqlproject": {"ingest/metadata", "ingest/task"},
 	"internal/sqlscore":   {"internal/sqlscore/score"},
 	"internal/spantext":   {},
 	"internal/statetest":  {},
@@ -147,7 +148,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
