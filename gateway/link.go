@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 
+	"headwater/analysis/health"
 	"headwater/broker"
 	"headwater/gateway/catalog"
 	"headwater/graph"
@@ -29,6 +30,8 @@ type Link struct {
 	Write func(ctx context.Context, w rpc.Write) (receipt string, err error)
 	// Usage asks the region what its query logs show. If it is nil, the region is a gap in such answers.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
+	// Runs asks the region about its history of runs. If it is nil, the region is a gap in such answers.
+	Runs func(ctx context.Context, q health.Question) (health.Answer, error)
 	// Changes scans the region and reads its edits. If it is nil, the region is a gap of exports and of the change feed.
 	Changes cdc.Source
 	Close   func() error
@@ -52,7 +55,7 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 		changes.URLs = append(changes.URLs, scheme+address)
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
-	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Changes: changes, Close: c.Close}
+	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Runs: c.Runs, Changes: changes, Close: c.Close}
 	if len(o.Kafka.Addresses) > 0 {
 		topic := &kafka.Stream{Options: KafkaOptions(o.Kafka, o.Topic, r.Name), From: link.Stream}
 		link.Stream = &bus.Fallback{Preferred: topic, Direct: link.Stream, Log: o.Log.With("region", r.Name)}

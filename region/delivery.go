@@ -46,7 +46,7 @@ func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn) (
 	if len(d.Positions)+len(d.Undecoded) == 0 { // otherwise the entries are those of the messages
 		stored.Events = slices.DeleteFunc(stored.Events, func(deltas []graph.Delta) bool { return len(deltas) == 0 })
 	}
-	offset, err := n.log.AppendDelivery(context.WithoutCancel(ctx), stored)
+	offset, err := n.appendWithHistory(context.WithoutCancel(ctx), stored)
 	if err != nil {
 		return ingest.Receipt{}, err
 	}

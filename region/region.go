@@ -71,6 +71,8 @@ type Options struct {
 	Name func(ctx context.Context, deltas []graph.Delta) []graph.Delta
 	// Splicer, unless nil, takes temporary tables out of events.
 	Splicer Splicer
+	// History, unless nil, keeps the history of runs.
+	History History
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
 	// Derive derives lineage from reported SQL. If nil, none is derived.
@@ -244,7 +246,7 @@ func (n *Node) Append(ctx context.Context, events [][]graph.Delta) (ingest.Recei
 }
 
 func (n *Node) append(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error) {
-	offset, err := n.log.Append(ctx, events)
+	offset, err := n.appendWithHistory(ctx, log.Delivery{Events: events})
 	if err != nil {
 		return ingest.Receipt{}, err
 	}

@@ -92,6 +92,7 @@ type RegionConfig struct {
 	Temporary TemporaryRules `yaml:"temporary"`
 
 	UsageConfig   `yaml:",inline"`
+	RunsConfig    `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
 	FeedConfig    `yaml:",inline"`
 	ForwardConfig `yaml:",inline"`
@@ -116,7 +117,7 @@ func DefaultRegionConfig() RegionConfig {
 		Listen: "127.0.0.1:8080", Data: "headwater-data", Region: "local", Retention: Duration(90 * 24 * time.Hour),
 		MinFree: 1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
-		UsageConfig: defaultUsageConfig(),
+		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
 	}
 }
 
@@ -160,7 +161,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -199,6 +200,7 @@ func (c *RegionConfig) settings() []setting {
 	}
 	set = append(set, setting{"temporary", "`pattern` like tmp.* for the names of temporary tables, which lineage passes through; can be repeated", &c.Temporary})
 	set = append(set, c.UsageConfig.settings()...)
+	set = append(set, c.RunsConfig.settings()...)
 	set = append(set, c.ForwardConfig.settings()...)
 	set = append(set, c.TLS.settings()...)
 	set = append(set, c.connectionSettings()...)

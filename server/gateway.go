@@ -127,7 +127,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.metrics = newGatewayMetrics(s.Gateway, s.cache)
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
+		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
 	}

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"headwater/access"
+	"headwater/analysis/health"
 	"headwater/broker"
 	"headwater/gateway"
 	"headwater/gateway/api"
@@ -58,6 +59,7 @@ type Region struct {
 	// splicer takes temporary tables out of events, and queries decodes what logs have.
 	splicer *temporary.Splicer
 	queries *audit.Decoder
+	history *health.Store
 	cache   *cache.Cache
 	intake  *source.HTTP
 	Traces  *trace.Receiver
@@ -150,7 +152,8 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if s.splicer, err = s.newSplicer(); err != nil {
 		return nil, err
 	}
-	o.Splicer = s.splicer
+	s.history = c.RunsConfig.newStore()
+	o.Splicer, o.History = s.splicer, s.history
 	if c.ServeGateways {
 		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, s.graphForStandbys(), logger); err != nil {
 			return nil, err
@@ -167,7 +170,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 		Region: c.Region, Sink: s.Node, Reader: s.Node, Naming: s.deriver.Naming, Sampling: float64(c.TraceSampling), Expiry: time.Duration(c.TraceExpiry), Log: logger,
 	})
 	s.queries = s.newQueryDecoder()
-	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire)
+	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire, s.history.Expire)
 	sink := reportSink{s.Node, s.deriver, jobs}
 	s.intake = source.NewHTTP(source.HTTPOptions{Sink: sink, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
 	if err := s.trackSources(sink); err != nil {

@@ -75,6 +75,15 @@ var layout = map[string][]string{
 	"impact":            {"ingest/sql", "ingest/sql/syntax"},
 	"impact/repository": {"impact", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
+	// The history of runs, and what follows from it.
+	"ingest/runs":       {"graph", "graph/codec", "ingest"},
+	"analysis/health":   {"graph", "graph/view", "ingest", "ingest/runs"},
+	"analysis/upstream": {"graph", "graph/view"},
+	"analysis/change":   {"graph", "graph/plan", "graph/view", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
+	"analysis/deadline": {"analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
+	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
+
 	// A region.
 	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log"},
 	"region/lifetime":     {"graph", "graph/plan", "graph/view"},
@@ -86,7 +95,7 @@ var layout = map[string][]string{
 	"region/forward":      {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus"},
 	"region/standby":      {"graph", "region/log", "region/term"},
 	"region/term":         {},
-	"region/rpc":          {"graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},
+	"region/rpc":          {"analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
@@ -101,14 +110,14 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":            {"broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
+	"gateway":            {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":     {"gateway/catalog", "graph", "ingest/naming"},
 	"gateway/cache":      {"graph", "graph/view"},
 	"gateway/catalog":    {"graph", "ingest/naming", "member"},
 	"gateway/export":     {"gateway/feed", "graph"},
 	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/view", "region/bus", "region/cdc"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
+	"gateway/api":        {"access", "analysis/cause", "analysis/deadline", "analysis/health", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 

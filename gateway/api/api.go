@@ -41,6 +41,7 @@ import (
 	"github.com/99designs/gqlgen/graphql/handler/transport"
 	"github.com/vektah/gqlparser/v2/ast"
 
+	"headwater/analysis/health"
 	"headwater/gateway/cache"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -71,6 +72,8 @@ type Options struct {
 	Declare func(ctx context.Context, changes []declared.Change) (positions string, err error)
 	// Usage asks the regions of the names in a question, or all if it has none. If it is nil, nothing is known about usage.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)
+	// Runs has the history of runs. If it is nil, nothing is known about them.
+	Runs health.Source
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.
 	Catalog Catalog
 	// Namespaces returns the namespaces that each region reports. If it is nil, Catalog.suspects is empty.
@@ -160,6 +163,11 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Serving == nil {
 		o.Serving = context.Background()
+	}
+	if o.Runs == nil {
+		o.Runs = func(context.Context, health.Question) (health.Answer, []view.Gap, error) {
+			return health.Answer{}, nil, nil
+		}
 	}
 	if o.Refused == nil {
 		o.Refused = func(string) {}

@@ -25,7 +25,7 @@ type Txn struct {
 	// deleted are ranges of keys. set has what was stored after that, with nil for a deleted key.
 	deleted [][2]string
 	set     map[string][]byte
-	cache   *stateCache
+	cache   *stateCache // may be nil
 	err     error
 	// acquired is set while the database is.
 	acquired bool
@@ -36,6 +36,18 @@ func (l *Log) Begin() *Txn { return &Txn{log: l, set: map[string][]byte{}, cache
 
 // BeginReading returns a transaction that is only read, and may run beside others.
 func (l *Log) BeginReading() *Txn { return &Txn{log: l, cache: &stateCache{}} }
+
+// BeginBeside returns a transaction that may run beside others, and does not see their changes before they are committed. Its keys
+// must not be read by a transaction of [Log.Begin], which would cache them.
+func (l *Log) BeginBeside() *Txn { return &Txn{log: l, set: map[string][]byte{}} }
+
+// Include adds what a transaction of [Log.BeginBeside] has set, and its error.
+func (t *Txn) Include(o *Txn) {
+	maps.Copy(t.set, o.set)
+	if t.err == nil {
+		t.err = o.err
+	}
+}
 
 // Err returns the first error of reading.
 func (t *Txn) Err() error { return t.err }
@@ -58,7 +70,7 @@ func (t *Txn) Get(key string) []byte {
 			value, err = t.log.getAcquired([]byte(statePrefix + key))
 			return err
 		})
-		if t.err == nil {
+		if t.err == nil && t.cache != nil {
 			t.cache.put(key, value)
 		}
 	}

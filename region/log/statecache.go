@@ -13,6 +13,9 @@ type stateCache struct {
 const maxCachedState, cacheOverhead = 16 << 20, 64
 
 func (c *stateCache) get(key string) ([]byte, bool) {
+	if c == nil {
+		return nil, false
+	}
 	value, ok := c.recent[key]
 	if !ok {
 		if value, ok = c.older[key]; ok {

@@ -80,7 +80,7 @@ func (l *Log) AppendDelivery(ctx context.Context, d Delivery) (uint64, error) {
 	l.mu.Unlock()
 	l.wakeWriter()
 	<-r.done
-	if d.State.Changed() {
+	if d.State.Changed() && d.State.cache != nil {
 		l.stateCache.update(d.State, r.err)
 	}
 	return r.last, r.err

@@ -13,6 +13,7 @@ import (
 
 	"connectrpc.com/connect"
 
+	"headwater/analysis/health"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
 	pb "headwater/region/rpc/internal/regionpb"
@@ -29,6 +30,8 @@ type HandlerOptions struct {
 	Write func(ctx context.Context, w Write) (receipt string, err error)
 	// Usage answers a question about usage. If it is nil, these are refused.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
+	// Runs answers a question about the history of runs. If it is nil, these are refused.
+	Runs func(ctx context.Context, q health.Question) (health.Answer, error)
 	// Idle is how long a view may be idle before it is closed, 30 seconds by default. Views is the maximum number of
 	// open views, 1024 by default; beyond it the view that has been idle longest is closed.
 	Idle  time.Duration

@@ -65,6 +65,8 @@ const (
 	RegionWriteProcedure = "/headwater.region.v1.Region/Write"
 	// RegionUsageProcedure is the fully-qualified name of the Region's Usage RPC.
 	RegionUsageProcedure = "/headwater.region.v1.Region/Usage"
+	// RegionRunsProcedure is the fully-qualified name of the Region's Runs RPC.
+	RegionRunsProcedure = "/headwater.region.v1.Region/Runs"
 )
 
 // RegionClient is a client for the headwater.region.v1.Region service.
@@ -82,6 +84,7 @@ type RegionClient interface {
 	CloseViews(context.Context, *CloseViewsRequest) (*CloseViewsResponse, error)
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
 	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
+	Runs(context.Context, *RunsRequest) (*RunsResponse, error)
 }
 
 // NewRegionClient constructs a client for the headwater.region.v1.Region service. By default, it
@@ -173,6 +176,12 @@ func NewRegionClient(httpClient connect.HTTPClient, baseURL string, opts ...conn
 			connect.WithSchema(regionMethods.ByName("Usage")),
 			connect.WithClientOptions(opts...),
 		),
+		runs: connect.NewClient[RunsRequest, RunsResponse](
+			httpClient,
+			baseURL+RegionRunsProcedure,
+			connect.WithSchema(regionMethods.ByName("Runs")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -191,6 +200,7 @@ type regionClient struct {
 	closeViews    *connect.Client[CloseViewsRequest, CloseViewsResponse]
 	write         *connect.Client[WriteRequest, WriteResponse]
 	usage         *connect.Client[UsageRequest, UsageResponse]
+	runs          *connect.Client[RunsRequest, RunsResponse]
 }
 
 // Resolve calls headwater.region.v1.Region.Resolve.
@@ -290,6 +300,15 @@ func (c *regionClient) Usage(ctx context.Context, req *UsageRequest) (*UsageResp
 	return nil, err
 }
 
+// Runs calls headwater.region.v1.Region.Runs.
+func (c *regionClient) Runs(ctx context.Context, req *RunsRequest) (*RunsResponse, error) {
+	response, err := c.runs.CallUnary(ctx, connect.NewRequest(req))
+	if response != nil {
+		return response.Msg, err
+	}
+	return nil, err
+}
+
 // RegionHandler is an implementation of the headwater.region.v1.Region service.
 type RegionHandler interface {
 	Resolve(context.Context, *ResolveRequest) (*ResolveResponse, error)
@@ -305,6 +324,7 @@ type RegionHandler interface {
 	CloseViews(context.Context, *CloseViewsRequest) (*CloseViewsResponse, error)
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
 	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
+	Runs(context.Context, *RunsRequest) (*RunsResponse, error)
 }
 
 // NewRegionHandler builds an HTTP handler from the service implementation. It returns the path on
@@ -392,6 +412,12 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 		connect.WithSchema(regionMethods.ByName("Usage")),
 		connect.WithHandlerOptions(opts...),
 	)
+	regionRunsHandler := connect.NewUnaryHandlerSimple(
+		RegionRunsProcedure,
+		svc.Runs,
+		connect.WithSchema(regionMethods.ByName("Runs")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/headwater.region.v1.Region/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case RegionResolveProcedure:
@@ -420,6 +446,8 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 			regionWriteHandler.ServeHTTP(w, r)
 		case RegionUsageProcedure:
 			regionUsageHandler.ServeHTTP(w, r)
+		case RegionRunsProcedure:
+			regionRunsHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -479,4 +507,8 @@ func (UnimplementedRegionHandler) Write(context.Context, *WriteRequest) (*WriteR
 
 func (UnimplementedRegionHandler) Usage(context.Context, *UsageRequest) (*UsageResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Usage is not implemented"))
+}
+
+func (UnimplementedRegionHandler) Runs(context.Context, *RunsRequest) (*RunsResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Runs is not implemented"))
 }

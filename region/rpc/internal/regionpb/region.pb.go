@@ -3705,6 +3705,112 @@ func (x *UsageResponse) GetAnswer() []byte {
 	return nil
 }
 
+type RunsRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Region string                 `protobuf:"bytes,1,opt,name=region,proto3" json:"region,omitempty"`
+	// question is a health.Question in JSON, and ids has its IDs, 24 bytes each.
+	Question      []byte `protobuf:"bytes,2,opt,name=question,proto3" json:"question,omitempty"`
+	Ids           []byte `protobuf:"bytes,3,opt,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RunsRequest) Reset() {
+	*x = RunsRequest{}
+	mi := &file_region_proto_msgTypes[50]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RunsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RunsRequest) ProtoMessage() {}
+
+func (x *RunsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_region_proto_msgTypes[50]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RunsRequest.ProtoReflect.Descriptor instead.
+func (*RunsRequest) Descriptor() ([]byte, []int) {
+	return file_region_proto_rawDescGZIP(), []int{50}
+}
+
+func (x *RunsRequest) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *RunsRequest) GetQuestion() []byte {
+	if x != nil {
+		return x.Question
+	}
+	return nil
+}
+
+func (x *RunsRequest) GetIds() []byte {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+type RunsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// answer is a health.Answer in JSON.
+	Answer        []byte `protobuf:"bytes,1,opt,name=answer,proto3" json:"answer,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RunsResponse) Reset() {
+	*x = RunsResponse{}
+	mi := &file_region_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RunsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RunsResponse) ProtoMessage() {}
+
+func (x *RunsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_region_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RunsResponse.ProtoReflect.Descriptor instead.
+func (*RunsResponse) Descriptor() ([]byte, []int) {
+	return file_region_proto_rawDescGZIP(), []int{51}
+}
+
+func (x *RunsResponse) GetAnswer() []byte {
+	if x != nil {
+		return x.Answer
+	}
+	return nil
+}
+
 var File_region_proto protoreflect.FileDescriptor
 
 const file_region_proto_rawDesc = "" +
@@ -4026,7 +4132,13 @@ const file_region_proto_rawDesc = "" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x1a\n" +
 	"\bquestion\x18\x02 \x01(\fR\bquestion\"'\n" +
 	"\rUsageResponse\x12\x16\n" +
-	"\x06answer\x18\x01 \x01(\fR\x06answer2\x82\t\n" +
+	"\x06answer\x18\x01 \x01(\fR\x06answer\"S\n" +
+	"\vRunsRequest\x12\x16\n" +
+	"\x06region\x18\x01 \x01(\tR\x06region\x12\x1a\n" +
+	"\bquestion\x18\x02 \x01(\fR\bquestion\x12\x10\n" +
+	"\x03ids\x18\x03 \x01(\fR\x03ids\"&\n" +
+	"\fRunsResponse\x12\x16\n" +
+	"\x06answer\x18\x01 \x01(\fR\x06answer2\xcf\t\n" +
 	"\x06Region\x12T\n" +
 	"\aResolve\x12#.headwater.region.v1.ResolveRequest\x1a$.headwater.region.v1.ResolveResponse\x12P\n" +
 	"\x05Nodes\x12!.headwater.region.v1.NodesRequest\x1a\".headwater.region.v1.NodesResponse0\x01\x12P\n" +
@@ -4041,7 +4153,8 @@ const file_region_proto_rawDesc = "" +
 	"\n" +
 	"CloseViews\x12&.headwater.region.v1.CloseViewsRequest\x1a'.headwater.region.v1.CloseViewsResponse\x12N\n" +
 	"\x05Write\x12!.headwater.region.v1.WriteRequest\x1a\".headwater.region.v1.WriteResponse\x12N\n" +
-	"\x05Usage\x12!.headwater.region.v1.UsageRequest\x1a\".headwater.region.v1.UsageResponseB(Z&headwater/region/rpc/internal/regionpbb\x06proto3"
+	"\x05Usage\x12!.headwater.region.v1.UsageRequest\x1a\".headwater.region.v1.UsageResponse\x12K\n" +
+	"\x04Runs\x12 .headwater.region.v1.RunsRequest\x1a!.headwater.region.v1.RunsResponseB(Z&headwater/region/rpc/internal/regionpbb\x06proto3"
 
 var (
 	file_region_proto_rawDescOnce sync.Once
@@ -4055,7 +4168,7 @@ func file_region_proto_rawDescGZIP() []byte {
 	return file_region_proto_rawDescData
 }
 
-var file_region_proto_msgTypes = make([]protoimpl.MessageInfo, 55)
+var file_region_proto_msgTypes = make([]protoimpl.MessageInfo, 57)
 var file_region_proto_goTypes = []any{
 	(*View)(nil),                  // 0: headwater.region.v1.View
 	(*ViewState)(nil),             // 1: headwater.region.v1.ViewState
@@ -4107,16 +4220,18 @@ var file_region_proto_goTypes = []any{
 	(*WriteResponse)(nil),         // 47: headwater.region.v1.WriteResponse
 	(*UsageRequest)(nil),          // 48: headwater.region.v1.UsageRequest
 	(*UsageResponse)(nil),         // 49: headwater.region.v1.UsageResponse
-	nil,                           // 50: headwater.region.v1.View.AtLeastEntry
-	nil,                           // 51: headwater.region.v1.View.TimelinesEntry
-	nil,                           // 52: headwater.region.v1.ViewState.MarksEntry
-	nil,                           // 53: headwater.region.v1.NodeDetails.ObservedEntry
-	nil,                           // 54: headwater.region.v1.StatusResponse.MarksEntry
+	(*RunsRequest)(nil),           // 50: headwater.region.v1.RunsRequest
+	(*RunsResponse)(nil),          // 51: headwater.region.v1.RunsResponse
+	nil,                           // 52: headwater.region.v1.View.AtLeastEntry
+	nil,                           // 53: headwater.region.v1.View.TimelinesEntry
+	nil,                           // 54: headwater.region.v1.ViewState.MarksEntry
+	nil,                           // 55: headwater.region.v1.NodeDetails.ObservedEntry
+	nil,                           // 56: headwater.region.v1.StatusResponse.MarksEntry
 }
 var file_region_proto_depIdxs = []int32{
-	50, // 0: headwater.region.v1.View.at_least:type_name -> headwater.region.v1.View.AtLeastEntry
-	51, // 1: headwater.region.v1.View.timelines:type_name -> headwater.region.v1.View.TimelinesEntry
-	52, // 2: headwater.region.v1.ViewState.marks:type_name -> headwater.region.v1.ViewState.MarksEntry
+	52, // 0: headwater.region.v1.View.at_least:type_name -> headwater.region.v1.View.AtLeastEntry
+	53, // 1: headwater.region.v1.View.timelines:type_name -> headwater.region.v1.View.TimelinesEntry
+	54, // 2: headwater.region.v1.ViewState.marks:type_name -> headwater.region.v1.ViewState.MarksEntry
 	0,  // 3: headwater.region.v1.ResolveRequest.view:type_name -> headwater.region.v1.View
 	1,  // 4: headwater.region.v1.ResolveResponse.state:type_name -> headwater.region.v1.ViewState
 	0,  // 5: headwater.region.v1.NodesRequest.view:type_name -> headwater.region.v1.View
@@ -4127,7 +4242,7 @@ var file_region_proto_depIdxs = []int32{
 	12, // 10: headwater.region.v1.NodeDetails.tags:type_name -> headwater.region.v1.Tag
 	13, // 11: headwater.region.v1.NodeDetails.columns:type_name -> headwater.region.v1.Field
 	8,  // 12: headwater.region.v1.NodeDetails.aliases:type_name -> headwater.region.v1.Name
-	53, // 13: headwater.region.v1.NodeDetails.observed:type_name -> headwater.region.v1.NodeDetails.ObservedEntry
+	55, // 13: headwater.region.v1.NodeDetails.observed:type_name -> headwater.region.v1.NodeDetails.ObservedEntry
 	14, // 14: headwater.region.v1.NodeDetails.partitions:type_name -> headwater.region.v1.Partition
 	11, // 15: headwater.region.v1.NodeDetails.declared:type_name -> headwater.region.v1.DeclaredFacts
 	13, // 16: headwater.region.v1.DeclaredFacts.columns:type_name -> headwater.region.v1.Field
@@ -4164,7 +4279,7 @@ var file_region_proto_depIdxs = []int32{
 	36, // 47: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
 	9,  // 48: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
 	37, // 49: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
-	54, // 50: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
+	56, // 50: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
 	40, // 51: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
 	41, // 52: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
 	8,  // 53: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
@@ -4187,21 +4302,23 @@ var file_region_proto_depIdxs = []int32{
 	42, // 70: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
 	44, // 71: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
 	48, // 72: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
-	5,  // 73: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
-	7,  // 74: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
-	16, // 75: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
-	19, // 76: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
-	22, // 77: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
-	24, // 78: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
-	27, // 79: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
-	30, // 80: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
-	35, // 81: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
-	39, // 82: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
-	43, // 83: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
-	47, // 84: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
-	49, // 85: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
-	73, // [73:86] is the sub-list for method output_type
-	60, // [60:73] is the sub-list for method input_type
+	50, // 73: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
+	5,  // 74: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
+	7,  // 75: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
+	16, // 76: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
+	19, // 77: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
+	22, // 78: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
+	24, // 79: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
+	27, // 80: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
+	30, // 81: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
+	35, // 82: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
+	39, // 83: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
+	43, // 84: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
+	47, // 85: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
+	49, // 86: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
+	51, // 87: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
+	74, // [74:88] is the sub-list for method output_type
+	60, // [60:74] is the sub-list for method input_type
 	60, // [60:60] is the sub-list for extension type_name
 	60, // [60:60] is the sub-list for extension extendee
 	0,  // [0:60] is the sub-list for field type_name
@@ -4224,7 +4341,7 @@ func file_region_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_region_proto_rawDesc), len(file_region_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   55,
+			NumMessages:   57,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

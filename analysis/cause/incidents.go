@@ -1,0 +1,119 @@
+package cause
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"headwater/analysis/upstream"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Watch selects the incidents of some nodes.
+type Watch struct {
+	// Roots are resolved data stores and processes. The problems of a process that writes a root count as those of the root.
+	Roots []graph.ID
+	// Upstream adds the incidents that have a problem upstream of a root only.
+	Upstream bool
+	// Problems that existed at some time from From through Through count.
+	From, Through time.Time
+	// Limit is the maximum number of nodes upstream. 0 is no limit.
+	Limit int
+}
+
+// An Incident is a problem that no other explains, with those that it explains.
+type Incident struct {
+	Cause        *Finding
+	Consequences []*Finding
+	// Paths lead from the cause to each root that the incident concerns, the shortest first.
+	Paths [][]graph.ID
+}
+
+// A Report has incidents, sorted by the beginning of their causes.
+type Report struct {
+	Incidents []Incident
+	// Cut is set if the limit was reached.
+	Cut  bool
+	Gaps []view.Gap
+}
+
+// Incidents returns the incidents that concern some nodes. It reads no changes.
+func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
+	if !w.Upstream {
+		if w.Roots, r.Gaps, err = troubled(ctx, s, w); err != nil {
+			return r, err
+		}
+	}
+	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{Limit: w.Limit})
+	if err != nil {
+		return r, err
+	}
+	problems, gaps, err := s.Runs.Problems(ctx, g.Existing(), s.Declared, w.From, w.Through)
+	if err != nil {
+		return r, err
+	}
+	e := newExplainer(g, problems, w.Through)
+	if err := e.loadHistories(ctx, s.Runs); err != nil {
+		return r, err
+	}
+	var roots []int
+	isRoot := map[int]bool{}
+	for _, id := range w.Roots {
+		i, _ := g.Index(id)
+		roots, isRoot[i] = append(roots, i), true
+	}
+	groups, err := e.groups(ctx, roots)
+	for _, group := range groups {
+		incident := Incident{Cause: group.cause, Consequences: group.consequences}
+		for node := range group.previous {
+			if isRoot[node] && (w.Upstream || e.shows(group, node)) {
+				incident.Paths = append(incident.Paths, e.path(group, node))
+			}
+		}
+		slices.SortFunc(incident.Paths, comparePaths)
+		if len(incident.Paths) > 0 {
+			r.Incidents = append(r.Incidents, incident)
+		}
+	}
+	slices.SortFunc(r.Incidents, func(a, b Incident) int { return compareFindings(a.Cause, b.Cause) })
+	r.Cut, r.Gaps = g.Cut, slices.Concat(r.Gaps, g.Gaps, gaps, e.gaps)
+	return r, err
+}
+
+func comparePaths(a, b []graph.ID) int {
+	if len(a) != len(b) {
+		return len(a) - len(b)
+	}
+	return slices.CompareFunc(a, b, graph.ID.Compare)
+}
+
+// troubled returns the roots that have a problem themselves.
+func troubled(ctx context.Context, s Sources, w Watch) (roots []graph.ID, _ []view.Gap, _ error) {
+	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{WritersOnly: true})
+	if err != nil {
+		return nil, nil, err
+	}
+	problems, gaps, err := s.Runs.Problems(ctx, g.Existing(), s.Declared, w.From, w.Through)
+	bad := map[graph.ID]bool{}
+	for _, p := range problems {
+		bad[p.Node] = true
+	}
+	for _, id := range w.Roots {
+		i, _ := g.Index(id)
+		if bad[id] || slices.ContainsFunc(g.Inputs[i], func(writer int) bool { return bad[g.IDs[writer]] }) {
+			roots = append(roots, id)
+		}
+	}
+	return roots, append(gaps, g.Gaps...), err
+}
+
+// isOwn reports whether a finding is one of a node, or of a process that writes it.
+func (e *explainer) isOwn(f *Finding, node int) bool {
+	return f.node == node || f.Node.Kind() == graph.ProcessKind && e.IDs[node].Kind() == graph.DataStoreKind && slices.Contains(e.Inputs[node], f.node)
+}
+
+// shows reports whether a group has a finding of a node itself.
+func (e *explainer) shows(g *group, node int) bool {
+	return e.isOwn(g.cause, node) || slices.ContainsFunc(g.consequences, func(f *Finding) bool { return e.isOwn(f, node) })
+}

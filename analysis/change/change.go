@@ -1,0 +1,206 @@
+// Package change finds how nodes differ from what they were at an earlier time: their schemas, tags, descriptions and SQL.
+package change
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Kind says what has changed.
+type Kind string
+
+// The kinds of changes.
+const (
+	Schema      Kind = "CHANGED_SCHEMA"
+	Tags        Kind = "CHANGED_TAGS"
+	Description Kind = "CHANGED_DESCRIPTION"
+	SQL         Kind = "CHANGED_SQL"
+)
+
+// A Change is a difference between two states of a node. A node that is new has none.
+type Change struct {
+	Node graph.ID
+	Kind Kind
+	// Time is when the node got its later state: for a process, when the run began that brought it.
+	Time time.Time
+	// Evidence says it to people, without the node as its subject: "lost the column email".
+	Evidence string
+	// Columns has, in lower case, those that were removed, have another type, or are computed differently. Rows is set if SQL
+	// may write other rows, which concerns all columns.
+	Columns []string
+	Rows    bool
+	// Fingerprint identifies the kind and the later state.
+	Fingerprint uint64
+}
+
+// Harms reports whether the change can alter what existing readers get.
+func (c *Change) Harms() bool { return c.Rows || len(c.Columns) > 0 }
+
+// Find returns the changes of nodes since a time, sorted by time. The nodes are data stores and processes of the view now, which
+// may be one of the past. reader opens earlier views, and only if any node has been updated.
+func Find(ctx context.Context, reader view.Reader, now view.View, nodes []*view.Node, since time.Time) (_ []Change, _ []view.Gap, err error) {
+	updated := map[graph.ID]*view.Node{}
+	var ids, processes []graph.ID
+	for _, n := range nodes {
+		if n.Updated <= since.UnixNano() && len(n.Declared) == 0 {
+			continue
+		}
+		if updated[n.ID], ids = n, append(ids, n.ID); n.ID.Kind() == graph.ProcessKind {
+			processes = append(processes, n.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil, nil, nil
+	}
+	then, err := reader.View(ctx, view.At{AsOf: since})
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() { err = errors.Join(err, then.Close()) }()
+	var changes []Change
+	gaps, err := then.Nodes(ctx, ids, 0, func(was view.Node) error {
+		if n := updated[was.ID]; n != nil && was.Updated != 0 && was.Deleted == 0 {
+			changes = append(changes, compareFacts(&was, n)...)
+		}
+		return nil
+	})
+	for i := 0; i < len(changes) && err == nil; i++ {
+		err = date(ctx, reader, &changes[i], updated[changes[i].Node], since)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	scripts, more, err := compareScripts(ctx, then, now, processes)
+	changes = append(changes, scripts...)
+	slices.SortFunc(changes, func(a, b Change) int {
+		return cmp.Or(a.Time.Compare(b.Time), a.Node.Compare(b.Node), cmp.Compare(a.Kind, b.Kind))
+	})
+	return changes, append(gaps, more...), err
+}
+
+// maxUpdates is through how many updates of a node date goes back.
+const maxUpdates = 8
+
+// date sets the time of a change of facts. A node is also updated when something else about it is reported, so that is the last
+// update before which the facts differed.
+func date(ctx context.Context, reader view.Reader, c *Change, n *view.Node, since time.Time) error {
+	at := n.Updated
+	for range maxUpdates {
+		before, err := reader.View(ctx, view.At{AsOf: time.Unix(0, at-1)})
+		if err != nil {
+			return err
+		}
+		var earlier int64
+		_, err = before.Nodes(ctx, []graph.ID{n.ID}, 0, func(was view.Node) error {
+			if !slices.ContainsFunc(compareFacts(&was, n), func(o Change) bool { return o.Kind == c.Kind }) {
+				earlier = was.Updated
+			}
+			return nil
+		})
+		if err = errors.Join(err, before.Close()); err != nil {
+			return err
+		}
+		if earlier <= since.UnixNano() {
+			break
+		}
+		at = earlier
+	}
+	c.Time = time.Unix(0, max(at, since.UnixNano())).UTC()
+	return nil
+}
+
+func fingerprint(kind Kind, state any) uint64 {
+	h := fnv.New64a()
+	fmt.Fprintf(h, "%s %q", kind, state)
+	return h.Sum64()
+}
+
+// compareFacts returns the changes between two states of a node, without their times.
+func compareFacts(was, now *view.Node) (changes []Change) {
+	add := func(kind Kind, state any, columns []string, parts ...string) {
+		if parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" }); len(parts) > 0 {
+			changes = append(changes, Change{
+				Node: now.ID, Kind: kind, Evidence: strings.Join(parts, "; "), Columns: columns, Fingerprint: fingerprint(kind, state),
+			})
+		}
+	}
+	a, b := &was.Facts, &now.Facts
+	old := make(map[string]*graph.Field, len(a.Columns))
+	for i := range a.Columns {
+		old[strings.ToLower(a.Columns[i].Path)] = &a.Columns[i]
+	}
+	var schema, descriptions, added, removed, retyped, described, harmed []string
+	for _, c := range b.Columns {
+		path := strings.ToLower(c.Path)
+		schema, descriptions = append(schema, path, c.Type), append(descriptions, c.Description)
+		o := old[path]
+		if delete(old, path); o == nil {
+			added = append(added, c.Path)
+			continue
+		}
+		if o.Type != "" && c.Type != "" && !strings.EqualFold(o.Type, c.Type) {
+			retyped, harmed = append(retyped, fmt.Sprintf("%s (%s to %s)", c.Path, o.Type, c.Type)), append(harmed, path)
+		}
+		if o.Description != c.Description {
+			described = append(described, c.Path)
+		}
+	}
+	for _, c := range a.Columns {
+		if path := strings.ToLower(c.Path); old[path] != nil {
+			removed, harmed = append(removed, c.Path), append(harmed, path)
+		}
+	}
+	if len(a.Columns) > 0 && len(b.Columns) > 0 { // otherwise one of the schemas is not known
+		add(Schema, schema, harmed, list("lost the column", removed), list("changed the type of the column", retyped), list("got the column", added))
+	}
+	add(Tags, b.Tags, nil, list("lost the tag", missingTags(a.Tags, b.Tags)), list("got the tag", missingTags(b.Tags, a.Tags)))
+	own := ""
+	if a.Description != b.Description {
+		own = "has another description"
+	}
+	add(Description, append(descriptions, b.Description), nil, own, list("has another description of the column", described))
+	return changes
+}
+
+// missingTags returns the tags that others lacks, as text.
+func missingTags(tags, others []graph.Tag) (missing []string) {
+	for _, t := range tags {
+		if slices.Contains(others, t) {
+			continue
+		}
+		text := t.Name
+		if t.Value != "" {
+			text += "=" + t.Value
+		}
+		if t.Column != "" {
+			text += " on " + t.Column
+		}
+		missing = append(missing, text)
+	}
+	return missing
+}
+
+// maxListed is how many names a sentence has.
+const maxListed = 5
+
+// list returns a phrase that ends in a noun, with names. It is empty if there are none.
+func list(phrase string, names []string) string {
+	switch n := len(names); {
+	case n == 0:
+		return ""
+	case n == 1:
+		return phrase + " " + names[0]
+	case n > maxListed:
+		return fmt.Sprintf("%ss %s and %d more", phrase, strings.Join(names[:maxListed], ", "), n-maxListed)
+	}
+	return phrase + "s " + strings.Join(names, ", ")
+}

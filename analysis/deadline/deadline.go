@@ -1,0 +1,349 @@
+// Package deadline predicts whether core tasks and tables will be ready in time, by the critical path method over the tasks
+// upstream of them and the durations of their past runs.
+package deadline
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"headwater/analysis/health"
+	"headwater/analysis/upstream"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/runs"
+)
+
+// A Core is a data store or a process that matters.
+type Core struct {
+	Name string
+	// Node is resolved.
+	Node graph.ID
+	// At is a time of day or a cron expression in TimeZone. It is empty if the core has only a priority.
+	At, TimeZone string
+	// Priority is 0 for the highest.
+	Priority int
+	Why      string
+	// Entry is its name in the catalog, if it is there. Declared is set unless At comes from the definition of its task.
+	Entry      string
+	Declared   bool
+	Signatures []Signature
+}
+
+// A State says whether a deadline is kept.
+type State string
+
+// The states of deadlines, the worst first.
+const (
+	Missed  State = "MISSED"
+	AtRisk  State = "AT_RISK"
+	Unknown State = "UNKNOWN"
+	Safe    State = "SAFE"
+)
+
+var states = []State{Missed, AtRisk, Unknown, Safe}
+
+// A Prediction is the state of a core for one time of its deadline.
+type Prediction struct {
+	Core
+	// Root is the node, or nil if it does not exist.
+	Root  *view.Node
+	State State
+	// Reason is a sentence for people, without the core as its subject: "will miss 06:00 by 25m, because load failed".
+	Reason string
+	// Due is the time of the deadline, and zero if the core has none. Zone is its time zone.
+	Due  time.Time
+	Zone *time.Location
+	// Finish is when the core was ready if Done is set, and otherwise when it is expected to be. It is zero if that is unknown.
+	Finish time.Time
+	Done   bool
+	// Blame is the task that holds the core up, or nil. Hops is its distance.
+	Blame *Task
+	Hops  int
+	// Tasks are sorted so that each follows those that it waits for.
+	Tasks, CriticalPath []*Task
+	// Silent are the processes upstream that report no runs, and so are assumed to take no time.
+	Silent      []*view.Node
+	FailedTests []health.Problem
+	Owners      []Owner
+	// Chain has all data stores and processes upstream, and the core.
+	Chain []graph.ID
+}
+
+// An Answer has predictions: the worst first, then by priority and time.
+type Answer struct {
+	Predictions []*Prediction
+	// Cut is set if the limit was reached.
+	Cut  bool
+	Gaps []view.Gap
+}
+
+// Predict returns the state of cores at a time, from what had been reported until then. It is about the deadline whose runs have
+// begun last, so one that was missed stays so until those for the next begin. limit is the maximum number of nodes upstream, or 0.
+// While a region is a gap, a core that is not known to be ready has the state Unknown if its chain lacks anything.
+func Predict(ctx context.Context, v view.View, source health.Source, cores []Core, now time.Time, limit int) (a Answer, err error) {
+	roots := make([]graph.ID, len(cores))
+	for i, c := range cores {
+		roots[i] = c.Node
+	}
+	g, err := upstream.Load(ctx, v, roots, upstream.Options{Limit: limit})
+	if err != nil {
+		return a, err
+	}
+	nodes := g.Existing()
+	processes := slices.DeleteFunc(slices.Clone(nodes), func(n *view.Node) bool { return n.ID.Kind() != graph.ProcessKind })
+	histories, gaps, err := source.Histories(ctx, processes, time.Time{}, now)
+	if err != nil {
+		return a, err
+	}
+	problems, more, err := source.Problems(ctx, nodes, nil, now, now)
+	if err != nil {
+		return a, err
+	}
+	a.Cut, a.Gaps = g.Cut, slices.Concat(g.Gaps, gaps, more)
+	c := chains{Graph: g, histories: histories, now: now, gaps: a.Gaps, failedTests: map[graph.ID][]health.Problem{}}
+	for _, p := range problems {
+		if p.Kind == health.FailedTest {
+			c.failedTests[p.Node] = append(c.failedTests[p.Node], p)
+		}
+	}
+	priorities := map[graph.ID]int{}
+	for _, core := range cores {
+		if err := ctx.Err(); err != nil {
+			return a, err
+		}
+		p := c.predict(core)
+		for _, id := range p.Chain {
+			if have, ok := priorities[id]; !ok || core.Priority < have {
+				priorities[id] = core.Priority
+			}
+		}
+		a.Predictions = append(a.Predictions, p)
+	}
+	for _, p := range a.Predictions {
+		for _, t := range p.Tasks {
+			t.Priority = priorities[t.Node.ID]
+		}
+	}
+	slices.SortFunc(a.Predictions, func(x, y *Prediction) int {
+		return cmp.Or(slices.Index(states, x.State)-slices.Index(states, y.State), x.Priority-y.Priority, x.Due.Compare(y.Due), cmp.Compare(x.Name, y.Name))
+	})
+	return a, nil
+}
+
+// chains has what is upstream of all cores.
+type chains struct {
+	*upstream.Graph
+	histories   map[graph.ID]*runs.History
+	failedTests map[graph.ID][]health.Problem
+	now         time.Time
+	gaps        []view.Gap
+}
+
+func (c *chains) predict(core Core) *Prediction {
+	root, _ := c.Index(core.Node)
+	p := &Prediction{Core: core, Root: c.Nodes[root], State: Unknown, Zone: time.UTC}
+	order, reported := c.Order(root), map[int][]runs.Run{}
+	lacking := false
+	for _, node := range order {
+		n := c.Nodes[node]
+		lacking = lacking || len(c.gaps) > 0 && (n == nil || slices.ContainsFunc(c.gaps, func(g view.Gap) bool { return g.Region == n.Name.Region }))
+		if n == nil {
+			continue
+		}
+		p.Chain, p.FailedTests = append(p.Chain, n.ID), append(p.FailedTests, c.failedTests[n.ID]...)
+		switch h := c.histories[n.ID]; {
+		case h != nil && len(h.Runs) > 0:
+			reported[node] = known(h, c.now)
+		case n.ID.Kind() == graph.ProcessKind:
+			p.Silent = append(p.Silent, n)
+		}
+	}
+	schedule, err := health.ParseSchedule(core.At, core.TimeZone)
+	switch {
+	case p.Root == nil && len(c.gaps) == 0:
+		p.Reason = "does not exist"
+		return p
+	case core.At == "":
+		p.Reason = "has a priority, but no deadline"
+		return p
+	case err != nil:
+		p.Reason = "has a deadline that is not understood: " + err.Error()
+		return p
+	}
+	periods := c.periods(schedule, reported)
+	p.Due, p.Zone = periods[0].due, schedule.Zone()
+	last := c.addTasks(p, order, reported, periods)
+	forward(p.Tasks, c.now)
+	backward(p.Tasks, p.Due)
+	p.CriticalPath, p.Owners = criticalPath(last), owners(p)
+	p.judge(last, c.now)
+	if !p.Done && (lacking || len(c.gaps) > 0 && len(last) == 0) {
+		p.State, p.Blame, p.Reason = Unknown, nil, "cannot be predicted while the region "+c.gaps[0].Region+" does not respond"
+	}
+	return p
+}
+
+// periods returns the current period of a deadline, followed by earlier ones. They begin early enough for the usual runs of the
+// tasks that run once in each.
+func (c *chains) periods(s *health.Schedule, reported map[int][]runs.Run) (all []period) {
+	next := s.Next(c.now)
+	dues := []time.Time{s.Next(next), next}
+	for len(dues) < maxPeriods+4 {
+		dues = append(dues, s.Previous(dues[len(dues)-1].Add(-1)))
+	}
+	var usual time.Duration
+	for _, own := range reported {
+		var leads []time.Duration
+		var interval time.Duration
+		for _, r := range completed(own) {
+			if i := slices.IndexFunc(dues[1:], func(due time.Time) bool { return due.UnixNano() < r.Start }); i >= 0 {
+				leads, interval = append(leads, dues[i].Sub(timeOf(r.Start))), dues[i].Sub(dues[i+1])
+			}
+		}
+		// The others run all the time, or after the deadline.
+		if lead := health.Median(leads); lead < interval*3/4 {
+			usual = max(usual, lead)
+		}
+	}
+	begin := func(i int) time.Time { return dues[i].Add(-health.Window(dues[i].Sub(dues[i+1]), usual)) }
+	first := 1
+	if c.now.Before(begin(1)) {
+		first = 2
+	}
+	for i := first; i <= first+maxPeriods; i++ {
+		all = append(all, period{begin(i), dues[i], begin(i - 1)})
+	}
+	return all
+}
+
+// addTasks adds the tasks that have to run in the current period, and returns those that the core itself waits for. Other nodes
+// are passed through.
+func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Run, periods []period) []*Task {
+	nearest := map[int][]*Task{}
+	for _, node := range order {
+		var before []*Task
+		seen := map[*Task]bool{}
+		for _, input := range c.Inputs[node] {
+			for _, t := range nearest[input] {
+				if !seen[t] {
+					seen[t], before = true, append(before, t)
+				}
+			}
+		}
+		if nearest[node] = before; len(reported[node]) == 0 {
+			continue
+		}
+		t := newTask(c.Nodes[node], reported[node], periods)
+		if !t.isExpected(c.histories[t.Node.ID].Plan, periods[0]) && !c.isOnlyWriter(node, order[len(order)-1], reported) {
+			nearest[node] = nil // what it has read before stays as it is
+			continue
+		}
+		t.After = slices.DeleteFunc(before, func(b *Task) bool { return !t.waitsFor(b) })
+		t.learnStart(periods)
+		t.setState()
+		nearest[node], p.Tasks = []*Task{t}, append(p.Tasks, t)
+	}
+	// Only what the core waits for, at any distance, is a part of its chain.
+	last, needed := nearest[order[len(order)-1]], map[*Task]bool{}
+	for _, t := range last {
+		needed[t] = true
+	}
+	for _, t := range slices.Backward(p.Tasks) {
+		for _, before := range t.After {
+			needed[before] = needed[before] || needed[t]
+		}
+	}
+	p.Tasks = slices.DeleteFunc(p.Tasks, func(t *Task) bool { return !needed[t] })
+	return last
+}
+
+// isOnlyWriter reports whether a process is the core, or the only one of its writers that reports runs.
+func (c *chains) isOnlyWriter(node, root int, reported map[int][]runs.Run) bool {
+	writers := c.Inputs[root]
+	return node == root || c.IDs[root].Kind() == graph.DataStoreKind && slices.Contains(writers, node) &&
+		!slices.ContainsFunc(writers, func(w int) bool { return w != node && len(reported[w]) > 0 })
+}
+
+// judge sets the state and its reason. last are the tasks that the core itself waits for.
+func (p *Prediction) judge(last []*Task, now time.Time) {
+	if len(last) == 0 {
+		p.Reason = "cannot be predicted: nothing that it waits for reports runs"
+		return
+	}
+	p.Finish = p.CriticalPath[len(p.CriticalPath)-1].Finish
+	p.Done = !slices.ContainsFunc(last, func(t *Task) bool { return t.State != Done })
+	due, margin := p.clock(p.Due), health.Duration(p.Due.Sub(p.Finish).Abs())
+	failed := slices.IndexFunc(p.Tasks, func(t *Task) bool { return t.State == Failed })
+	stale := slices.IndexFunc(p.Tasks, func(t *Task) bool { return t.State == Stale })
+	switch late := p.Finish.After(p.Due); {
+	case p.Done && late:
+		p.State, p.Reason = Missed, fmt.Sprintf("missed %s by %s", due, margin)
+		return
+	case p.Done:
+		p.State, p.Reason = Safe, fmt.Sprintf("was ready %s before %s", margin, due)
+		return
+	case now.After(p.Due):
+		p.State, p.Reason = Missed, "has missed "+due
+	case late:
+		p.State, p.Reason = AtRisk, fmt.Sprintf("will miss %s by %s", due, margin)
+	case max(failed, stale) >= 0:
+		t := p.Tasks[cmp.Or(failed+1, stale+1)-1]
+		p.State, p.Reason = AtRisk, fmt.Sprintf("will miss %s without another run by %s", due, p.clock(t.LatestFinish.Add(-t.Usual)))
+	default:
+		p.State, p.Reason = Safe, fmt.Sprintf("is expected %s before %s", margin, due)
+		return
+	}
+	if p.Blame = p.CriticalPath[slices.IndexFunc(p.CriticalPath, func(t *Task) bool { return t.State != Done })]; failed >= 0 {
+		p.Blame = p.Tasks[failed]
+	} else if stale >= 0 && !p.Finish.After(p.Due) {
+		p.Blame = p.Tasks[stale]
+	}
+	p.Hops = distance(last, p.Blame)
+	p.Reason += ", because " + p.Blame.Node.Name.Name + hops(p.Hops) + " " + p.delay(p.Blame, now)
+}
+
+func (p *Prediction) clock(t time.Time) string { return t.In(p.Zone).Format("15:04 MST") }
+
+// distance returns over how few tasks one is reached from some.
+func distance(from []*Task, to *Task) (hops int) {
+	for seen := map[*Task]bool{}; len(from) > 0 && !slices.Contains(from, to); hops++ {
+		var next []*Task
+		for _, t := range from {
+			if !seen[t] {
+				seen[t], next = true, append(next, t.After...)
+			}
+		}
+		from = next
+	}
+	return hops
+}
+
+func hops(n int) string {
+	switch n {
+	case 0:
+		return ""
+	case 1:
+		return ", 1 hop up,"
+	}
+	return fmt.Sprintf(", %d hops up,", n)
+}
+
+// delay says what keeps a task that is not done.
+func (p *Prediction) delay(t *Task, now time.Time) string {
+	switch {
+	case t.State == Failed:
+		return "failed at " + p.clock(timeOf(t.Run.End))
+	case t.State == Stale:
+		return "ran before its input was ready"
+	case t.State == Running && now.Sub(t.Start) > t.Usual:
+		return fmt.Sprintf("has run for %s, and usually takes %s", health.Duration(now.Sub(t.Start)), health.Duration(t.Usual))
+	case t.State == Running:
+		return "started only at " + p.clock(t.Start)
+	case t.notBefore.After(now):
+		return "does not start before " + p.clock(t.notBefore)
+	}
+	return "has not started"
+}

@@ -1,0 +1,224 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest/runs"
+)
+
+const day = 24 * time.Hour
+
+// A Basis says how it is known when something is due.
+type Basis string
+
+// The bases, in the order of their precedence.
+const (
+	Declared  Basis = "DECLARED"
+	Scheduled Basis = "SCHEDULE"
+	Learnt    Basis = "LEARNT"
+)
+
+// A Period is the time in which one run is expected: it starts at Begin or later, and completes by Due.
+type Period struct{ Begin, Due time.Time }
+
+// An Expectation says when the runs of a process, or the writes of a data store, are due.
+type Expectation struct {
+	Basis Basis
+	// Why explains it to people.
+	Why string
+	// Zone is the time zone in which times should be shown.
+	Zone *time.Location
+	// next returns the first period that begins after a time, or a zero one.
+	next func(time.Time) Period
+}
+
+// Next returns the period in which a run is expected after one that started at a time. It is zero if there is none.
+func (e *Expectation) Next(start time.Time) Period { return e.next(start) }
+
+// mark returns the time that decides which period a delivery belongs to. A schedule says when runs start, and what is learnt says
+// when they end.
+func (e *Expectation) mark(d delivery) time.Time {
+	if e.Basis == Learnt {
+		return d.end
+	}
+	return d.start
+}
+
+// A delivery is a run that completed, or a write.
+type delivery struct {
+	start, end time.Time
+	run        string
+}
+
+func timeOf(nanos int64) time.Time {
+	if nanos == 0 {
+		return time.Time{}
+	}
+	return time.Unix(0, nanos).UTC()
+}
+
+// deliveries returns what a node has delivered, sorted by start. If nearly all writes bring a new partition, the others are
+// repairs of old ones, and do not count. Neither does a list from a catalog without a new one.
+func deliveries(h *runs.History) (all []delivery) {
+	for _, r := range h.Runs {
+		if r.State == graph.Completed && !r.Streaming {
+			all = append(all, delivery{timeOf(r.Start), timeOf(r.End), r.ID})
+		}
+	}
+	var fresh []delivery
+	seen := map[string]bool{}
+	for _, w := range h.Writes {
+		before := len(seen)
+		for _, p := range w.Partitions {
+			seen[p] = true
+		}
+		d := delivery{timeOf(w.Time), timeOf(w.Time), w.Run}
+		if len(seen) > before {
+			fresh = append(fresh, d)
+		}
+		if len(seen) > before || w.Run != "" {
+			all = append(all, d)
+		}
+	}
+	if 4*len(fresh) >= 3*len(all) {
+		return fresh
+	}
+	return all
+}
+
+// Expect returns when a node is due, or nil if that is not known.
+func Expect(h *runs.History) *Expectation {
+	done := deliveries(h)
+	zone, err := LoadZone(h.Plan.TimeZone)
+	if err != nil {
+		zone = time.UTC
+	}
+	schedule, unreadable := ParseSchedule(h.Plan.Schedule, h.Plan.TimeZone)
+	if deadline, err := ParseSchedule(h.Plan.Deadline, h.Plan.TimeZone); err == nil {
+		return byDeadline(deadline, schedule, done)
+	}
+	if unreadable == nil {
+		return bySchedule(schedule, done)
+	}
+	e := learn(done, zone)
+	if e != nil && h.Plan.Schedule != "" {
+		e.Why += "; the schedule was not understood: " + unreadable.Error()
+	}
+	return e
+}
+
+// byDeadline expects a run before each time of a deadline: since the last time of the schedule if there is one, and otherwise
+// within half a day, or as long before as usual.
+func byDeadline(deadline, schedule *Schedule, done []delivery) *Expectation {
+	var leads []time.Duration
+	for _, d := range done {
+		leads = append(leads, deadline.Next(d.start).Sub(d.start))
+	}
+	usual := Median(leads)
+	e := &Expectation{Basis: Declared, Why: "the deadline is " + deadline.String(), Zone: deadline.zone}
+	e.next = func(t time.Time) Period {
+		// If the schedule is rarer than the deadline, only the days with a run count.
+		if schedule != nil {
+			start := schedule.Next(t.Add(clockSlack))
+			due := deadline.tickAfter(start).late
+			if start.IsZero() || due.IsZero() {
+				return Period{}
+			}
+			return Period{start.Add(-clockSlack), due}
+		}
+		for due := deadline.tickAfter(t); !due.early.IsZero(); due = deadline.tickAfter(due.late) {
+			if begin := due.late.Add(-Window(due.early.Sub(deadline.Previous(due.early.Add(-1))), usual)); begin.After(t) {
+				return Period{begin, due.late}
+			}
+		}
+		return Period{}
+	}
+	return e
+}
+
+// Window returns how long before a deadline runs count for it, given the time since the deadline before, and how long before it
+// they usually start. Earlier ones are late runs for that other deadline.
+func Window(interval, usual time.Duration) time.Duration {
+	return min(max(min(interval, day)/2, usual+min(interval, day)/12), interval*5/6)
+}
+
+// clockSlack is how much earlier than scheduled a run may report its start.
+const clockSlack = 20 * time.Second
+
+// bySchedule expects a run after each time of a schedule, and its end as long after that as usual, with a margin.
+func bySchedule(s *Schedule, done []delivery) *Expectation {
+	// Schedulers disagree about a time that clocks skip, so no run is expected then.
+	tickAfter := func(t time.Time) tick {
+		k := s.tickAfter(t.Add(clockSlack))
+		if k.skipped {
+			return s.tickAfter(k.late)
+		}
+		return k
+	}
+	var delays []time.Duration
+	interval := day
+	for _, d := range done[max(len(done)-maxLearnt, 0):] {
+		if at := s.Previous(d.start.Add(clockSlack)); !at.IsZero() {
+			delays, interval = append(delays, d.end.Sub(at)), min(interval, s.Next(at).Sub(at))
+		}
+	}
+	e := &Expectation{Basis: Scheduled, Zone: s.zone}
+	usual := Median(delays)
+	allowed := usual + max(min(15*time.Minute, interval), usual/4, 4*deviation(delays)).Round(time.Minute)
+	if e.Why = "the schedule is " + s.String(); len(delays) < minDelays {
+		e.Why += ", and a run must complete before the next is scheduled"
+	} else {
+		e.Why += fmt.Sprintf(", and it usually completes %s after that", Duration(usual))
+	}
+	e.next = func(t time.Time) Period {
+		k := tickAfter(t)
+		due := k.late.Add(allowed).Truncate(time.Minute)
+		if len(delays) < minDelays {
+			due = s.tickAfter(k.late).late
+		}
+		if k.early.IsZero() || due.IsZero() {
+			return Period{}
+		}
+		return Period{k.early.Add(-clockSlack), due}
+	}
+	return e
+}
+
+// minDelays is how many runs it takes to know what is usual for a scheduled process.
+const minDelays = 3
+
+// Median returns the middle of some values, the lower one of two, or 0 if there are none.
+func Median[T cmp.Ordered](values []T) (median T) {
+	if len(values) == 0 {
+		return median
+	}
+	return slices.Sorted(slices.Values(values))[(len(values)-1)/2]
+}
+
+// deviation returns the median distance of values from their median.
+func deviation(values []time.Duration) time.Duration {
+	middle, distances := Median(values), make([]time.Duration, len(values))
+	for i, v := range values {
+		distances[i] = (v - middle).Abs()
+	}
+	return Median(distances)
+}
+
+// Duration formats a duration for people: 45s, 12m, 3h5m, 2 days.
+func Duration(d time.Duration) string {
+	switch {
+	case d.Abs() >= 2*day:
+		return fmt.Sprintf("%d days", d.Round(day)/day)
+	case d.Abs() < time.Minute:
+		return d.Round(time.Second).String()
+	}
+	return strings.Replace(strings.TrimSuffix(d.Round(time.Minute).String(), "0s"), "h0m", "h", 1)
+}
+
+// Clock formats a time for people.
+func Clock(t time.Time, zone *time.Location) string { return t.In(zone).Format("Jan 2 15:04 MST") }

@@ -1,0 +1,111 @@
+package health
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// intervals are those that can be learnt. Each divides a day, or is a week.
+var intervals = []time.Duration{
+	5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 20 * time.Minute, 30 * time.Minute,
+	time.Hour, 2 * time.Hour, 3 * time.Hour, 4 * time.Hour, 6 * time.Hour, 8 * time.Hour, 12 * time.Hour, day, 7 * day,
+}
+
+// It takes minLearnt deliveries to learn an interval, and the last maxLearnt say what is usual.
+const minLearnt, maxLearnt = 4, 30
+
+// learn finds the interval in which deliveries arrive, and at which point of it. It returns nil if they are irregular. Times are
+// those that the clocks of a zone show. For a day the margin is two hours, so that a change of daylight saving time in a zone that
+// is not known makes nothing late.
+func learn(done []delivery, zone *time.Location) *Expectation {
+	if len(done) < minLearnt {
+		return nil
+	}
+	offset := func(t time.Time) time.Duration {
+		_, seconds := t.In(zone).Zone()
+		return time.Duration(seconds) * time.Second
+	}
+	shown := make([]time.Duration, len(done)) // since 1970
+	for i, d := range done {
+		shown[i] = time.Duration(d.end.UnixNano()) + offset(d.end)
+	}
+	slices.Sort(shown)
+	recent := shown[max(len(shown)-maxLearnt, 0):]
+	interval, ok := usualInterval(recent)
+	if !ok {
+		return nil
+	}
+	phase, spread, ok := usualPhase(recent, interval)
+	if !ok {
+		return nil
+	}
+	margin := min(max(min(interval, 2*day)/12, min(interval/2, 15*time.Minute), 4*spread), interval/2)
+	slotOf := func(t time.Duration) int64 { return int64((t - phase + interval/2) / interval) }
+	expected := expectedSlots(shown, interval, slotOf)
+	instant := func(shown time.Duration) time.Time {
+		t := time.Unix(0, int64(shown)).UTC()
+		return t.Add(-offset(t.Add(-offset(t))))
+	}
+	e := &Expectation{Basis: Learnt, Zone: zone, Why: fmt.Sprintf("it arrives every %s", Duration(interval))}
+	if interval == day {
+		e.Why = "it arrives daily at about " + time.Unix(0, int64(phase)).UTC().Format("15:04") + " (" + zone.String() + ")"
+	}
+	e.Why += fmt.Sprintf(", as learnt from the last %d times", len(recent))
+	e.next = func(t time.Time) Period {
+		slot := slotOf(time.Duration(t.UnixNano())+offset(t)) + 1
+		for !expected(slot) {
+			slot++
+		}
+		usual := time.Duration(slot)*interval + phase
+		return Period{instant(usual - interval/2), instant(usual + margin).Truncate(time.Minute)}
+	}
+	return e
+}
+
+// usualInterval returns the interval that most gaps between times are close to.
+func usualInterval(times []time.Duration) (time.Duration, bool) {
+	gaps := make([]time.Duration, len(times)-1)
+	for i := range gaps {
+		gaps[i] = times[i+1] - times[i]
+	}
+	middle := Median(gaps)
+	i := slices.IndexFunc(intervals, func(interval time.Duration) bool { return (middle - interval).Abs() <= interval/8 })
+	if i < 0 {
+		return 0, false
+	}
+	return intervals[i], true
+}
+
+// usualPhase returns the point of an interval around which times lie, and their usual distance from it. It returns false unless
+// three quarters of them are near it.
+func usualPhase(times []time.Duration, interval time.Duration) (phase, spread time.Duration, ok bool) {
+	var best []time.Duration
+	for _, center := range times {
+		var near []time.Duration
+		for _, t := range times {
+			if d := ((t-center)%interval+interval+interval/2)%interval - interval/2; d.Abs() <= interval/6 {
+				near = append(near, center%interval+d)
+			}
+		}
+		if len(near) > len(best) {
+			best = near
+		}
+	}
+	return (Median(best) + interval) % interval, deviation(best), 4*len(best) >= 3*len(times)
+}
+
+// expectedSlots returns whether something is expected in an interval, by its number. It is not if the same one of the day, or of
+// the week, has always passed without: nights and weekends.
+func expectedSlots(times []time.Duration, interval time.Duration, slotOf func(time.Duration) int64) func(int64) bool {
+	first, last := slotOf(times[0]), slotOf(times[len(times)-1])
+	perDay, perWeek := max(int64(day/interval), 1), int64(7*day/interval)
+	inDay, inWeek := map[int64]bool{}, map[int64]bool{}
+	for _, t := range times {
+		inDay[slotOf(t)%perDay], inWeek[slotOf(t)%perWeek] = true, true
+	}
+	passed := func(slot, cycle int64) bool { return first+((slot-first)%cycle+cycle)%cycle <= last }
+	return func(slot int64) bool {
+		return (inDay[slot%perDay] || !passed(slot, perDay)) && (inWeek[slot%perWeek] || !passed(slot, perWeek))
+	}
+}

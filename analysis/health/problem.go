@@ -1,0 +1,228 @@
+// Package health finds what is wrong with single nodes, from the history of their runs: failed and missing runs, late partitions,
+// failed tests and drops in rows. A [Problem] is a span of time, so one computation serves the present and the past.
+//
+// [Problems] and [Expect] are functions of a history. A [Store] answers for one region, and a [Source] for all.
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest/runs"
+)
+
+// A Kind says what is wrong.
+type Kind string
+
+// The kinds of problems.
+const (
+	FailedRun     Kind = "FAILED_RUN"
+	MissingRun    Kind = "MISSING_RUN"
+	LatePartition Kind = "LATE_PARTITION"
+	FailedTest    Kind = "FAILED_TEST"
+	RowDrop       Kind = "ROW_DROP"
+)
+
+// IsLate reports whether something has not arrived in time.
+func (k Kind) IsLate() bool { return k == MissingRun || k == LatePartition }
+
+// A Problem is something that is wrong with a node for a span of time. Repeated failures are one problem.
+type Problem struct {
+	Node graph.ID
+	Kind Kind
+	// Since is when it began. Until is when it was over, or zero. Since may be in the future: that is when the node will be late
+	// unless something arrives.
+	Since, Until time.Time
+	// Evidence is a sentence for people, without the node as its subject: "failed at Mar 1 02:10 UTC: out of memory".
+	Evidence string
+	// Run is the ID of the run that shows it, if any.
+	Run string
+	// Test and Column are set for a failed test, and Warning if that is only a warning.
+	Test, Column string
+	Warning      bool
+}
+
+// During reports whether the problem existed at some time from one through another.
+func (p *Problem) During(from, through time.Time) bool {
+	return !p.Since.After(through) && (p.Until.IsZero() || p.Until.After(from))
+}
+
+// Problems returns the problems in the history of a node, sorted by their beginning.
+func Problems(node graph.ID, h *runs.History) []Problem {
+	zone, err := LoadZone(h.Plan.TimeZone)
+	if err != nil {
+		zone = time.UTC
+	}
+	failed := failedRuns(h, zone)
+	// A run that is missing because it failed is no second problem.
+	late := slices.DeleteFunc(lateness(node, h), func(late Problem) bool {
+		return slices.ContainsFunc(failed, func(p Problem) bool { return p.During(late.Since, late.Since) })
+	})
+	all := slices.Concat(failed, late, failedTests(h, zone), rowDrops(h, zone))
+	for i := range all {
+		all[i].Node = node
+	}
+	slices.SortStableFunc(all, func(a, b Problem) int { return a.Since.Compare(b.Since) })
+	return all
+}
+
+// failedRuns returns the spans from a failure to the next success. A success for an earlier nominal time repairs something else.
+func failedRuns(h *runs.History, zone *time.Location) (all []Problem) {
+	ended := slices.DeleteFunc(slices.Clone(h.Runs), func(r runs.Run) bool { return r.End == 0 && !r.Streaming })
+	// A streaming process is well again once it has been restarted.
+	slices.SortStableFunc(ended, func(a, b runs.Run) int { return cmp.Compare(cmp.Or(a.End, a.Start), cmp.Or(b.End, b.Start)) })
+	var failures int
+	var nominal int64
+	for _, r := range ended {
+		if r.State != graph.Failed && r.State != graph.Aborted {
+			if failures > 0 && (r.Nominal == 0 || r.Nominal >= nominal) {
+				all[len(all)-1].Until, failures = timeOf(cmp.Or(r.End, r.Start)), 0
+			}
+			continue
+		}
+		if failures++; failures == 1 {
+			all, nominal = append(all, Problem{Kind: FailedRun, Since: timeOf(r.End)}), r.Nominal
+		}
+		p, verb := &all[len(all)-1], "failed"
+		if r.State == graph.Aborted {
+			verb = "was aborted"
+		}
+		if p.Run, p.Evidence = r.ID, verb+" at "+Clock(timeOf(r.End), zone); failures > 1 {
+			p.Evidence = fmt.Sprintf("failed %d times, last at %s", failures, Clock(timeOf(r.End), zone))
+		}
+		if line, _, _ := strings.Cut(strings.TrimSpace(r.Error), "\n"); line != "" {
+			p.Evidence += ": " + line
+		}
+	}
+	return all
+}
+
+// lateness returns the spans from a time at which something was due to its arrival. What has never arrived is never late.
+func lateness(node graph.ID, h *runs.History) (all []Problem) {
+	e, done := Expect(h), deliveries(h)
+	if e == nil {
+		return nil
+	}
+	slices.SortStableFunc(done, func(a, b delivery) int { return e.mark(a).Compare(e.mark(b)) })
+	for i := 0; i < len(done); {
+		period := e.Next(later(e.mark(done[i]), timeOf(h.Plan.Changed)))
+		if period.Due.IsZero() {
+			break
+		}
+		for i++; i < len(done) && e.mark(done[i]).Before(period.Begin); {
+			i++
+		}
+		p := Problem{Since: period.Due}
+		if i < len(done) {
+			p.Until = done[i].end
+		}
+		if p.Until.IsZero() || p.Until.After(p.Since) {
+			describeLateness(&p, node, h, e, period)
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+func describeLateness(p *Problem, node graph.ID, h *runs.History, e *Expectation, period Period) {
+	due := "was due at " + Clock(period.Due, e.Zone)
+	if node.Kind() == graph.DataStoreKind {
+		p.Kind, p.Evidence = LatePartition, "a write "+due
+		for _, w := range h.Writes {
+			if len(w.Partitions) > 0 && timeOf(w.Time).Before(period.Due) {
+				p.Evidence = fmt.Sprintf("the partition after %s %s", w.Partitions[len(w.Partitions)-1], due)
+			}
+		}
+	} else {
+		p.Kind, p.Evidence = MissingRun, due+", and had not started"
+		for _, r := range h.Runs {
+			if start := timeOf(r.Start); !start.Before(period.Begin) && start.Before(period.Due) {
+				p.Run, p.Evidence = r.ID, due+", and was still running since "+Clock(start, e.Zone)
+			}
+		}
+	}
+	p.Evidence += " (" + e.Why + ")"
+}
+
+// failedTests returns the spans from the failure of a test until it passes, or until its reporter no longer has it.
+func failedTests(h *runs.History, zone *time.Location) (all []Problem) {
+	type test struct{ name, column string }
+	type failure struct {
+		index int
+		by    graph.ID
+	}
+	open := map[test]failure{}
+	for _, check := range h.Checks {
+		at, passed := timeOf(check.Time), map[test]bool{}
+		for _, t := range check.Tests {
+			key := test{t.Name, t.Column}
+			others, repeated := passed[key] // tests without a name of their own share that of their type
+			passed[key] = t.Passed && (others || !repeated)
+			if _, known := open[key]; t.Passed || known {
+				continue
+			}
+			p := Problem{Kind: FailedTest, Since: at, Run: check.Run, Test: t.Name, Column: t.Column, Warning: t.Warning}
+			if p.Evidence = "the test " + t.Name; t.Column != "" {
+				p.Evidence += " of " + t.Column
+			}
+			if p.Evidence += " failed at " + Clock(at, zone); t.Warning {
+				p.Evidence += ", as a warning"
+			}
+			open[key], all = failure{len(all), check.By}, append(all, p)
+		}
+		for key, f := range open {
+			if ok, reported := passed[key]; ok || !reported && f.by == check.By {
+				all[f.index].Until = at
+				delete(open, key)
+			}
+		}
+	}
+	return all
+}
+
+// A write has dropped if it has less than half of the median of the last rowSample writes of its process, and clearly less than
+// the smallest of them. After maxDrops in a row that is the new normal.
+const (
+	rowSample, minRowSample = 14, 3
+	minUsualRows            = 20
+	maxDrops                = 7
+)
+
+// rowDrops returns the spans in which a process has written far fewer rows than usual.
+func rowDrops(h *runs.History, zone *time.Location) (all []Problem) {
+	type series struct {
+		usual, low []int64
+		problem    int
+	}
+	byProcess := map[graph.ID]series{}
+	for _, w := range h.Writes {
+		if w.Rows == runs.NoRows {
+			continue
+		}
+		s := byProcess[w.Process]
+		usual := Median(s.usual)
+		dropped := len(s.usual) >= minRowSample && usual >= minUsualRows && w.Rows < usual/2 && w.Rows < slices.Min(s.usual)/10*7
+		switch {
+		case dropped && len(s.low) == 0:
+			s.problem, s.low = len(all), []int64{w.Rows}
+			all = append(all, Problem{Kind: RowDrop, Since: timeOf(w.Time), Run: w.Run,
+				Evidence: fmt.Sprintf("got %d rows at %s, but usually gets %d", w.Rows, Clock(timeOf(w.Time), zone), usual)})
+		case dropped && len(s.low) < maxDrops:
+			s.low = append(s.low, w.Rows)
+		default:
+			if len(s.low) > 0 {
+				all[s.problem].Until = timeOf(w.Time)
+			}
+			if dropped {
+				s.usual = s.low
+			}
+			s.usual, s.low = append(s.usual[max(len(s.usual)-rowSample+1, 0):], w.Rows), nil
+		}
+		byProcess[w.Process] = s
+	}
+	return all
+}

@@ -1,0 +1,232 @@
+package health
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/runs"
+)
+
+// A Topic is what a question is about.
+type Topic string
+
+// The topics.
+const (
+	// Troubled asks for the histories that have a problem at some time from From through Through.
+	Troubled Topic = "troubled"
+	// Histories asks for all that are not empty, from From through Through. Either may be zero.
+	Histories Topic = "histories"
+	// Deadlines asks for the tasks that have one.
+	Deadlines Topic = "deadlines"
+)
+
+// A Question asks about the names with some IDs.
+type Question struct {
+	Topic         Topic
+	From, Through time.Time
+	IDs           []graph.ID `json:"-"`
+	// Regions has the region of each name, for gateways.
+	Regions []string `json:"-"`
+}
+
+// An Answer has what one or several regions know.
+type Answer struct {
+	Found []Found
+	Tasks []runs.Task
+	// Cut is set if there are more than MaxTasks.
+	Cut bool
+}
+
+// MaxTasks is how many tasks with a deadline a region lists.
+const MaxTasks = 10_000
+
+// Found is a history of the name at an index of Question.IDs.
+type Found struct {
+	Index   int
+	History *runs.History
+	// problems are those of the history, if they are known.
+	problems []Problem
+}
+
+// A Store keeps the history of runs of one region. It caches histories with their problems, which makes a question about a name
+// about a hundred times cheaper. It is safe for concurrent use.
+//
+// These invariants hold:
+//
+//  1. An entry of the cache is removed after the events that change it are durable, and before they are acknowledged.
+//  2. An entry is only added if its stripe has not changed since before it was read, so none is older than an acknowledged event.
+type Store struct {
+	retention time.Duration
+
+	mu sync.Mutex // guards the fields below
+	// When recent is full it becomes older, and what was there is gone.
+	recent, older map[graph.ID]*entry
+	bytes         int
+	// stripes count the changes of the names that belong to each.
+	stripes [1024]uint64
+}
+
+// An entry is an immutable history with its problems.
+type entry struct {
+	history *runs.History
+	// writers has the histories that the writes of a data store were settled with.
+	writers  map[graph.ID]*runs.History
+	problems []Problem
+	read     time.Time
+}
+
+const (
+	// maxCacheBytes is the size of the recent half of the cache.
+	maxCacheBytes = 128 << 20
+	// maxCacheAge is how much longer than the retention a cached event can be seen.
+	maxCacheAge = time.Hour
+)
+
+// NewStore returns a store that keeps events for a time.
+func NewStore(retention time.Duration) *Store {
+	return &Store{retention: retention, recent: map[graph.ID]*entry{}}
+}
+
+// Record adds what events report about runs to a transaction. Call committed when that has ended, whatever the outcome.
+func (s *Store) Record(state ingest.State, events [][]graph.Delta) (committed func()) {
+	r := runs.Recorder{State: state, Oldest: time.Now().Add(-s.retention)}
+	for _, deltas := range events {
+		for i := range deltas {
+			r.Record(&deltas[i])
+		}
+	}
+	return func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for _, id := range r.Changed {
+			*s.stripe(id)++
+			delete(s.recent, id)
+			delete(s.older, id)
+		}
+	}
+}
+
+func (s *Store) stripe(id graph.ID) *uint64 { return &s.stripes[id.Prefix()%uint64(len(s.stripes))] }
+
+// Expire is an ingest.Expiry.
+func (s *Store) Expire(state ingest.State, now time.Time) ingest.Expired {
+	runs.Expire(state, now.Add(-s.retention))
+	return ingest.Expired{}
+}
+
+// A State is the state of a region as it is at each read.
+type State interface {
+	ingest.StateReader
+	// Err returns the first error of reading.
+	Err() error
+}
+
+// Answer answers a question at a time. It returns an error if ctx ends before.
+func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Time) (a Answer, err error) {
+	switch q.Topic {
+	case Deadlines:
+		tasks, all := runs.Deadlines(state, MaxTasks)
+		return Answer{Tasks: tasks, Cut: !all}, state.Err()
+	case Troubled, Histories:
+	default:
+		return a, &graph.BadInputError{What: "the region does not know this question about runs; upgrade it"}
+	}
+	for i, id := range q.IDs {
+		e, err := s.entry(ctx, state, id, now)
+		if err == nil && q.Topic == Histories && e.history.Cut && !q.Through.IsZero() && q.Through.Before(now) {
+			e, err = s.read(ctx, state, id, now, q.Through) // what is asked for may be older than what is cached
+		}
+		switch {
+		case err != nil:
+			return a, err
+		case q.Topic == Troubled:
+			if slices.ContainsFunc(e.problems, func(p Problem) bool { return p.During(q.From, q.Through) }) {
+				a.Found = append(a.Found, Found{i, e.history, e.problems})
+			}
+		case e.history.IsEmpty() && e.history.Plan == runs.Plan{}:
+		case q.From.IsZero():
+			a.Found = append(a.Found, Found{Index: i, History: e.history})
+		default:
+			a.Found = append(a.Found, Found{Index: i, History: e.history.Since(q.From.UnixNano())})
+		}
+	}
+	return a, nil
+}
+
+// entry returns the entry of a name, from the cache if it is there and its writers have not changed.
+func (s *Store) entry(ctx context.Context, state State, id graph.ID, now time.Time) (*entry, error) {
+	s.mu.Lock()
+	e, changes := s.recent[id], *s.stripe(id)
+	if e == nil {
+		if e = s.older[id]; e != nil {
+			s.put(id, e)
+		}
+	}
+	s.mu.Unlock()
+	valid := e != nil && now.Sub(e.read).Abs() < maxCacheAge
+	if valid {
+		for writer, history := range e.writers {
+			w, err := s.entry(ctx, state, writer, now)
+			if valid = err == nil && w.history == history; !valid {
+				break
+			}
+		}
+	}
+	if valid {
+		return e, nil
+	}
+	// Producers' clocks may be ahead of the server's by a moment.
+	e, err := s.read(ctx, state, id, now, now.Add(time.Hour))
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil && changes == *s.stripe(id) {
+		s.put(id, e)
+	}
+	return e, err
+}
+
+// put adds an entry to the cache. The caller holds mu.
+func (s *Store) put(id graph.ID, e *entry) {
+	size := 400 + 180*len(e.history.Runs) + 200*len(e.history.Writes) + 300*len(e.problems)
+	for _, c := range e.history.Checks {
+		size += 100 + 80*len(c.Tests)
+	}
+	if s.bytes += size; s.bytes > maxCacheBytes {
+		s.older, s.recent, s.bytes = s.recent, map[graph.ID]*entry{}, size
+	}
+	s.recent[id] = e
+}
+
+// read reads the entry of a name with the events through a time.
+func (s *Store) read(ctx context.Context, state State, id graph.ID, now, through time.Time) (*entry, error) {
+	h, err := runs.Read(state, id, now.Add(-s.retention).UnixNano(), through.UnixNano())
+	if err = cmp.Or(err, state.Err(), ctx.Err()); err != nil {
+		return nil, err
+	}
+	e := &entry{history: h, read: now}
+	for _, w := range h.Writes {
+		if w.Process.Kind() != graph.ProcessKind || e.writers[w.Process] != nil {
+			continue
+		}
+		writer, err := s.entry(ctx, state, w.Process, now)
+		if err != nil {
+			return nil, err
+		}
+		if e.writers == nil {
+			e.writers = map[graph.ID]*runs.History{}
+		}
+		e.writers[w.Process] = writer.history
+	}
+	if len(h.Writes) > 0 {
+		e.history = h.Settled(e.writers)
+	}
+	if !e.history.IsEmpty() {
+		e.problems = Problems(id, e.history)
+	}
+	return e, nil
+}

@@ -1,0 +1,107 @@
+// Package core lists the core tasks and tables: those that people have marked in the catalog, and the tasks whose definitions have
+// a deadline.
+package core
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"headwater/analysis/deadline"
+	"headwater/analysis/health"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/runs"
+)
+
+// DefaultPriority is that of a core without one.
+const DefaultPriority = 2
+
+// ParsePriority parses P0 to P9, or the words that schedulers use.
+func ParsePriority(text string) (int, bool) {
+	text = strings.ToUpper(strings.TrimSpace(text))
+	if i := slices.Index([]string{"HIGHEST", "HIGH", "MEDIUM", "LOW", "LOWEST"}, text); i >= 0 {
+		return i, true
+	}
+	n, err := strconv.Atoi(strings.TrimPrefix(text, "P"))
+	if err != nil || n < 0 || n > catalog.LowestPriority {
+		return DefaultPriority, false
+	}
+	return n, true
+}
+
+// FormatPriority returns a priority as people write it.
+func FormatPriority(p int) string { return "P" + strconv.Itoa(p) }
+
+// Declared returns the cores of a catalog, which may be nil.
+func Declared(ctx context.Context, v view.View, state *catalog.State) (cores []deadline.Core, err error) {
+	if state == nil {
+		return nil, nil
+	}
+	for d := range state.Deadlines() {
+		c := deadline.Core{Name: d.Name, Entry: d.Name, At: d.At, TimeZone: d.TimeZone, Priority: d.Priority, Why: d.Why, Declared: true}
+		if c.Node, err = v.Resolve(ctx, d.Of.Graph().ID()); err != nil {
+			return nil, err
+		}
+		for _, s := range d.Signatures {
+			signature := deadline.Signature{Owner: s.Owner, Who: s.Who, Time: time.Unix(0, s.At).UTC(), Leads: map[graph.ID]time.Duration{}}
+			for task, seconds := range s.Leads {
+				if id, err := graph.ParseID(task); err == nil {
+					signature.Leads[id] = time.Duration(seconds) * time.Second
+				}
+			}
+			c.Signatures = append(c.Signatures, signature)
+		}
+		cores = append(cores, c)
+	}
+	return cores, nil
+}
+
+// Declarations returns when the declared ones among cores are due. Of several for one node, the first counts.
+func Declarations(cores []deadline.Core) health.Declarations {
+	all := health.Declarations{}
+	for _, c := range slices.Backward(cores) {
+		if c.Declared && c.At != "" {
+			all[c.Node] = runs.Plan{Deadline: c.At, TimeZone: c.TimeZone}
+		}
+	}
+	return all
+}
+
+// A List has all cores.
+type List struct {
+	Cores []deadline.Core
+	// Cut is set if a region has more than health.MaxTasks with a deadline.
+	Cut  bool
+	Gaps []view.Gap
+}
+
+// All returns the cores of a catalog, which may be nil, and the other tasks with a deadline. These are named as their processes.
+func All(ctx context.Context, v view.View, state *catalog.State, source health.Source) (l List, err error) {
+	if l.Cores, err = Declared(ctx, v, state); err != nil {
+		return l, err
+	}
+	a, gaps, err := source(ctx, health.Question{Topic: health.Deadlines})
+	l.Cut, l.Gaps = a.Cut, gaps
+	declared, entries := Declarations(l.Cores), len(l.Cores)
+	slices.SortFunc(a.Tasks, func(x, y runs.Task) int { return cmp.Or(cmp.Compare(x.Name.Name, y.Name.Name), x.Name.Compare(y.Name)) })
+	for _, t := range a.Tasks {
+		c := deadline.Core{Name: t.Name.Name, Node: t.Name.ID(), At: t.Plan.Deadline, TimeZone: t.Plan.TimeZone}
+		c.Priority, _ = ParsePriority(t.Plan.Priority)
+		if _, outranked := declared[c.Node]; outranked {
+			continue
+		}
+		// An entry without a time adds its priority and its signatures to the task.
+		if i := slices.IndexFunc(l.Cores[:entries], func(entry deadline.Core) bool { return entry.Node == c.Node }); i >= 0 {
+			entry := &l.Cores[i]
+			entry.Name, entry.At, entry.TimeZone, entry.Declared = c.Name, c.At, c.TimeZone, false
+		} else {
+			l.Cores = append(l.Cores, c)
+		}
+	}
+	return l, err
+}

@@ -1,0 +1,218 @@
+// Package runs keeps the history of runs in the state of a region: when processes ran and how that ended, what they wrote, and
+// the results of tests. None of it is a part of the graph.
+//
+// Each event is stored under a key of its own, so recording reads nothing, and neither the order of events nor a repeated one
+// matters. Reading folds them into a [History]. Keys begin with their week, so that a week expires as a whole:
+//
+//	run/week/WEEK/ID TIME HASH   an event about a process or a data store, the newest first
+//	run/plan/ID                  what the definition of a task says about its runs
+//	run/deadline/ID              the name of a task that has a deadline
+//
+// All times are in nanoseconds since 1970, and 0 means none.
+package runs
+
+import (
+	"cmp"
+	"slices"
+
+	"headwater/graph"
+)
+
+// A History is what has been reported about one name within the retention. It is shared, and must not be modified.
+type History struct {
+	// Runs are those of a process, sorted by their start.
+	Runs []Run `json:",omitempty"`
+	// Writes are those of a data store for which partitions or rows were reported, sorted by time.
+	Writes []Write `json:",omitempty"`
+	// Checks are sorted by time.
+	Checks []Check `json:",omitempty"`
+	Plan   Plan    `json:",omitzero"`
+	// Cut is set if older events were not read, because there are more than MaxEvents.
+	Cut bool `json:",omitempty"`
+}
+
+// MaxEvents is how many events of a name are read at a time.
+const MaxEvents = 2000
+
+// A Run is one run of a process.
+type Run struct {
+	ID string
+	// State is Started, Completed, Failed or Aborted.
+	State graph.RunState
+	// Start is the time of its first event. End is 0 while it runs. Nominal is the time that it runs for.
+	Start, End int64
+	Nominal    int64  `json:",omitempty"`
+	Error      string `json:",omitempty"`
+	// Rows is the number of rows that it has written, or NoRows.
+	Rows int64
+	Cost float64 `json:",omitempty"`
+	// Streaming is set if it is not meant to end.
+	Streaming bool   `json:",omitempty"`
+	Tests     []Test `json:",omitempty"`
+}
+
+// NoRows means that the number of rows is not known.
+const NoRows = -1
+
+// A Write is what one run has written to a data store, or a list of its partitions from a catalog.
+type Write struct {
+	Time int64
+	// Process and Run are zero if it comes from a catalog.
+	Process graph.ID
+	Run     string `json:",omitempty"`
+	// Pending is set if it was reported by a run that had not completed.
+	Pending    bool     `json:",omitempty"`
+	Partitions []string `json:",omitempty"`
+	Rows       int64
+}
+
+// A Check has the results of the tests that one subject has reported together.
+type Check struct {
+	Time  int64
+	By    graph.ID
+	Run   string `json:",omitempty"`
+	Tests []Test
+}
+
+// A Test is the result of a test of quality.
+type Test struct {
+	Name   string
+	Column string `json:",omitempty"`
+	Passed bool
+	// Warning is set if its failure is only a warning.
+	Warning bool `json:",omitempty"`
+}
+
+// A Plan says when a process is meant to run.
+type Plan struct {
+	// Schedule is a cron expression. Deadline is one too, or a time of day. Both are in TimeZone.
+	Schedule string `json:",omitempty"`
+	Deadline string `json:",omitempty"`
+	TimeZone string `json:",omitempty"`
+	Priority string `json:",omitempty"`
+	// Changed is when it replaced a plan with other times.
+	Changed int64 `json:",omitempty"`
+}
+
+// IsEmpty reports whether nothing has happened.
+func (h *History) IsEmpty() bool { return len(h.Runs)+len(h.Writes)+len(h.Checks) == 0 }
+
+// Merge returns the history of a node that has several names. Either may be nil.
+func Merge(a, b *History) *History {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	m := &History{
+		Runs: slices.Concat(a.Runs, b.Runs), Writes: slices.Concat(a.Writes, b.Writes), Checks: slices.Concat(a.Checks, b.Checks),
+		Plan: cmp.Or(a.Plan, b.Plan), Cut: a.Cut || b.Cut,
+	}
+	m.sort()
+	m.Runs = slices.CompactFunc(m.Runs, func(x, y Run) bool { return x.ID == y.ID })
+	return m
+}
+
+func (h *History) sort() {
+	slices.SortFunc(h.Runs, func(a, b Run) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID)) })
+	slices.SortStableFunc(h.Writes, func(a, b Write) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Run, b.Run)) })
+	slices.SortStableFunc(h.Checks, func(a, b Check) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Run, b.Run)) })
+}
+
+// Since returns the part of the history that was not over before a time.
+func (h *History) Since(t int64) *History {
+	part := *h
+	part.Runs = slices.DeleteFunc(slices.Clone(h.Runs), func(r Run) bool { return r.End != 0 && r.End < t })
+	part.Writes = slices.DeleteFunc(slices.Clone(h.Writes), func(w Write) bool { return w.Time < t })
+	part.Checks = slices.DeleteFunc(slices.Clone(h.Checks), func(c Check) bool { return c.Time < t })
+	return &part
+}
+
+// Settled returns the history of a data store with the writes that have taken place: one that was reported early counts
+// when its run completes. The plan becomes that of the last writer. writers has the history of each process in Writes.
+func (h *History) Settled(writers map[graph.ID]*History) *History {
+	settled := *h
+	settled.Writes = nil
+	for _, w := range h.Writes {
+		writer := writers[w.Process]
+		if w.Pending && writer != nil {
+			if i := slices.IndexFunc(writer.Runs, func(r Run) bool { return r.ID == w.Run }); i >= 0 {
+				run := &writer.Runs[i]
+				w.Time, w.Pending = max(w.Time, run.End), run.State != graph.Completed && !run.Streaming
+			}
+		}
+		if w.Pending {
+			continue
+		}
+		if settled.Writes = append(settled.Writes, w); writer != nil {
+			settled.Plan = writer.Plan
+		}
+	}
+	slices.SortStableFunc(settled.Writes, func(a, b Write) int { return cmp.Compare(a.Time, b.Time) })
+	return &settled
+}
+
+// fold adds events, the oldest first.
+func (h *History) fold(kind graph.Kind, events []event) {
+	type key struct {
+		by  graph.ID
+		run string
+	}
+	index := map[key]int{}
+	for i := range events {
+		e := &events[i]
+		if len(e.tests) > 0 && (kind == graph.DataStoreKind || e.ownTests) {
+			h.Checks = append(h.Checks, Check{Time: e.time, By: e.by, Run: e.run, Tests: e.tests})
+		}
+		at, known := index[key{e.by, e.run}]
+		switch {
+		case kind == graph.ProcessKind:
+			if !known {
+				at, index[key{e.by, e.run}] = len(h.Runs), len(h.Runs)
+				h.Runs = append(h.Runs, Run{ID: e.run, State: graph.Started, Start: e.time, Rows: NoRows})
+			}
+			h.Runs[at].add(e)
+			if e.schedule != "" && (e.schedule != h.Plan.Schedule || e.zone != h.Plan.TimeZone) {
+				if h.Plan.Schedule != "" {
+					h.Plan.Changed = e.time
+				}
+				h.Plan.Schedule, h.Plan.TimeZone = e.schedule, e.zone
+			}
+		case len(e.partitions) > 0 || e.rows != NoRows:
+			if !known || e.run == "" {
+				at, index[key{e.by, e.run}] = len(h.Writes), len(h.Writes)
+				h.Writes = append(h.Writes, Write{Run: e.run, Rows: NoRows, Pending: e.run != ""})
+			}
+			h.Writes[at].add(e)
+		}
+	}
+	if h.Plan.Schedule == unscheduled {
+		h.Plan = Plan{}
+	}
+	h.sort()
+}
+
+func (r *Run) add(e *event) {
+	if e.state == graph.Completed || e.state == graph.Failed || e.state == graph.Aborted {
+		r.State, r.End = e.state, e.time
+	}
+	r.Nominal, r.Error, r.Cost = cmp.Or(e.nominal, r.Nominal), cmp.Or(e.message, r.Error), cmp.Or(e.cost, r.Cost)
+	r.Streaming = r.Streaming || e.streaming
+	if e.rows != NoRows {
+		r.Rows = e.rows
+	}
+	if len(e.tests) > 0 {
+		r.Tests = e.tests
+	}
+}
+
+func (w *Write) add(e *event) {
+	if w.Time = e.time; e.run != "" {
+		w.Process = e.by
+	}
+	w.Pending = w.Pending && e.state != graph.Completed
+	w.Partitions = append(w.Partitions, e.partitions...)
+	slices.Sort(w.Partitions)
+	w.Partitions = slices.Compact(w.Partitions)
+	if e.rows != NoRows {
+		w.Rows = e.rows
+	}
+}

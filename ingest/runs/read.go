@@ -1,0 +1,70 @@
+package runs
+
+import (
+	"cmp"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/codec"
+	"headwater/ingest"
+)
+
+// Read returns the history of a name from one time through another.
+func Read(s ingest.StateReader, id graph.ID, from, through int64) (h *History, err error) {
+	h = &History{}
+	var events []event
+	for t := through; t >= from && !h.Cut && err == nil; t = t/week*week - 1 {
+		first := eventKey(id, t)
+		timeAt := len(first) - 8
+		s.Scan(string(first), string(eventKey(id, max(from, t/week*week)))+"\xff\xff\xff\xff\xff", func(key string, value []byte) bool {
+			if h.Cut = len(events) == MaxEvents; h.Cut {
+				return false
+			}
+			e, c := event{time: int64(^binary.BigEndian.Uint64([]byte(key[timeAt:])))}, codec.Decoder(value)
+			if e.code(&c, id.Kind()); !c.Done() {
+				err = fmt.Errorf("an event in the history of %s: %w", id, graph.ErrFormat)
+			}
+			events = append(events, e)
+			return err == nil
+		})
+	}
+	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.state, b.state)) })
+	h.fold(id.Kind(), events)
+	if id.Kind() != graph.ProcessKind {
+		return h, err
+	}
+	if p, ok := readPlan(s, id); ok {
+		reported := h.Plan
+		if h.Plan = p.Plan; p.Schedule == "" && reported.Schedule != "" {
+			h.Plan.Schedule, h.Plan.TimeZone, h.Plan.Changed = reported.Schedule, cmp.Or(p.TimeZone, reported.TimeZone), reported.Changed
+		}
+		for i := range h.Runs {
+			h.Runs[i].Cost = cmp.Or(h.Runs[i].Cost, p.Cost)
+		}
+	}
+	return h, err
+}
+
+// A Task is one whose definition has a deadline.
+type Task struct {
+	Name graph.Name
+	Plan Plan
+}
+
+// Deadlines returns the tasks that have one. It returns false if there are more than limit.
+func Deadlines(s ingest.StateReader, limit int) (tasks []Task, all bool) {
+	all = true
+	s.Scan(deadlinePrefix, ingest.PrefixEnd(deadlinePrefix), func(_ string, value []byte) bool {
+		var t Task
+		if all = len(tasks) < limit; all && json.Unmarshal(value, &t.Name) == nil {
+			p, _ := readPlan(s, t.Name.ID())
+			t.Plan = p.Plan
+			tasks = append(tasks, t)
+		}
+		return all
+	})
+	return tasks, all
+}

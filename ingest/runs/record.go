@@ -1,0 +1,157 @@
+package runs
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"hash/crc32"
+	"strconv"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/codec"
+	"headwater/ingest"
+)
+
+const (
+	weekPrefix     = "run/week/"
+	planPrefix     = "run/plan/"
+	deadlinePrefix = "run/deadline/"
+
+	week = int64(7 * 24 * time.Hour)
+	// idBytes is the length of an ID without a column.
+	idBytes = 16
+)
+
+// weekKey returns the prefix of the keys of the week of a time. The numbers have five digits until the year 3000.
+func weekKey(t int64) string { return weekPrefix + strconv.FormatInt(10000+max(t, 0)/week, 10) + "/" }
+
+// eventKey returns the first key of the events of a name at a time. Earlier ones of that week follow.
+func eventKey(id graph.ID, t int64) []byte {
+	key := append(append(make([]byte, 0, 48), weekKey(t)...), id[:idBytes]...)
+	return binary.BigEndian.AppendUint64(key, ^uint64(t))
+}
+
+// Expire removes the weeks that have ended by a time.
+func Expire(s ingest.State, t time.Time) {
+	end := weekKey(t.UnixNano())
+	s.Scan(weekPrefix, end, func(string, []byte) bool {
+		s.DeleteRange(weekPrefix, end)
+		return false
+	})
+}
+
+// A Recorder adds deltas to the history.
+type Recorder struct {
+	State ingest.State
+	// Oldest is the time before which events are not kept.
+	Oldest time.Time
+	// Changed has the names whose histories have changed.
+	Changed []graph.ID
+}
+
+// Record records what a delta reports about a run, about writes and tests, or about the plan of a task.
+func (r *Recorder) Record(d *graph.Delta) {
+	if d.Task != graph.Report || d.Run == "" && len(d.Observed) == 0 && d.State != graph.Deleting {
+		return
+	}
+	subject := d.Subject.ID()
+	if d.State == graph.Deleting {
+		if stored, ok := readPlan(r.State, subject); ok && stored.Time <= d.Time && (d.Origin == "" || d.Origin == stored.Origin) {
+			r.setPlan(d, subject, nil)
+		}
+		return
+	}
+	run := event{time: d.Time, state: d.State, run: d.Run, rows: NoRows, streaming: d.Content.Streaming}
+	for i := range d.Observed {
+		seen := &d.Observed[i]
+		switch {
+		case seen.Name.Kind == graph.DataStoreKind:
+			r.recordDataStore(seen, subject, &run)
+		case seen.Name == d.Subject:
+			_ = graph.EachFacet(seen.Facets, func(name string, facet []byte) { // malformed ones become dead letters
+				if name == "task" && d.Run == "" {
+					r.recordPlan(d, subject, facet)
+				} else {
+					run.addRunFacet(name, facet)
+				}
+			})
+		}
+	}
+	// Some producers send a great many events while they run.
+	if d.Subject.Kind == graph.ProcessKind && d.Run != "" && (d.State != graph.Running || run.hasResults()) {
+		r.add(subject, &run)
+	}
+}
+
+// recordDataStore records what is reported about a data store, and adds it to the event of the run.
+func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, run *event) {
+	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: subject}
+	e.partitions = seen.Partitions[max(len(seen.Partitions)-maxPartitions, 0):]
+	_ = graph.EachFacet(seen.Facets, e.addDatasetFacet)
+	if !e.hasResults() {
+		return
+	}
+	r.add(seen.Name.DataStore().ID(), &e)
+	if e.rows != NoRows {
+		run.rows = max(run.rows, 0) + e.rows
+	}
+	for _, t := range e.tests {
+		run.addTest(t)
+		run.ownTests = false
+	}
+}
+
+func (r *Recorder) add(id graph.ID, e *event) {
+	if e.time < r.Oldest.UnixNano() {
+		return
+	}
+	c := codec.Encoder(make([]byte, 0, 48))
+	e.code(&c, id.Kind())
+	key := binary.BigEndian.AppendUint32(eventKey(id, e.time), crc32.ChecksumIEEE(c.Buffer()))
+	r.State.Set(string(key), c.Buffer())
+	r.Changed = append(r.Changed, id)
+}
+
+// A storedPlan is the plan in the definition of a task.
+type storedPlan struct {
+	Plan
+	// Cost is that of each run that reports none.
+	Cost float64 `json:",omitempty"`
+	// Origin and Time are those of the definition.
+	Origin string `json:",omitempty"`
+	Time   int64
+}
+
+func readPlan(s ingest.StateReader, id graph.ID) (p storedPlan, ok bool) {
+	value := s.Get(planPrefix + string(id[:idBytes]))
+	return p, value != nil && json.Unmarshal(value, &p) == nil
+}
+
+// recordPlan records the facet that the definition of a task has, unless a newer one is known.
+func (r *Recorder) recordPlan(d *graph.Delta, id graph.ID, facet []byte) {
+	next := decode[storedPlan](facet)
+	stored, known := readPlan(r.State, id)
+	if known && stored.Time > d.Time || !known && next == (storedPlan{}) {
+		return
+	}
+	next.Origin, next.Time, next.Changed = d.Origin, d.Time, stored.Changed
+	if known && (stored.Schedule != next.Schedule || stored.TimeZone != next.TimeZone) {
+		next.Changed = d.Time
+	}
+	r.setPlan(d, id, &next)
+}
+
+// setPlan stores a plan, or removes it if p is nil.
+func (r *Recorder) setPlan(d *graph.Delta, id graph.ID, p *storedPlan) {
+	var plan, name []byte
+	if p != nil {
+		if plan, _ = json.Marshal(p); p.Deadline != "" { // neither has a value that JSON lacks
+			name, _ = json.Marshal(d.Subject)
+		}
+	}
+	r.State.Set(planPrefix+string(id[:idBytes]), plan)
+	if key := deadlinePrefix + string(id[:idBytes]); name != nil || r.State.Get(key) != nil {
+		r.State.Set(key, name)
+	}
+	r.Changed = append(r.Changed, id)
+}

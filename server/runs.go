@@ -1,0 +1,45 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"headwater/analysis/health"
+	"headwater/graph/view"
+)
+
+// A RunsConfig says what a region keeps of runs.
+type RunsConfig struct {
+	RunRetention Duration `yaml:"runRetention"`
+}
+
+// defaultRunRetention covers the last run of a monthly task.
+const defaultRunRetention = Duration(35 * 24 * time.Hour)
+
+func (c *RunsConfig) settings() []setting {
+	return []setting{{"run-retention", "how long the history of runs, writes and tests is kept, as a `duration`", &c.RunRetention}}
+}
+
+func (c *RunsConfig) check() error {
+	if c.RunRetention <= 0 {
+		return fmt.Errorf("run-retention: must be positive, not %s", c.RunRetention.String())
+	}
+	return nil
+}
+
+func (c *RunsConfig) newStore() *health.Store {
+	return health.NewStore(time.Duration(cmp.Or(c.RunRetention, defaultRunRetention)))
+}
+
+// answerRuns answers a question about runs.
+func (s *Region) answerRuns(ctx context.Context, q health.Question) (a health.Answer, err error) {
+	return s.history.Answer(ctx, s.Log.BeginBeside(), q, time.Now())
+}
+
+// Runs is the health.Source of the region.
+func (s *Region) Runs(ctx context.Context, q health.Question) (health.Answer, []view.Gap, error) {
+	a, err := s.answerRuns(ctx, q)
+	return a, nil, err
+}
