@@ -98,10 +98,13 @@ func (d *Demo) printWelcome(url string, events int, began time.Time) error {
 	if err != nil {
 		return err
 	}
-	ask := "headwater lineage"
-	if url != server.DefaultURL {
-		ask += " --server " + url
+	command := func(name string) string {
+		if url != server.DefaultURL {
+			name += " --server " + url
+		}
+		return "headwater " + name
 	}
+	ask := command("lineage")
 	end := "Ctrl-C stops the demo and removes its data."
 	if d.Data != "" {
 		end = "Ctrl-C stops the demo; its data stays in " + d.Data + "."
@@ -133,6 +136,11 @@ func (d *Demo) printWelcome(url string, events int, began time.Time) error {
 		"",
 		"  " + ask + " --up --depth 10 " + values + " \\",
 		"    --as-of " + began.UTC().AddDate(0, 0, -2).Format(time.RFC3339) + " '" + shop.Namespace + "' '" + shop.Table + "#" + shop.Column + "'",
+		"",
+		"Last night went wrong. Will the report of the cash position be ready at " + shop.CashDue + ", and why not?",
+		"",
+		"  " + command("deadlines") + " " + shop.CashDeadline,
+		"  " + command("why") + " '" + shop.Namespace + "' '" + shop.CashTable + "'",
 		"",
 		"The first question in GraphQL, for curl or the editor:",
 		"",

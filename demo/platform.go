@@ -122,6 +122,9 @@ func (p *Platform) open(ctx context.Context, listen string, now time.Time) (even
 	if err := p.fillCatalog(ctx); err != nil {
 		return events, err
 	}
+	if err := p.addNight(ctx, now); err != nil {
+		return events, err
+	}
 	return events, p.waitFollowed(ctx)
 }
 
@@ -206,11 +209,15 @@ func (p *Platform) loadEvents(ctx context.Context, now time.Time) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+	return len(bodies), p.appendEvents(ctx, bodies, now)
+}
+
+func (p *Platform) appendEvents(ctx context.Context, bodies []shop.Event, now time.Time) error {
 	events := map[string][][]graph.Delta{}
 	for i, e := range bodies {
 		d := openlineage.Decode(ingest.Message{Body: e.Body, Region: e.Region, Received: now})
 		for _, r := range d.Rejected {
-			return 0, fmt.Errorf("sample event %d: %w", i, r)
+			return fmt.Errorf("sample event %d: %w", i, r)
 		}
 		events[e.Region] = append(events[e.Region], d.Deltas)
 	}
@@ -221,10 +228,10 @@ func (p *Platform) loadEvents(ctx context.Context, now time.Time) (int, error) {
 			err = node.WaitApplied(ctx, receipt)
 		}
 		if err != nil {
-			return 0, fmt.Errorf("load the sample events of %s: %w", name, err)
+			return fmt.Errorf("load the sample events of %s: %w", name, err)
 		}
 	}
-	return len(bodies), nil
+	return nil
 }
 
 // fillCatalog adds regions, owners of namespaces and global tables to the catalog.
