@@ -77,6 +77,9 @@ func (x *run) addTo(job graph.Name, content *graph.Content) {
 	for _, n := range x.dependencies.upstream {
 		content.Processes = addFlow(content.Processes, n, job, graph.Control)
 	}
+	for _, n := range x.airflow.upstreamJobs(job) {
+		content.Processes = addFlow(content.Processes, n, job, graph.Control)
+	}
 	for _, n := range x.dependencies.downstream {
 		content.Processes = addFlow(content.Processes, job, n, graph.Control)
 	}
@@ -93,22 +96,6 @@ func (x *run) parentRun() string {
 		return ""
 	}
 	return x.parent.run
-}
-
-// An airflowTask holds facet airflow.
-type airflowTask struct{ found, mapped bool }
-
-func airflowMember(r *reader, v *airflowTask) {
-	v.found = true
-	if string(r.name) != "taskInstance" || r.kind() != '{' {
-		r.skip()
-		return
-	}
-	r.object()
-	for r.nextMember() {
-		v.mapped = v.mapped || string(r.name) == "map_index"
-		r.skip()
-	}
 }
 
 // A parent holds facet parent: the job that started this one with the ID of its run, and the root of the chain.
