@@ -76,6 +76,7 @@ func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.T
 			events[e] = n.options.Name(ctx, deltas)
 		}
 	}
+	n.addPartitions(events)
 	events = n.withRules(events)
 	n.markCovered(events)
 	return events

@@ -2,6 +2,7 @@ package region
 
 import (
 	"context"
+	"slices"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -27,4 +28,17 @@ func (n *Node) appendWithHistory(ctx context.Context, d log.Delivery) (uint64, e
 		d.State.Include(history)
 	}
 	return n.log.AppendDelivery(ctx, d)
+}
+
+// addPartitions adds to completed runs the partitions that their SQL names, unless they report any themselves.
+func (n *Node) addPartitions(events [][]graph.Delta) {
+	reportsAny := func(o graph.Observation) bool { return len(o.Partitions) > 0 }
+	for _, deltas := range events {
+		for i := range deltas {
+			d := &deltas[i]
+			if n.options.Partitions != nil && d.State == graph.Completed && !slices.ContainsFunc(d.Observed, reportsAny) {
+				d.Observed = append(slices.Clip(d.Observed), n.options.Partitions(d.Subject, &d.Content)...)
+			}
+		}
+	}
 }

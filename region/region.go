@@ -73,6 +73,8 @@ type Options struct {
 	Splicer Splicer
 	// History, unless nil, keeps the history of runs.
 	History History
+	// Partitions, unless nil, returns the partitions that the SQL of a content writes.
+	Partitions func(subject graph.Name, c *graph.Content) []graph.Observation
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
 	// Derive derives lineage from reported SQL. If nil, none is derived.
