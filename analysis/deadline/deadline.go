@@ -156,7 +156,7 @@ func (c *chains) predict(core Core) *Prediction {
 		p.Chain, p.FailedTests = append(p.Chain, n.ID), append(p.FailedTests, c.failedTests[n.ID]...)
 		switch h := c.histories[n.ID]; {
 		case h != nil && len(h.Runs) > 0:
-			reported[node] = known(h, c.now)
+			reported[node] = slices.DeleteFunc(slices.Clone(h.Runs), func(r runs.Run) bool { return r.Streaming })
 		case n.ID.Kind() == graph.ProcessKind:
 			p.Silent = append(p.Silent, n)
 		}

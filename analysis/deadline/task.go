@@ -60,19 +60,6 @@ const clockSlack = 30 * time.Second
 
 func timeOf(nanos int64) time.Time { return time.Unix(0, nanos).UTC() }
 
-// known returns the runs of a history as they were known at a time. Those of streams do not count.
-func known(h *runs.History, now time.Time) (all []runs.Run) {
-	for _, r := range h.Runs {
-		if r.End > now.UnixNano() {
-			r.State, r.End, r.Error = graph.Started, 0, ""
-		}
-		if r.Start <= now.UnixNano() && !r.Streaming {
-			all = append(all, r)
-		}
-	}
-	return all
-}
-
 func completed(all []runs.Run) []runs.Run {
 	return slices.DeleteFunc(slices.Clone(all), func(r runs.Run) bool { return r.State != graph.Completed })
 }

@@ -21,11 +21,10 @@ type Report struct {
 	Next        Period
 	// Problems are sorted by their beginning.
 	Problems []Problem
-	Gaps     []view.Gap
 }
 
 // Reports returns a report for each of some data stores and processes, with what has happened through a time.
-func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, declared Declarations, through time.Time) (map[graph.ID]*Report, error) {
+func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, declared Declarations, through time.Time) (map[graph.ID]*Report, []view.Gap, error) {
 	var stores, writerIDs []graph.ID
 	for _, n := range nodes {
 		if n.ID.Kind() == graph.DataStoreKind {
@@ -34,14 +33,14 @@ func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, de
 	}
 	writersOf, gaps, err := view.Uses(ctx, v, stores, graph.Upstream)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, ids := range writersOf {
 		writerIDs = append(writerIDs, ids...)
 	}
 	all, more, err := Load(ctx, v, writerIDs)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	all = slices.DeleteFunc(all, func(w *view.Node) bool {
 		return slices.ContainsFunc(nodes, func(n *view.Node) bool { return n.ID == w.ID })
@@ -51,7 +50,7 @@ func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, de
 	reports := make(map[graph.ID]*Report, len(nodes))
 	for _, n := range nodes {
 		h := cmp.Or(histories[n.ID], &runs.History{})
-		r := &Report{History: declared.apply(n.ID, withWriters(h, writersOf[n.ID], histories)), Gaps: gaps}
+		r := &Report{History: declared.apply(n.ID, withWriters(h, writersOf[n.ID], histories))}
 		r.Problems = within(Problems(n.ID, declared.apply(n.ID, h)), time.Time{}, through, len(gaps) > 0)
 		if r.Expectation = Expect(r.History); r.Expectation != nil {
 			last := through
@@ -62,7 +61,7 @@ func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, de
 		}
 		reports[n.ID] = r
 	}
-	return reports, err
+	return reports, gaps, err
 }
 
 func later(a, b time.Time) time.Time {

@@ -61,7 +61,7 @@ func ParseSchedule(text, timeZone string) (*Schedule, error) {
 	case len(fields) == 5: // Sunday may be 7
 		fields[4] = strings.NewReplacer("-7", "-6,0", "7", "0").Replace(fields[4])
 	}
-	s := &Schedule{zone: zone, text: text + " (" + cmp.Or(timeZone, "UTC") + ")"}
+	s := &Schedule{zone: zone, text: text + " in " + cmp.Or(timeZone, "UTC")}
 	if len(fields) == 5 || len(fields) == 1 && text[0] == '@' {
 		s.clock, err = cronParser.Parse("CRON_TZ=UTC " + strings.Join(fields, " "))
 	}

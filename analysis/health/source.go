@@ -55,7 +55,7 @@ func (s Source) ask(ctx context.Context, q Question, nodes []*view.Node) ([]Foun
 	return a.Found, gaps, err
 }
 
-// Histories returns the histories of those nodes that have one, from a time through another. Either time may be zero.
+// Histories returns the histories of those nodes that have one, from a time through another. If that is zero, they are whole.
 func (s Source) Histories(ctx context.Context, nodes []*view.Node, from, through time.Time) (map[graph.ID]*runs.History, []view.Gap, error) {
 	found, gaps, err := s.ask(ctx, Question{Topic: Histories, From: from, Through: through}, nodes)
 	histories := make(map[graph.ID]*runs.History, len(found))

@@ -19,7 +19,7 @@ type Topic string
 const (
 	// Troubled asks for the histories that have a problem at some time from From through Through.
 	Troubled Topic = "troubled"
-	// Histories asks for all that are not empty, from From through Through. Either may be zero.
+	// Histories asks for all that are not empty, from From through Through. If Through is zero, they are whole.
 	Histories Topic = "histories"
 	// Deadlines asks for the tasks that have one.
 	Deadlines Topic = "deadlines"
@@ -138,7 +138,7 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 	}
 	for i, id := range q.IDs {
 		e, err := s.entry(ctx, state, id, now)
-		if err == nil && q.Topic == Histories && e.history.Cut && !q.Through.IsZero() && q.Through.Before(now) {
+		if err == nil && q.Topic == Histories && e.history.Cut && !q.Through.IsZero() && now.Sub(q.Through) > time.Minute {
 			e, err = s.read(ctx, state, id, now, q.Through) // what is asked for may be older than what is cached
 		}
 		switch {
@@ -149,10 +149,10 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 				a.Found = append(a.Found, Found{i, e.history, e.problems})
 			}
 		case e.history.IsEmpty() && e.history.Plan == runs.Plan{}:
-		case q.From.IsZero():
+		case q.Through.IsZero():
 			a.Found = append(a.Found, Found{Index: i, History: e.history})
 		default:
-			a.Found = append(a.Found, Found{Index: i, History: e.history.Since(q.From.UnixNano())})
+			a.Found = append(a.Found, Found{Index: i, History: e.history.Between(later(q.From, time.Unix(0, 0)).UnixNano(), q.Through.UnixNano())})
 		}
 	}
 	return a, nil

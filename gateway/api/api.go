@@ -13,6 +13,7 @@
 //	mutation.go, catalog*.go, authorize.go          changes, the catalog that gateways share, and who may do what
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
 //	usage.go                                        what query logs show
+//	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names
 //	connection.go, page.go                          lists with pages

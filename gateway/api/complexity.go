@@ -10,6 +10,9 @@ import (
 // defaultListLength is the assumed length of a list that has no limit in the query.
 const defaultListLength = 10
 
+// examinedPerField is how many nodes that an analysis only examines count as one that it returns.
+const examinedPerField = 10
+
 // callComplexity is what a search or a walk counts in addition, since it can visit more nodes than it returns.
 const callComplexity = 1000
 
@@ -42,6 +45,14 @@ func setComplexity(c *ComplexityRoot) {
 	}
 	c.Query.Overview = func(child int, _ GroupBy, _ []string, limit int) int { return call(multiply(child, max(limit, 1000))) }
 	c.Query.RecentChanges = func(child, first int) int { return call(multiply(child, first)) }
+	c.Query.Runs = func(child int, _ NodeRef, first int, _ *string) int { return call(multiply(child, first)) }
+	c.Query.Health = func(child int, of []string, _ *string) int { return call(multiply(child, len(of))) }
+	c.Query.RootCause = func(child int, _ NodeRef, _ *Symptom, _, _ *string, first, limit int) int {
+		return call(multiply(child, max(first, limit/examinedPerField)))
+	}
+	c.Query.Deadlines = func(child int, _ *string, _ *NodeRef, _ *string, first, limit int) int {
+		return call(multiply(child, max(multiply(first, defaultListLength), limit/examinedPerField)))
+	}
 	c.Query.Usage = func(child int, _ NodeRef, days int) int { return call(multiply(child, min(days, 1000))) }
 	c.Query.Reads = func(child int, _ *string, _ *NodeRef, _, _, _ *string, _ int, _ *string) int {
 		return call(multiply(child, usage.MaxList))

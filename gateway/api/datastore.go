@@ -44,7 +44,9 @@ func (d dataStore) Partitions(first *int, after *string) (*PartitionConnection, 
 	}
 	c, partitions := newConnection[*Partition](p, d.Node.Partitions, func(p view.Partition) string { return p.Name })
 	for _, part := range partitions {
-		c.Nodes = append(c.Nodes, &Partition{Name: part.Name, CreatedAt: Time(part.Created).text()})
+		p := d.list.partitions[d.Node.ID][part.Name]
+		p.Name, p.CreatedAt = part.Name, Time(part.Created).text()
+		c.Nodes = append(c.Nodes, &p)
 	}
 	return c, nil
 }

@@ -152,6 +152,27 @@ type ComplexityRoot struct {
 		Note      func(childComplexity int) int
 	}
 
+	ChainOwner struct {
+		Name     func(childComplexity int) int
+		Signed   func(childComplexity int) int
+		SignedAt func(childComplexity int) int
+		SignedBy func(childComplexity int) int
+		Tasks    func(childComplexity int) int
+	}
+
+	ChainTask struct {
+		After        func(childComplexity int) int
+		Error        func(childComplexity int) int
+		Finish       func(childComplexity int) int
+		LatestFinish func(childComplexity int) int
+		Priority     func(childComplexity int) int
+		Process      func(childComplexity int) int
+		RunID        func(childComplexity int) int
+		Start        func(childComplexity int) int
+		State        func(childComplexity int) int
+		UsualSeconds func(childComplexity int) int
+	}
+
 	Change struct {
 		Revision func(childComplexity int) int
 	}
@@ -224,6 +245,35 @@ type ComplexityRoot struct {
 		Reads func(childComplexity int) int
 	}
 
+	Deadline struct {
+		At           func(childComplexity int) int
+		Blame        func(childComplexity int) int
+		CriticalPath func(childComplexity int) int
+		Declared     func(childComplexity int) int
+		Done         func(childComplexity int) int
+		Due          func(childComplexity int) int
+		FailedTests  func(childComplexity int) int
+		Finish       func(childComplexity int) int
+		Name         func(childComplexity int) int
+		Node         func(childComplexity int) int
+		Owners       func(childComplexity int) int
+		Priority     func(childComplexity int) int
+		Reason       func(childComplexity int) int
+		Silent       func(childComplexity int) int
+		State        func(childComplexity int) int
+		Tasks        func(childComplexity int) int
+		TimeZone     func(childComplexity int) int
+		Why          func(childComplexity int) int
+	}
+
+	Deadlines struct {
+		Complete   func(childComplexity int) int
+		Deadlines  func(childComplexity int) int
+		Gaps       func(childComplexity int) int
+		TotalCount func(childComplexity int) int
+		Truncated  func(childComplexity int) int
+	}
+
 	Declaration struct {
 		Column     func(childComplexity int) int
 		From       func(childComplexity int) int
@@ -242,6 +292,21 @@ type ComplexityRoot struct {
 		Jobs func(childComplexity int) int
 		Kind func(childComplexity int) int
 		To   func(childComplexity int) int
+	}
+
+	Due struct {
+		Basis func(childComplexity int) int
+		Time  func(childComplexity int) int
+		Why   func(childComplexity int) int
+	}
+
+	Finding struct {
+		Evidence func(childComplexity int) int
+		Kind     func(childComplexity int) int
+		Node     func(childComplexity int) int
+		RunID    func(childComplexity int) int
+		Since    func(childComplexity int) int
+		Until    func(childComplexity int) int
 	}
 
 	FlowSource struct {
@@ -313,6 +378,12 @@ type ComplexityRoot struct {
 		Groups func(childComplexity int) int
 	}
 
+	Health struct {
+		Complete  func(childComplexity int) int
+		Gaps      func(childComplexity int) int
+		Unhealthy func(childComplexity int) int
+	}
+
 	Hidden struct {
 		Filtered    func(childComplexity int) int
 		Temporary   func(childComplexity int) int
@@ -374,6 +445,7 @@ type ComplexityRoot struct {
 		JoinGateway              func(childComplexity int, name string, raft string, url string) int
 		LeaveGateway             func(childComplexity int, name string) int
 		RemoveAlias              func(childComplexity int, from catalog.Name, clientMutationID *string) int
+		RemoveDeadline           func(childComplexity int, name string, clientMutationID *string) int
 		RemoveFilter             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveGlobalTable        func(childComplexity int, name string, clientMutationID *string) int
 		RemoveNamespaceRule      func(childComplexity int, namespace string, clientMutationID *string) int
@@ -381,11 +453,13 @@ type ComplexityRoot struct {
 		RemoveNotice             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveRegion             func(childComplexity int, name string, clientMutationID *string) int
 		SetAlias                 func(childComplexity int, from catalog.Name, to catalog.Name, why string, clientMutationID *string) int
+		SetDeadline              func(childComplexity int, name string, of NodeRef, at *string, timeZone string, priority string, why string, clientMutationID *string) int
 		SetFilter                func(childComplexity int, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) int
 		SetNamespaceRule         func(childComplexity int, namespace string, region string, apart bool, was string, why string, clientMutationID *string) int
 		SetNamingRule            func(childComplexity int, region string, namespace string, prefix string, toRegion string, toNamespace string, toPrefix string, why string, clientMutationID *string) int
 		SetNotice                func(childComplexity int, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) int
 		SetRegion                func(childComplexity int, name string, addresses []string, note string, clientMutationID *string) int
+		SignDeadline             func(childComplexity int, name string, owner string) int
 	}
 
 	NamespaceRule struct {
@@ -428,6 +502,11 @@ type ComplexityRoot struct {
 		Region    func(childComplexity int) int
 	}
 
+	NodeHealth struct {
+		ID       func(childComplexity int) int
+		Problems func(childComplexity int) int
+	}
+
 	Operator struct {
 		Kind    func(childComplexity int) int
 		Snippet func(childComplexity int) int
@@ -455,9 +534,13 @@ type ComplexityRoot struct {
 	}
 
 	Partition struct {
-		CreatedAt  func(childComplexity int) int
-		ExpectedBy func(childComplexity int) int
-		Name       func(childComplexity int) int
+		CreatedAt     func(childComplexity int) int
+		ExpectedBasis func(childComplexity int) int
+		ExpectedBy    func(childComplexity int) int
+		Name          func(childComplexity int) int
+		RunID         func(childComplexity int) int
+		WrittenAt     func(childComplexity int) int
+		WrittenBy     func(childComplexity int) int
 	}
 
 	PartitionConnection struct {
@@ -528,6 +611,8 @@ type ComplexityRoot struct {
 		AliasConflicts        func(childComplexity int, first *int, after *string) int
 		AnalyzeSQL            func(childComplexity int, sql string, dialect string, namespace *string, catalog *string, database *string) int
 		Catalog               func(childComplexity int) int
+		Deadlines             func(childComplexity int, name *string, through *NodeRef, at *string, first int, limit int) int
+		Health                func(childComplexity int, of []string, at *string) int
 		Lineage               func(childComplexity int, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) int
 		LineageCheck          func(childComplexity int, days int) int
 		MaterializedViewUsage func(childComplexity int, days int) int
@@ -537,6 +622,8 @@ type ComplexityRoot struct {
 		Reads                 func(childComplexity int, user *string, of *NodeRef, tag *string, from *string, to *string, first int, after *string) int
 		RecentChanges         func(childComplexity int, first int) int
 		Regions               func(childComplexity int) int
+		RootCause             func(childComplexity int, of NodeRef, symptom *Symptom, at *string, since *string, first int, limit int) int
+		Runs                  func(childComplexity int, of NodeRef, first int, at *string) int
 		SQLChain              func(childComplexity int, of NodeRef, depth int, dependencies []graph.Kinds, limit int) int
 		Search                func(childComplexity int, query string, kinds []NodeKind, namespace *string, tag *string, owner *string, typeArg *string, region *string, first *int, after *string) int
 		ServiceMap            func(childComplexity int, application *string, from *string, to *string) int
@@ -605,12 +692,56 @@ type ComplexityRoot struct {
 		Region    func(childComplexity int) int
 	}
 
+	RootCause struct {
+		Complete     func(childComplexity int) int
+		Examined     func(childComplexity int) int
+		Gaps         func(childComplexity int) int
+		Root         func(childComplexity int) int
+		SuspectCount func(childComplexity int) int
+		Suspects     func(childComplexity int) int
+		Truncated    func(childComplexity int) int
+	}
+
+	RootCauseSuspect struct {
+		Cause            func(childComplexity int) int
+		ConsequenceCount func(childComplexity int) int
+		Consequences     func(childComplexity int) int
+		Hops             func(childComplexity int) int
+		Path             func(childComplexity int) int
+		Score            func(childComplexity int) int
+		Why              func(childComplexity int) int
+	}
+
 	Run struct {
 		EndedAt   func(childComplexity int) int
 		ID        func(childComplexity int) int
 		RunID     func(childComplexity int) int
 		StartedAt func(childComplexity int) int
 		State     func(childComplexity int) int
+	}
+
+	RunHistory struct {
+		Complete func(childComplexity int) int
+		Due      func(childComplexity int) int
+		Gaps     func(childComplexity int) int
+		Next     func(childComplexity int) int
+		Node     func(childComplexity int) int
+		Problems func(childComplexity int) int
+		Runs     func(childComplexity int) int
+		Tests    func(childComplexity int) int
+		Writes   func(childComplexity int) int
+	}
+
+	RunRecord struct {
+		Cost        func(childComplexity int) int
+		EndedAt     func(childComplexity int) int
+		Error       func(childComplexity int) int
+		NominalTime func(childComplexity int) int
+		Rows        func(childComplexity int) int
+		RunID       func(childComplexity int) int
+		StartedAt   func(childComplexity int) int
+		State       func(childComplexity int) int
+		Tests       func(childComplexity int) int
 	}
 
 	ServiceMap struct {
@@ -770,6 +901,14 @@ type ComplexityRoot struct {
 		Value func(childComplexity int) int
 	}
 
+	TestResult struct {
+		Column  func(childComplexity int) int
+		Name    func(childComplexity int) int
+		Passed  func(childComplexity int) int
+		Time    func(childComplexity int) int
+		Warning func(childComplexity int) int
+	}
+
 	Traffic struct {
 		Calls       func(childComplexity int) int
 		CallsPerDay func(childComplexity int) int
@@ -796,6 +935,14 @@ type ComplexityRoot struct {
 		Reads                 func(childComplexity int) int
 		ReadsOfUnknownColumns func(childComplexity int) int
 		Users                 func(childComplexity int) int
+	}
+
+	WriteRecord struct {
+		Partitions func(childComplexity int) int
+		Process    func(childComplexity int) int
+		Rows       func(childComplexity int) int
+		RunID      func(childComplexity int) int
+		Time       func(childComplexity int) int
 	}
 }
 
@@ -1285,6 +1432,98 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.CatalogRegion.Note(childComplexity), true
 
+	case "ChainOwner.name":
+		if e.ComplexityRoot.ChainOwner.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainOwner.Name(childComplexity), true
+	case "ChainOwner.signed":
+		if e.ComplexityRoot.ChainOwner.Signed == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainOwner.Signed(childComplexity), true
+	case "ChainOwner.signedAt":
+		if e.ComplexityRoot.ChainOwner.SignedAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainOwner.SignedAt(childComplexity), true
+	case "ChainOwner.signedBy":
+		if e.ComplexityRoot.ChainOwner.SignedBy == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainOwner.SignedBy(childComplexity), true
+	case "ChainOwner.tasks":
+		if e.ComplexityRoot.ChainOwner.Tasks == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainOwner.Tasks(childComplexity), true
+
+	case "ChainTask.after":
+		if e.ComplexityRoot.ChainTask.After == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.After(childComplexity), true
+	case "ChainTask.error":
+		if e.ComplexityRoot.ChainTask.Error == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.Error(childComplexity), true
+	case "ChainTask.finish":
+		if e.ComplexityRoot.ChainTask.Finish == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.Finish(childComplexity), true
+	case "ChainTask.latestFinish":
+		if e.ComplexityRoot.ChainTask.LatestFinish == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.LatestFinish(childComplexity), true
+	case "ChainTask.priority":
+		if e.ComplexityRoot.ChainTask.Priority == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.Priority(childComplexity), true
+	case "ChainTask.process":
+		if e.ComplexityRoot.ChainTask.Process == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.Process(childComplexity), true
+	case "ChainTask.runId":
+		if e.ComplexityRoot.ChainTask.RunID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.RunID(childComplexity), true
+	case "ChainTask.start":
+		if e.ComplexityRoot.ChainTask.Start == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.Start(childComplexity), true
+	case "ChainTask.state":
+		if e.ComplexityRoot.ChainTask.State == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.State(childComplexity), true
+	case "ChainTask.usualSeconds":
+		if e.ComplexityRoot.ChainTask.UsualSeconds == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ChainTask.UsualSeconds(childComplexity), true
+
 	case "Change.revision":
 		if e.ComplexityRoot.Change.Revision == nil {
 			break
@@ -1608,6 +1847,146 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.DayUsage.Reads(childComplexity), true
 
+	case "Deadline.at":
+		if e.ComplexityRoot.Deadline.At == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.At(childComplexity), true
+	case "Deadline.blame":
+		if e.ComplexityRoot.Deadline.Blame == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Blame(childComplexity), true
+	case "Deadline.criticalPath":
+		if e.ComplexityRoot.Deadline.CriticalPath == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.CriticalPath(childComplexity), true
+	case "Deadline.declared":
+		if e.ComplexityRoot.Deadline.Declared == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Declared(childComplexity), true
+	case "Deadline.done":
+		if e.ComplexityRoot.Deadline.Done == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Done(childComplexity), true
+	case "Deadline.due":
+		if e.ComplexityRoot.Deadline.Due == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Due(childComplexity), true
+	case "Deadline.failedTests":
+		if e.ComplexityRoot.Deadline.FailedTests == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.FailedTests(childComplexity), true
+	case "Deadline.finish":
+		if e.ComplexityRoot.Deadline.Finish == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Finish(childComplexity), true
+	case "Deadline.name":
+		if e.ComplexityRoot.Deadline.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Name(childComplexity), true
+	case "Deadline.node":
+		if e.ComplexityRoot.Deadline.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Node(childComplexity), true
+	case "Deadline.owners":
+		if e.ComplexityRoot.Deadline.Owners == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Owners(childComplexity), true
+	case "Deadline.priority":
+		if e.ComplexityRoot.Deadline.Priority == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Priority(childComplexity), true
+	case "Deadline.reason":
+		if e.ComplexityRoot.Deadline.Reason == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Reason(childComplexity), true
+	case "Deadline.silent":
+		if e.ComplexityRoot.Deadline.Silent == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Silent(childComplexity), true
+	case "Deadline.state":
+		if e.ComplexityRoot.Deadline.State == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.State(childComplexity), true
+	case "Deadline.tasks":
+		if e.ComplexityRoot.Deadline.Tasks == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Tasks(childComplexity), true
+	case "Deadline.timeZone":
+		if e.ComplexityRoot.Deadline.TimeZone == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.TimeZone(childComplexity), true
+	case "Deadline.why":
+		if e.ComplexityRoot.Deadline.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadline.Why(childComplexity), true
+
+	case "Deadlines.complete":
+		if e.ComplexityRoot.Deadlines.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadlines.Complete(childComplexity), true
+	case "Deadlines.deadlines":
+		if e.ComplexityRoot.Deadlines.Deadlines == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadlines.Deadlines(childComplexity), true
+	case "Deadlines.gaps":
+		if e.ComplexityRoot.Deadlines.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadlines.Gaps(childComplexity), true
+	case "Deadlines.totalCount":
+		if e.ComplexityRoot.Deadlines.TotalCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadlines.TotalCount(childComplexity), true
+	case "Deadlines.truncated":
+		if e.ComplexityRoot.Deadlines.Truncated == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Deadlines.Truncated(childComplexity), true
+
 	case "Declaration.column":
 		if e.ComplexityRoot.Declaration.Column == nil {
 			break
@@ -1693,6 +2072,62 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Disagreement.To(childComplexity), true
+
+	case "Due.basis":
+		if e.ComplexityRoot.Due.Basis == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Due.Basis(childComplexity), true
+	case "Due.time":
+		if e.ComplexityRoot.Due.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Due.Time(childComplexity), true
+	case "Due.why":
+		if e.ComplexityRoot.Due.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Due.Why(childComplexity), true
+
+	case "Finding.evidence":
+		if e.ComplexityRoot.Finding.Evidence == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.Evidence(childComplexity), true
+	case "Finding.kind":
+		if e.ComplexityRoot.Finding.Kind == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.Kind(childComplexity), true
+	case "Finding.node":
+		if e.ComplexityRoot.Finding.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.Node(childComplexity), true
+	case "Finding.runId":
+		if e.ComplexityRoot.Finding.RunID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.RunID(childComplexity), true
+	case "Finding.since":
+		if e.ComplexityRoot.Finding.Since == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.Since(childComplexity), true
+	case "Finding.until":
+		if e.ComplexityRoot.Finding.Until == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Finding.Until(childComplexity), true
 
 	case "FlowSource.declaration":
 		if e.ComplexityRoot.FlowSource.Declaration == nil {
@@ -1925,6 +2360,25 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.GroupedGraph.Groups(childComplexity), true
+
+	case "Health.complete":
+		if e.ComplexityRoot.Health.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Health.Complete(childComplexity), true
+	case "Health.gaps":
+		if e.ComplexityRoot.Health.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Health.Gaps(childComplexity), true
+	case "Health.unhealthy":
+		if e.ComplexityRoot.Health.Unhealthy == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Health.Unhealthy(childComplexity), true
 
 	case "Hidden.filtered":
 		if e.ComplexityRoot.Hidden.Filtered == nil {
@@ -2229,6 +2683,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.RemoveAlias(childComplexity, args["from"].(catalog.Name), args["clientMutationId"].(*string)), true
+	case "Mutation.removeDeadline":
+		if e.ComplexityRoot.Mutation.RemoveDeadline == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_removeDeadline_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.RemoveDeadline(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.removeFilter":
 		if e.ComplexityRoot.Mutation.RemoveFilter == nil {
 			break
@@ -2306,6 +2771,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetAlias(childComplexity, args["from"].(catalog.Name), args["to"].(catalog.Name), args["why"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.setDeadline":
+		if e.ComplexityRoot.Mutation.SetDeadline == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setDeadline_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetDeadline(childComplexity, args["name"].(string), args["of"].(NodeRef), args["at"].(*string), args["timeZone"].(string), args["priority"].(string), args["why"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.setFilter":
 		if e.ComplexityRoot.Mutation.SetFilter == nil {
 			break
@@ -2361,6 +2837,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetRegion(childComplexity, args["name"].(string), args["addresses"].([]string), args["note"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.signDeadline":
+		if e.ComplexityRoot.Mutation.SignDeadline == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_signDeadline_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SignDeadline(childComplexity, args["name"].(string), args["owner"].(string)), true
 
 	case "NamespaceRule.apart":
 		if e.ComplexityRoot.NamespaceRule.Apart == nil {
@@ -2517,6 +3004,19 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.NodeGroup.Region(childComplexity), true
 
+	case "NodeHealth.id":
+		if e.ComplexityRoot.NodeHealth.ID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NodeHealth.ID(childComplexity), true
+	case "NodeHealth.problems":
+		if e.ComplexityRoot.NodeHealth.Problems == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NodeHealth.Problems(childComplexity), true
+
 	case "Operator.kind":
 		if e.ComplexityRoot.Operator.Kind == nil {
 			break
@@ -2611,6 +3111,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Partition.CreatedAt(childComplexity), true
+	case "Partition.expectedBasis":
+		if e.ComplexityRoot.Partition.ExpectedBasis == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Partition.ExpectedBasis(childComplexity), true
 	case "Partition.expectedBy":
 		if e.ComplexityRoot.Partition.ExpectedBy == nil {
 			break
@@ -2623,6 +3129,24 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Partition.Name(childComplexity), true
+	case "Partition.runId":
+		if e.ComplexityRoot.Partition.RunID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Partition.RunID(childComplexity), true
+	case "Partition.writtenAt":
+		if e.ComplexityRoot.Partition.WrittenAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Partition.WrittenAt(childComplexity), true
+	case "Partition.writtenBy":
+		if e.ComplexityRoot.Partition.WrittenBy == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Partition.WrittenBy(childComplexity), true
 
 	case "PartitionConnection.edges":
 		if e.ComplexityRoot.PartitionConnection.Edges == nil {
@@ -2917,6 +3441,28 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Catalog(childComplexity), true
+	case "Query.deadlines":
+		if e.ComplexityRoot.Query.Deadlines == nil {
+			break
+		}
+
+		args, err := ec.field_Query_deadlines_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Deadlines(childComplexity, args["name"].(*string), args["through"].(*NodeRef), args["at"].(*string), args["first"].(int), args["limit"].(int)), true
+	case "Query.health":
+		if e.ComplexityRoot.Query.Health == nil {
+			break
+		}
+
+		args, err := ec.field_Query_health_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Health(childComplexity, args["of"].([]string), args["at"].(*string)), true
 
 	case "Query.lineage":
 		if e.ComplexityRoot.Query.Lineage == nil {
@@ -3012,6 +3558,28 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Regions(childComplexity), true
+	case "Query.rootCause":
+		if e.ComplexityRoot.Query.RootCause == nil {
+			break
+		}
+
+		args, err := ec.field_Query_rootCause_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.RootCause(childComplexity, args["of"].(NodeRef), args["symptom"].(*Symptom), args["at"].(*string), args["since"].(*string), args["first"].(int), args["limit"].(int)), true
+	case "Query.runs":
+		if e.ComplexityRoot.Query.Runs == nil {
+			break
+		}
+
+		args, err := ec.field_Query_runs_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Runs(childComplexity, args["of"].(NodeRef), args["first"].(int), args["at"].(*string)), true
 	case "Query.sqlChain":
 		if e.ComplexityRoot.Query.SQLChain == nil {
 			break
@@ -3293,6 +3861,92 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.ReportedName.Region(childComplexity), true
 
+	case "RootCause.complete":
+		if e.ComplexityRoot.RootCause.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Complete(childComplexity), true
+	case "RootCause.examined":
+		if e.ComplexityRoot.RootCause.Examined == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Examined(childComplexity), true
+	case "RootCause.gaps":
+		if e.ComplexityRoot.RootCause.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Gaps(childComplexity), true
+	case "RootCause.root":
+		if e.ComplexityRoot.RootCause.Root == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Root(childComplexity), true
+	case "RootCause.suspectCount":
+		if e.ComplexityRoot.RootCause.SuspectCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.SuspectCount(childComplexity), true
+	case "RootCause.suspects":
+		if e.ComplexityRoot.RootCause.Suspects == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Suspects(childComplexity), true
+	case "RootCause.truncated":
+		if e.ComplexityRoot.RootCause.Truncated == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCause.Truncated(childComplexity), true
+
+	case "RootCauseSuspect.cause":
+		if e.ComplexityRoot.RootCauseSuspect.Cause == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Cause(childComplexity), true
+	case "RootCauseSuspect.consequenceCount":
+		if e.ComplexityRoot.RootCauseSuspect.ConsequenceCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.ConsequenceCount(childComplexity), true
+	case "RootCauseSuspect.consequences":
+		if e.ComplexityRoot.RootCauseSuspect.Consequences == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Consequences(childComplexity), true
+	case "RootCauseSuspect.hops":
+		if e.ComplexityRoot.RootCauseSuspect.Hops == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Hops(childComplexity), true
+	case "RootCauseSuspect.path":
+		if e.ComplexityRoot.RootCauseSuspect.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Path(childComplexity), true
+	case "RootCauseSuspect.score":
+		if e.ComplexityRoot.RootCauseSuspect.Score == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Score(childComplexity), true
+	case "RootCauseSuspect.why":
+		if e.ComplexityRoot.RootCauseSuspect.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RootCauseSuspect.Why(childComplexity), true
+
 	case "Run.endedAt":
 		if e.ComplexityRoot.Run.EndedAt == nil {
 			break
@@ -3323,6 +3977,116 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Run.State(childComplexity), true
+
+	case "RunHistory.complete":
+		if e.ComplexityRoot.RunHistory.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Complete(childComplexity), true
+	case "RunHistory.due":
+		if e.ComplexityRoot.RunHistory.Due == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Due(childComplexity), true
+	case "RunHistory.gaps":
+		if e.ComplexityRoot.RunHistory.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Gaps(childComplexity), true
+	case "RunHistory.next":
+		if e.ComplexityRoot.RunHistory.Next == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Next(childComplexity), true
+	case "RunHistory.node":
+		if e.ComplexityRoot.RunHistory.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Node(childComplexity), true
+	case "RunHistory.problems":
+		if e.ComplexityRoot.RunHistory.Problems == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Problems(childComplexity), true
+	case "RunHistory.runs":
+		if e.ComplexityRoot.RunHistory.Runs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Runs(childComplexity), true
+	case "RunHistory.tests":
+		if e.ComplexityRoot.RunHistory.Tests == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Tests(childComplexity), true
+	case "RunHistory.writes":
+		if e.ComplexityRoot.RunHistory.Writes == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunHistory.Writes(childComplexity), true
+
+	case "RunRecord.cost":
+		if e.ComplexityRoot.RunRecord.Cost == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.Cost(childComplexity), true
+	case "RunRecord.endedAt":
+		if e.ComplexityRoot.RunRecord.EndedAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.EndedAt(childComplexity), true
+	case "RunRecord.error":
+		if e.ComplexityRoot.RunRecord.Error == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.Error(childComplexity), true
+	case "RunRecord.nominalTime":
+		if e.ComplexityRoot.RunRecord.NominalTime == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.NominalTime(childComplexity), true
+	case "RunRecord.rows":
+		if e.ComplexityRoot.RunRecord.Rows == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.Rows(childComplexity), true
+	case "RunRecord.runId":
+		if e.ComplexityRoot.RunRecord.RunID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.RunID(childComplexity), true
+	case "RunRecord.startedAt":
+		if e.ComplexityRoot.RunRecord.StartedAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.StartedAt(childComplexity), true
+	case "RunRecord.state":
+		if e.ComplexityRoot.RunRecord.State == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.State(childComplexity), true
+	case "RunRecord.tests":
+		if e.ComplexityRoot.RunRecord.Tests == nil {
+			break
+		}
+
+		return e.ComplexityRoot.RunRecord.Tests(childComplexity), true
 
 	case "ServiceMap.complete":
 		if e.ComplexityRoot.ServiceMap.Complete == nil {
@@ -3914,6 +4678,37 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.Tag.Value(childComplexity), true
 
+	case "TestResult.column":
+		if e.ComplexityRoot.TestResult.Column == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TestResult.Column(childComplexity), true
+	case "TestResult.name":
+		if e.ComplexityRoot.TestResult.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TestResult.Name(childComplexity), true
+	case "TestResult.passed":
+		if e.ComplexityRoot.TestResult.Passed == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TestResult.Passed(childComplexity), true
+	case "TestResult.time":
+		if e.ComplexityRoot.TestResult.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TestResult.Time(childComplexity), true
+	case "TestResult.warning":
+		if e.ComplexityRoot.TestResult.Warning == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TestResult.Warning(childComplexity), true
+
 	case "Traffic.calls":
 		if e.ComplexityRoot.Traffic.Calls == nil {
 			break
@@ -4030,6 +4825,37 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Usage.Users(childComplexity), true
+
+	case "WriteRecord.partitions":
+		if e.ComplexityRoot.WriteRecord.Partitions == nil {
+			break
+		}
+
+		return e.ComplexityRoot.WriteRecord.Partitions(childComplexity), true
+	case "WriteRecord.process":
+		if e.ComplexityRoot.WriteRecord.Process == nil {
+			break
+		}
+
+		return e.ComplexityRoot.WriteRecord.Process(childComplexity), true
+	case "WriteRecord.rows":
+		if e.ComplexityRoot.WriteRecord.Rows == nil {
+			break
+		}
+
+		return e.ComplexityRoot.WriteRecord.Rows(childComplexity), true
+	case "WriteRecord.runId":
+		if e.ComplexityRoot.WriteRecord.RunID == nil {
+			break
+		}
+
+		return e.ComplexityRoot.WriteRecord.RunID(childComplexity), true
+	case "WriteRecord.time":
+		if e.ComplexityRoot.WriteRecord.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.WriteRecord.Time(childComplexity), true
 
 	}
 	return 0, false
@@ -5059,8 +5885,322 @@ type Partition {
   name: String!
   "When a run first wrote the partition."
   createdAt: DateTime
-  "When the partition was due. It is always null: no schedules are known."
+  "When it was last written, or first listed by a catalog. It is null if that was before the retention of runs."
+  writtenAt: DateTime
+  "The ID of the process behind that write, if known."
+  writtenBy: ID
+  "The ID of its run."
+  runId: String
+  "When its first write was due, if known."
   expectedBy: DateTime
+  "How ` + "`" + `expectedBy` + "`" + ` is known."
+  expectedBasis: DueBasis
+}
+
+"How it is known when something is due."
+enum DueBasis {
+  "A deadline in the catalog, or in the definition of a task."
+  DECLARED
+  "The schedule of the task, and how long its runs usually take."
+  SCHEDULE
+  "The times at which it has arrived before."
+  LEARNT
+}
+
+"What has happened to a data store or a process, within the retention of runs."
+type RunHistory {
+  "The node."
+  node: Node!
+  "When it is due next, or null if that is not known."
+  due: Due
+  "The runs of a process, the newest first."
+  runs: [RunRecord!]!
+  "The writes of a data store, the newest first."
+  writes: [WriteRecord!]!
+  "The last result of each test of the node, the failed ones first."
+  tests: [TestResult!]!
+  "Its problems, the newest first, including those that are over."
+  problems: [Finding!]!
+  "The value of ` + "`" + `at` + "`" + ` for the next page of runs or writes, or null on the last."
+  next: DateTime
+  "Whether all regions responded."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"When the next run or write is expected."
+type Due {
+  "The time. It is in the past if the node is late."
+  time: DateTime!
+  "How it is known."
+  basis: DueBasis!
+  "The same in words."
+  why: String!
+}
+
+"A run in the history of a process."
+type RunRecord {
+  "The ID that the producer gave the run."
+  runId: String!
+  "START, COMPLETE, FAIL or ABORT."
+  state: String!
+  "The time of its first event."
+  startedAt: DateTime!
+  "When it ended, or null if it has not."
+  endedAt: DateTime
+  "The time that it ran for, if reported."
+  nominalTime: DateTime
+  "The first 1,000 bytes of its error, if reported."
+  error: String
+  "The number of rows that it wrote, if reported."
+  rows: Float
+  "Its cost, or else that in the definition of its task, if any."
+  cost: Float
+  "The results of the tests that it reported."
+  tests: [TestResult!]!
+}
+
+"What one run has written to a data store, or a list of its partitions from a catalog."
+type WriteRecord {
+  "When the run completed, or the list arrived."
+  time: DateTime!
+  "The process, or null for a list."
+  process: Process
+  "The ID of the run."
+  runId: String
+  "The partitions, as far as they were reported."
+  partitions: [String!]!
+  "The number of rows, if reported."
+  rows: Float
+}
+
+"The result of a test of quality."
+type TestResult {
+  "The name of the test."
+  name: String!
+  "The column that it tests, if any."
+  column: String
+  "Whether it passed."
+  passed: Boolean!
+  "Whether a failure is only a warning."
+  warning: Boolean!
+  "When it was reported."
+  time: DateTime!
+}
+
+"What is wrong with a node, or has changed."
+enum FindingKind {
+  "A run failed or was aborted, and none has completed since."
+  FAILED_RUN
+  "No run had completed when one was due."
+  MISSING_RUN
+  "A data store had not been written, or had no new partition, when that was due."
+  LATE_PARTITION
+  "A test of quality failed."
+  FAILED_TEST
+  "A run wrote less than half of the usual rows."
+  ROW_DROP
+  "The SQL of a process computes something else."
+  CHANGED_SQL
+  "A data store has lost a column, or one has another type."
+  CHANGED_SCHEMA
+}
+
+"A problem of a node, or a change."
+type Finding {
+  "The data store or the process."
+  node: Node!
+  "What it is."
+  kind: FindingKind!
+  "When it began."
+  since: DateTime!
+  "When it was over, or null if it is not."
+  until: DateTime
+  "What shows it, as a sentence that continues the name of the node."
+  evidence: String!
+  "The ID of the run that shows it, if any."
+  runId: String
+}
+
+"The problems of some nodes."
+type Health {
+  "The nodes that have any, in the order in which they were asked for."
+  unhealthy: [NodeHealth!]!
+  "Whether all regions responded."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"The problems of one node."
+type NodeHealth {
+  "The ID as it was asked for."
+  id: ID!
+  "The problems, the oldest first. A data store also has those of the processes that write it, and a column those of its data store."
+  problems: [Finding!]!
+}
+
+"What is wrong with a node."
+enum Symptom {
+  "Its data has not arrived."
+  LATE
+  "Its data is not right."
+  WRONG
+}
+
+"Why a node is late or wrong."
+type RootCause {
+  "The node that was asked about."
+  root: Node!
+  "The findings upstream that no other finding explains, the most likely first."
+  suspects: [RootCauseSuspect!]!
+  "The number of suspects, including those beyond ` + "`" + `first` + "`" + `."
+  suspectCount: Int!
+  "The number of data stores and processes that were examined."
+  examined: Int!
+  "Whether the limit was not reached, and all regions responded."
+  complete: Boolean!
+  "Why not everything upstream was examined, or null if it was."
+  truncated: Truncation
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A possible cause."
+type RootCauseSuspect {
+  "What is wrong."
+  cause: Finding!
+  "A number from 0 to 1 that orders the suspects. It is no probability."
+  score: Float!
+  "What has raised or lowered the score, in words."
+  why: [String!]!
+  "The data stores and processes from the suspect to the root, on a shortest way."
+  path: [Node!]!
+  "The number of steps on the path. A process and what it writes are one."
+  hops: Int!
+  "The first 100 of the findings between it and the root that it explains, the oldest first."
+  consequences: [Finding!]!
+  "The number of all of these."
+  consequenceCount: Int!
+}
+
+"Whether a deadline is kept."
+enum DeadlineState {
+  "The node was ready in time, or is expected to be."
+  SAFE
+  "It is expected to be late, or a task has to be run again."
+  AT_RISK
+  "It was not ready in time."
+  MISSED
+  "Nothing can be predicted; ` + "`" + `reason` + "`" + ` says why."
+  UNKNOWN
+}
+
+"How far a task is for one deadline."
+enum ChainTaskState {
+  "It has not started."
+  WAITING
+  "It runs."
+  RUNNING
+  "It has completed."
+  DONE
+  "Its last run failed."
+  FAILED
+  "It completed before something that it needs, and has to run again."
+  STALE
+}
+
+"The core tasks and tables."
+type Deadlines {
+  "The deadlines: the worst state first, then by priority and time."
+  deadlines: [Deadline!]!
+  "The number of deadlines, including those beyond ` + "`" + `first` + "`" + `."
+  totalCount: Int!
+  "Whether no limit was reached, and all regions responded."
+  complete: Boolean!
+  "Why chains or deadlines are missing, or null if none is."
+  truncated: Truncation
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A core task or table, with the prediction for the deadline whose runs have begun last."
+type Deadline {
+  "Its name in the catalog, or that of the task whose definition has the deadline."
+  name: String!
+  "The data store or process. Only its ID is known if it does not exist, or its region does not respond."
+  node: Node!
+  "The time of day or the cron expression. It is null if the node has only a priority."
+  at: String
+  "The time zone of ` + "`" + `at` + "`" + `."
+  timeZone: String!
+  "P0, the highest, to P9."
+  priority: String!
+  "Why the node matters, if that was given."
+  why: String
+  "Whether ` + "`" + `at` + "`" + ` was set in the catalog, rather than in the definition of the task."
+  declared: Boolean!
+  "Whether the deadline is kept."
+  state: DeadlineState!
+  "The same as a sentence that continues the name, with the cause."
+  reason: String!
+  "The time of the deadline."
+  due: DateTime
+  "When the node was ready, or is expected to be."
+  finish: DateTime
+  "Whether it is ready."
+  done: Boolean!
+  "The task that holds it up, if any."
+  blame: ChainTask
+  "The tasks that have to run, each after those that it waits for."
+  tasks: [ChainTask!]!
+  "The tasks that decide ` + "`" + `finish` + "`" + `, in order."
+  criticalPath: [ChainTask!]!
+  "The processes upstream that report no runs. They are assumed to take no time."
+  silent: [Process!]!
+  "The tests that fail on the chain."
+  failedTests: [Finding!]!
+  "The owners of the tasks, those that have to finish first at the top."
+  owners: [ChainOwner!]!
+}
+
+"A task that has to run for a deadline."
+type ChainTask {
+  "The task."
+  process: Process!
+  "How far it is."
+  state: ChainTaskState!
+  "The ID of the run that ` + "`" + `state` + "`" + ` is about, if any."
+  runId: String
+  "The error of that run, if reported."
+  error: String
+  "The IDs of the tasks that it waits for."
+  after: [ID!]!
+  "The median duration of its last 30 runs, in seconds."
+  usualSeconds: Float!
+  "When it started, or is expected to."
+  start: DateTime!
+  "When it finished, or is expected to at the earliest."
+  finish: DateTime!
+  "By when it must finish for this deadline to be kept."
+  latestFinish: DateTime!
+  "The highest priority of all core nodes that need it."
+  priority: String!
+}
+
+"An owner of tasks on a chain."
+type ChainOwner {
+  "The owner, or null for the tasks that have none."
+  name: String
+  "Their tasks. What is asked of them is the ` + "`" + `latestFinish` + "`" + ` of each, the earliest first."
+  tasks: [ChainTask!]!
+  "Whether they have signed for all these tasks, and none is now needed more than 10 minutes earlier."
+  signed: Boolean!
+  "Who last signed for them, if anybody."
+  signedBy: String
+  "When that was."
+  signedAt: DateTime
 }
 
 "A page of columns."
@@ -5287,6 +6427,53 @@ type Query {
     "The maximum number of changes, 1 to 10000. They are those that were received last, whenever they happened."
     first: Int! = 20
   ): RecentChanges!
+  "Returns the runs of a process or the writes of a data store, with its tests, its problems and when it is due."
+  runs(
+    "The node. A column is replaced by its data store."
+    of: NodeRef!
+    "The maximum number of runs or writes, and of problems, 1 to 10000."
+    first: Int! = 20
+    "Only what had happened by this time. Default: now."
+    at: DateTime
+  ): RunHistory!
+  "Returns which of some nodes have a problem, such as those of a lineage."
+  health(
+    "The IDs of the nodes, up to 10000."
+    of: [ID!]!
+    "The time for which to answer, with today's lineage. Default: now."
+    at: DateTime
+  ): Health!
+  """
+  Returns why a node is late or wrong: the problems and changes upstream of it, with those that follow from others set apart. For
+  a column, only the data stores that it depends on count.
+  """
+  rootCause(
+    "The data store, column or process."
+    of: NodeRef!
+    "What is wrong with it. Default: either."
+    symptom: Symptom
+    "The time for which to answer, with today's lineage. Default: now."
+    at: DateTime
+    "Changes count from this time on, and so do problems that are over. Default: 48 hours before ` + "`" + `at` + "`" + `."
+    since: DateTime
+    "The maximum number of suspects, 1 to 10000."
+    first: Int! = 10
+    "The maximum number of data stores and processes upstream, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 20000
+  ): RootCause!
+  "Returns the core tasks and tables, and predicts whether they will be ready in time."
+  deadlines(
+    "Only the one with this name."
+    name: String
+    "Only those that need this node, or are about it."
+    through: NodeRef
+    "The time for which to answer, with today's lineage. Default: now."
+    at: DateTime
+    "The maximum number of deadlines, 1 to 10000."
+    first: Int! = 100
+    "The maximum number of data stores and processes upstream, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 20000
+  ): Deadlines!
   "Returns how often a data store was read, according to the query logs that the server has received."
   usage(
     "The data store."
@@ -5409,8 +6596,8 @@ type Query {
 """
 Changes the graph and the catalog. A server that does not accept changes returns UNAVAILABLE errors.
 
-All fields but ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `joinGateway` + "`" + ` and ` + "`" + `leaveGateway` + "`" + ` take a ` + "`" + `clientMutationId` + "`" + `, which makes it safe to repeat
-them: if the same person sends a change again with the same ID, it is made only once, and the answer is the same.
+All fields but ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `signDeadline` + "`" + `, ` + "`" + `joinGateway` + "`" + ` and ` + "`" + `leaveGateway` + "`" + ` take a ` + "`" + `clientMutationId` + "`" + `, which makes it
+safe to repeat them: if the same person sends a change again with the same ID, it is made only once, and the answer is the same.
 Gateways remember an ID for the next 4096 changes.
 
 ` + "`" + `headwater serve` + "`" + ` accepts filters, notices and aliases, and refuses other changes of the catalog with BAD_INPUT.
@@ -5557,6 +6744,37 @@ type Mutation {
     name: String!
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
+  ): CatalogChange!
+  "Marks a data store or a process as core, or changes that. Signatures stay."
+  setDeadline(
+    "The name of the deadline. It has the same form as the name of a region."
+    name: String!
+    "The node."
+    of: NodeRef!
+    "A time of day such as ` + "`" + `06:00` + "`" + `, or a cron expression such as ` + "`" + `0 6 * * 1-5` + "`" + `. Default: that in the definition of a task, or none."
+    at: String
+    "The time zone of ` + "`" + `at` + "`" + `, for example ` + "`" + `Asia/Shanghai` + "`" + `."
+    timeZone: String! = "UTC"
+    "P0, the highest, to P9."
+    priority: String! = "P2"
+    "Why the node matters, for people."
+    why: String! = ""
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Removes a deadline from the catalog, with its signatures."
+  removeDeadline(
+    "The name of the deadline."
+    name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Records that an owner promises to finish their tasks on a chain by the times that are asked of them now. It is safe to repeat."
+  signDeadline(
+    "The name of the deadline."
+    name: String!
+    "The owner. The client is recorded as having signed for them."
+    owner: String!
   ): CatalogChange!
   "Adds or changes a filter, which hides nodes that do not matter in ` + "`" + `lineage` + "`" + `. Other queries still show them."
   setFilter(
@@ -6546,6 +7764,48 @@ func (ec *executionContext) childFields_CatalogRegion(ctx context.Context, field
 	return nil, fmt.Errorf("no field named %q was found under type CatalogRegion", field.Name)
 }
 
+func (ec *executionContext) childFields_ChainOwner(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_ChainOwner_name(ctx, field)
+	case "tasks":
+		return ec.fieldContext_ChainOwner_tasks(ctx, field)
+	case "signed":
+		return ec.fieldContext_ChainOwner_signed(ctx, field)
+	case "signedBy":
+		return ec.fieldContext_ChainOwner_signedBy(ctx, field)
+	case "signedAt":
+		return ec.fieldContext_ChainOwner_signedAt(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ChainOwner", field.Name)
+}
+
+func (ec *executionContext) childFields_ChainTask(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "process":
+		return ec.fieldContext_ChainTask_process(ctx, field)
+	case "state":
+		return ec.fieldContext_ChainTask_state(ctx, field)
+	case "runId":
+		return ec.fieldContext_ChainTask_runId(ctx, field)
+	case "error":
+		return ec.fieldContext_ChainTask_error(ctx, field)
+	case "after":
+		return ec.fieldContext_ChainTask_after(ctx, field)
+	case "usualSeconds":
+		return ec.fieldContext_ChainTask_usualSeconds(ctx, field)
+	case "start":
+		return ec.fieldContext_ChainTask_start(ctx, field)
+	case "finish":
+		return ec.fieldContext_ChainTask_finish(ctx, field)
+	case "latestFinish":
+		return ec.fieldContext_ChainTask_latestFinish(ctx, field)
+	case "priority":
+		return ec.fieldContext_ChainTask_priority(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ChainTask", field.Name)
+}
+
 func (ec *executionContext) childFields_Change(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "revision":
@@ -6690,6 +7950,64 @@ func (ec *executionContext) childFields_DayUsage(ctx context.Context, field grap
 	return nil, fmt.Errorf("no field named %q was found under type DayUsage", field.Name)
 }
 
+func (ec *executionContext) childFields_Deadline(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_Deadline_name(ctx, field)
+	case "node":
+		return ec.fieldContext_Deadline_node(ctx, field)
+	case "at":
+		return ec.fieldContext_Deadline_at(ctx, field)
+	case "timeZone":
+		return ec.fieldContext_Deadline_timeZone(ctx, field)
+	case "priority":
+		return ec.fieldContext_Deadline_priority(ctx, field)
+	case "why":
+		return ec.fieldContext_Deadline_why(ctx, field)
+	case "declared":
+		return ec.fieldContext_Deadline_declared(ctx, field)
+	case "state":
+		return ec.fieldContext_Deadline_state(ctx, field)
+	case "reason":
+		return ec.fieldContext_Deadline_reason(ctx, field)
+	case "due":
+		return ec.fieldContext_Deadline_due(ctx, field)
+	case "finish":
+		return ec.fieldContext_Deadline_finish(ctx, field)
+	case "done":
+		return ec.fieldContext_Deadline_done(ctx, field)
+	case "blame":
+		return ec.fieldContext_Deadline_blame(ctx, field)
+	case "tasks":
+		return ec.fieldContext_Deadline_tasks(ctx, field)
+	case "criticalPath":
+		return ec.fieldContext_Deadline_criticalPath(ctx, field)
+	case "silent":
+		return ec.fieldContext_Deadline_silent(ctx, field)
+	case "failedTests":
+		return ec.fieldContext_Deadline_failedTests(ctx, field)
+	case "owners":
+		return ec.fieldContext_Deadline_owners(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Deadline", field.Name)
+}
+
+func (ec *executionContext) childFields_Deadlines(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "deadlines":
+		return ec.fieldContext_Deadlines_deadlines(ctx, field)
+	case "totalCount":
+		return ec.fieldContext_Deadlines_totalCount(ctx, field)
+	case "complete":
+		return ec.fieldContext_Deadlines_complete(ctx, field)
+	case "truncated":
+		return ec.fieldContext_Deadlines_truncated(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Deadlines_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Deadlines", field.Name)
+}
+
 func (ec *executionContext) childFields_Declaration(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "kind":
@@ -6728,6 +8046,36 @@ func (ec *executionContext) childFields_Disagreement(ctx context.Context, field 
 		return ec.fieldContext_Disagreement_job(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Disagreement", field.Name)
+}
+
+func (ec *executionContext) childFields_Due(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "time":
+		return ec.fieldContext_Due_time(ctx, field)
+	case "basis":
+		return ec.fieldContext_Due_basis(ctx, field)
+	case "why":
+		return ec.fieldContext_Due_why(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Due", field.Name)
+}
+
+func (ec *executionContext) childFields_Finding(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "node":
+		return ec.fieldContext_Finding_node(ctx, field)
+	case "kind":
+		return ec.fieldContext_Finding_kind(ctx, field)
+	case "since":
+		return ec.fieldContext_Finding_since(ctx, field)
+	case "until":
+		return ec.fieldContext_Finding_until(ctx, field)
+	case "evidence":
+		return ec.fieldContext_Finding_evidence(ctx, field)
+	case "runId":
+		return ec.fieldContext_Finding_runId(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Finding", field.Name)
 }
 
 func (ec *executionContext) childFields_FlowSource(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -6866,6 +8214,18 @@ func (ec *executionContext) childFields_GroupedGraph(ctx context.Context, field 
 		return ec.fieldContext_GroupedGraph_flows(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type GroupedGraph", field.Name)
+}
+
+func (ec *executionContext) childFields_Health(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "unhealthy":
+		return ec.fieldContext_Health_unhealthy(ctx, field)
+	case "complete":
+		return ec.fieldContext_Health_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Health_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Health", field.Name)
 }
 
 func (ec *executionContext) childFields_Hidden(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -7052,6 +8412,16 @@ func (ec *executionContext) childFields_NodeGroup(ctx context.Context, field gra
 	return nil, fmt.Errorf("no field named %q was found under type NodeGroup", field.Name)
 }
 
+func (ec *executionContext) childFields_NodeHealth(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "id":
+		return ec.fieldContext_NodeHealth_id(ctx, field)
+	case "problems":
+		return ec.fieldContext_NodeHealth_problems(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NodeHealth", field.Name)
+}
+
 func (ec *executionContext) childFields_Operator(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "kind":
@@ -7110,8 +8480,16 @@ func (ec *executionContext) childFields_Partition(ctx context.Context, field gra
 		return ec.fieldContext_Partition_name(ctx, field)
 	case "createdAt":
 		return ec.fieldContext_Partition_createdAt(ctx, field)
+	case "writtenAt":
+		return ec.fieldContext_Partition_writtenAt(ctx, field)
+	case "writtenBy":
+		return ec.fieldContext_Partition_writtenBy(ctx, field)
+	case "runId":
+		return ec.fieldContext_Partition_runId(ctx, field)
 	case "expectedBy":
 		return ec.fieldContext_Partition_expectedBy(ctx, field)
+	case "expectedBasis":
+		return ec.fieldContext_Partition_expectedBasis(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Partition", field.Name)
 }
@@ -7368,6 +8746,46 @@ func (ec *executionContext) childFields_ReportedName(ctx context.Context, field 
 	return nil, fmt.Errorf("no field named %q was found under type ReportedName", field.Name)
 }
 
+func (ec *executionContext) childFields_RootCause(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "root":
+		return ec.fieldContext_RootCause_root(ctx, field)
+	case "suspects":
+		return ec.fieldContext_RootCause_suspects(ctx, field)
+	case "suspectCount":
+		return ec.fieldContext_RootCause_suspectCount(ctx, field)
+	case "examined":
+		return ec.fieldContext_RootCause_examined(ctx, field)
+	case "complete":
+		return ec.fieldContext_RootCause_complete(ctx, field)
+	case "truncated":
+		return ec.fieldContext_RootCause_truncated(ctx, field)
+	case "gaps":
+		return ec.fieldContext_RootCause_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type RootCause", field.Name)
+}
+
+func (ec *executionContext) childFields_RootCauseSuspect(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "cause":
+		return ec.fieldContext_RootCauseSuspect_cause(ctx, field)
+	case "score":
+		return ec.fieldContext_RootCauseSuspect_score(ctx, field)
+	case "why":
+		return ec.fieldContext_RootCauseSuspect_why(ctx, field)
+	case "path":
+		return ec.fieldContext_RootCauseSuspect_path(ctx, field)
+	case "hops":
+		return ec.fieldContext_RootCauseSuspect_hops(ctx, field)
+	case "consequences":
+		return ec.fieldContext_RootCauseSuspect_consequences(ctx, field)
+	case "consequenceCount":
+		return ec.fieldContext_RootCauseSuspect_consequenceCount(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type RootCauseSuspect", field.Name)
+}
+
 func (ec *executionContext) childFields_Run(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "runId":
@@ -7382,6 +8800,54 @@ func (ec *executionContext) childFields_Run(ctx context.Context, field graphql.C
 		return ec.fieldContext_Run_endedAt(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Run", field.Name)
+}
+
+func (ec *executionContext) childFields_RunHistory(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "node":
+		return ec.fieldContext_RunHistory_node(ctx, field)
+	case "due":
+		return ec.fieldContext_RunHistory_due(ctx, field)
+	case "runs":
+		return ec.fieldContext_RunHistory_runs(ctx, field)
+	case "writes":
+		return ec.fieldContext_RunHistory_writes(ctx, field)
+	case "tests":
+		return ec.fieldContext_RunHistory_tests(ctx, field)
+	case "problems":
+		return ec.fieldContext_RunHistory_problems(ctx, field)
+	case "next":
+		return ec.fieldContext_RunHistory_next(ctx, field)
+	case "complete":
+		return ec.fieldContext_RunHistory_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_RunHistory_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type RunHistory", field.Name)
+}
+
+func (ec *executionContext) childFields_RunRecord(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "runId":
+		return ec.fieldContext_RunRecord_runId(ctx, field)
+	case "state":
+		return ec.fieldContext_RunRecord_state(ctx, field)
+	case "startedAt":
+		return ec.fieldContext_RunRecord_startedAt(ctx, field)
+	case "endedAt":
+		return ec.fieldContext_RunRecord_endedAt(ctx, field)
+	case "nominalTime":
+		return ec.fieldContext_RunRecord_nominalTime(ctx, field)
+	case "error":
+		return ec.fieldContext_RunRecord_error(ctx, field)
+	case "rows":
+		return ec.fieldContext_RunRecord_rows(ctx, field)
+	case "cost":
+		return ec.fieldContext_RunRecord_cost(ctx, field)
+	case "tests":
+		return ec.fieldContext_RunRecord_tests(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type RunRecord", field.Name)
 }
 
 func (ec *executionContext) childFields_ServiceMap(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -7690,6 +9156,22 @@ func (ec *executionContext) childFields_Tag(ctx context.Context, field graphql.C
 	return nil, fmt.Errorf("no field named %q was found under type Tag", field.Name)
 }
 
+func (ec *executionContext) childFields_TestResult(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_TestResult_name(ctx, field)
+	case "column":
+		return ec.fieldContext_TestResult_column(ctx, field)
+	case "passed":
+		return ec.fieldContext_TestResult_passed(ctx, field)
+	case "warning":
+		return ec.fieldContext_TestResult_warning(ctx, field)
+	case "time":
+		return ec.fieldContext_TestResult_time(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TestResult", field.Name)
+}
+
 func (ec *executionContext) childFields_Traffic(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "firstSeen":
@@ -7744,6 +9226,22 @@ func (ec *executionContext) childFields_Usage(ctx context.Context, field graphql
 		return ec.fieldContext_Usage_gaps(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Usage", field.Name)
+}
+
+func (ec *executionContext) childFields_WriteRecord(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "time":
+		return ec.fieldContext_WriteRecord_time(ctx, field)
+	case "process":
+		return ec.fieldContext_WriteRecord_process(ctx, field)
+	case "runId":
+		return ec.fieldContext_WriteRecord_runId(ctx, field)
+	case "partitions":
+		return ec.fieldContext_WriteRecord_partitions(ctx, field)
+	case "rows":
+		return ec.fieldContext_WriteRecord_rows(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type WriteRecord", field.Name)
 }
 
 func (ec *executionContext) childFields___Directive(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -8260,6 +9758,28 @@ func (ec *executionContext) field_Mutation_removeAlias_args(ctx context.Context,
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_removeDeadline_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_removeFilter_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -8443,6 +9963,68 @@ func (ec *executionContext) field_Mutation_setAlias_args(ctx context.Context, ra
 		return nil, err
 	}
 	args["clientMutationId"] = arg3
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_setDeadline_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "at",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["at"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "timeZone",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["timeZone"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "priority",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["priority"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "why",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["why"] = arg5
+	arg6, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg6
 	return args, nil
 }
 
@@ -8708,6 +10290,28 @@ func (ec *executionContext) field_Mutation_setRegion_args(ctx context.Context, r
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_signDeadline_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "owner",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["owner"] = arg1
+	return args, nil
+}
+
 func (ec *executionContext) field_Query___type_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -8787,6 +10391,74 @@ func (ec *executionContext) field_Query_analyzeSql_args(ctx context.Context, raw
 		return nil, err
 	}
 	args["database"] = arg4
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_deadlines_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "through",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["through"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "at",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["at"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "limit",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["limit"] = arg4
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_health_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) ([]string, error) {
+			return ec.unmarshalNID2ᚕstringᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "at",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["at"] = arg1
 	return args, nil
 }
 
@@ -9083,6 +10755,90 @@ func (ec *executionContext) field_Query_recentChanges_args(ctx context.Context, 
 		return nil, err
 	}
 	args["first"] = arg0
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_rootCause_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "symptom",
+		func(ctx context.Context, v any) (*Symptom, error) {
+			return ec.unmarshalOSymptom2ᚖheadwaterᚋgatewayᚋapiᚐSymptom(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["symptom"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "at",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["at"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "since",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["since"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "limit",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["limit"] = arg5
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_runs_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "at",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["at"] = arg2
 	return args, nil
 }
 
@@ -11192,6 +12948,369 @@ func (ec *executionContext) fieldContext_CatalogRegion_note(_ context.Context, f
 	return graphql.NewScalarFieldContext("CatalogRegion", field, false, false, "String")
 }
 
+func (ec *executionContext) _ChainOwner_name(ctx context.Context, field graphql.CollectedField, obj *ChainOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainOwner_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ChainOwner_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainOwner", field, false, false, "String")
+}
+
+func (ec *executionContext) _ChainOwner_tasks(ctx context.Context, field graphql.CollectedField, obj *ChainOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainOwner_tasks(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tasks, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ChainTask) graphql.Marshaler {
+			return ec.marshalNChainTask2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainTaskᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainOwner_tasks(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ChainOwner",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ChainTask(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ChainOwner_signed(ctx context.Context, field graphql.CollectedField, obj *ChainOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainOwner_signed(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Signed, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainOwner_signed(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainOwner", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _ChainOwner_signedBy(ctx context.Context, field graphql.CollectedField, obj *ChainOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainOwner_signedBy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.SignedBy, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ChainOwner_signedBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainOwner", field, false, false, "String")
+}
+
+func (ec *executionContext) _ChainOwner_signedAt(ctx context.Context, field graphql.CollectedField, obj *ChainOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainOwner_signedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.SignedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ChainOwner_signedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainOwner", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _ChainTask_process(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_process(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Process, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *process) graphql.Marshaler {
+			return ec.marshalNProcess2ᚖheadwaterᚋgatewayᚋapiᚐprocess(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_process(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ChainTask",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Process(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ChainTask_state(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v ChainTaskState) graphql.Marshaler {
+			return ec.marshalNChainTaskState2headwaterᚋgatewayᚋapiᚐChainTaskState(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "ChainTaskState")
+}
+
+func (ec *executionContext) _ChainTask_runId(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_runId(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RunID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_runId(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "String")
+}
+
+func (ec *executionContext) _ChainTask_error(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_error(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Error, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_error(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "String")
+}
+
+func (ec *executionContext) _ChainTask_after(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_after(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.After, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNID2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_after(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "ID")
+}
+
+func (ec *executionContext) _ChainTask_usualSeconds(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_usualSeconds(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.UsualSeconds, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v float64) graphql.Marshaler {
+			return ec.marshalNFloat2float64(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_usualSeconds(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "Float")
+}
+
+func (ec *executionContext) _ChainTask_start(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_start(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Start, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_start(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _ChainTask_finish(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_finish(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Finish, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_finish(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _ChainTask_latestFinish(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_latestFinish(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LatestFinish, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_latestFinish(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _ChainTask_priority(ctx context.Context, field graphql.CollectedField, obj *ChainTask) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ChainTask_priority(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Priority, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ChainTask_priority(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ChainTask", field, false, false, "String")
+}
+
 func (ec *executionContext) _Change_revision(ctx context.Context, field graphql.CollectedField, obj *Change) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -12560,6 +14679,625 @@ func (ec *executionContext) fieldContext_DayUsage_reads(_ context.Context, field
 	return graphql.NewScalarFieldContext("DayUsage", field, false, false, "Int")
 }
 
+func (ec *executionContext) _Deadline_name(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_node(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_at(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_at(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.At, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_at(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_timeZone(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_timeZone(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TimeZone, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_timeZone(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_priority(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_priority(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Priority, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_priority(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_why(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_declared(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_declared(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Declared, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_declared(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Deadline_state(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v DeadlineState) graphql.Marshaler {
+			return ec.marshalNDeadlineState2headwaterᚋgatewayᚋapiᚐDeadlineState(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "DeadlineState")
+}
+
+func (ec *executionContext) _Deadline_reason(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "String")
+}
+
+func (ec *executionContext) _Deadline_due(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_due(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Due, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_due(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Deadline_finish(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_finish(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Finish, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_finish(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Deadline_done(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_done(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Done, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_done(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadline", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Deadline_blame(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_blame(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Blame, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ChainTask) graphql.Marshaler {
+			return ec.marshalOChainTask2ᚖheadwaterᚋgatewayᚋapiᚐChainTask(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_blame(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ChainTask(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_tasks(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_tasks(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tasks, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ChainTask) graphql.Marshaler {
+			return ec.marshalNChainTask2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainTaskᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_tasks(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ChainTask(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_criticalPath(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_criticalPath(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.CriticalPath, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ChainTask) graphql.Marshaler {
+			return ec.marshalNChainTask2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainTaskᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_criticalPath(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ChainTask(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_silent(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_silent(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Silent, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*process) graphql.Marshaler {
+			return ec.marshalNProcess2ᚕᚖheadwaterᚋgatewayᚋapiᚐprocessᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_silent(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Process(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_failedTests(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_failedTests(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.FailedTests, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Finding) graphql.Marshaler {
+			return ec.marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_failedTests(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Finding(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadline_owners(ctx context.Context, field graphql.CollectedField, obj *Deadline) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadline_owners(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owners, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ChainOwner) graphql.Marshaler {
+			return ec.marshalNChainOwner2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainOwnerᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadline_owners(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadline",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ChainOwner(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadlines_deadlines(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_deadlines(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Deadlines, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Deadline) graphql.Marshaler {
+			return ec.marshalNDeadline2ᚕᚖheadwaterᚋgatewayᚋapiᚐDeadlineᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_deadlines(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadlines",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Deadline(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadlines_totalCount(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_totalCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TotalCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadlines", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Deadlines_complete(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadlines", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Deadlines_truncated(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_truncated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Truncated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Truncation) graphql.Marshaler {
+			return ec.marshalOTruncation2ᚖheadwaterᚋgatewayᚋapiᚐTruncation(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_truncated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadlines",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Truncation(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadlines_gaps(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadlines",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Declaration_kind(ctx context.Context, field graphql.CollectedField, obj *declaration) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -12907,6 +15645,222 @@ func (ec *executionContext) _Disagreement_job(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_Disagreement_job(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Disagreement", field, false, false, "String")
+}
+
+func (ec *executionContext) _Due_time(ctx context.Context, field graphql.CollectedField, obj *Due) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Due_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Due_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Due", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Due_basis(ctx context.Context, field graphql.CollectedField, obj *Due) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Due_basis(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Basis, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v DueBasis) graphql.Marshaler {
+			return ec.marshalNDueBasis2headwaterᚋgatewayᚋapiᚐDueBasis(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Due_basis(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Due", field, false, false, "DueBasis")
+}
+
+func (ec *executionContext) _Due_why(ctx context.Context, field graphql.CollectedField, obj *Due) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Due_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Due_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Due", field, false, false, "String")
+}
+
+func (ec *executionContext) _Finding_node(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Finding",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Finding_kind(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v FindingKind) graphql.Marshaler {
+			return ec.marshalNFindingKind2headwaterᚋgatewayᚋapiᚐFindingKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Finding", field, false, false, "FindingKind")
+}
+
+func (ec *executionContext) _Finding_since(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_since(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Since, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_since(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Finding", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Finding_until(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_until(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Until, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_until(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Finding", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Finding_evidence(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_evidence(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Evidence, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_evidence(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Finding", field, false, false, "String")
+}
+
+func (ec *executionContext) _Finding_runId(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Finding_runId(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RunID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Finding_runId(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Finding", field, false, false, "String")
 }
 
 func (ec *executionContext) _FlowSource_process(ctx context.Context, field graphql.CollectedField, obj *flowSource) (ret graphql.Marshaler) {
@@ -13870,6 +16824,93 @@ func (ec *executionContext) fieldContext_GroupedGraph_flows(_ context.Context, f
 		IsResolver: false,
 		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 			return ec.childFields_GroupFlow(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Health_unhealthy(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Health_unhealthy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Unhealthy, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NodeHealth) graphql.Marshaler {
+			return ec.marshalNNodeHealth2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeHealthᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Health_unhealthy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Health",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NodeHealth(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Health_complete(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Health_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Health_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Health", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Health_gaps(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Health_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Health_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Health",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
 		},
 	}
 	return fc, nil
@@ -15314,6 +18355,138 @@ func (ec *executionContext) fieldContext_Mutation_removeGlobalTable(ctx context.
 	return fc, nil
 }
 
+func (ec *executionContext) _Mutation_setDeadline(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setDeadline(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetDeadline(ctx, fc.Args["name"].(string), fc.Args["of"].(NodeRef), fc.Args["at"].(*string), fc.Args["timeZone"].(string), fc.Args["priority"].(string), fc.Args["why"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setDeadline(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setDeadline_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_removeDeadline(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_removeDeadline(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).RemoveDeadline(ctx, fc.Args["name"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_removeDeadline(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_removeDeadline_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_signDeadline(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_signDeadline(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SignDeadline(ctx, fc.Args["name"].(string), fc.Args["owner"].(string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_signDeadline(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_signDeadline_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Mutation_setFilter(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -16277,6 +19450,61 @@ func (ec *executionContext) fieldContext_NodeGroup_open(_ context.Context, field
 	return graphql.NewScalarFieldContext("NodeGroup", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _NodeHealth_id(ctx context.Context, field graphql.CollectedField, obj *NodeHealth) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeHealth_id(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNID2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeHealth_id(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeHealth", field, false, false, "ID")
+}
+
+func (ec *executionContext) _NodeHealth_problems(ctx context.Context, field graphql.CollectedField, obj *NodeHealth) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeHealth_problems(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Problems, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Finding) graphql.Marshaler {
+			return ec.marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeHealth_problems(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NodeHealth",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Finding(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Operator_kind(ctx context.Context, field graphql.CollectedField, obj *Operator) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -16681,6 +19909,75 @@ func (ec *executionContext) fieldContext_Partition_createdAt(_ context.Context, 
 	return graphql.NewScalarFieldContext("Partition", field, false, false, "DateTime")
 }
 
+func (ec *executionContext) _Partition_writtenAt(ctx context.Context, field graphql.CollectedField, obj *Partition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Partition_writtenAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.WrittenAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Partition_writtenAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Partition", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Partition_writtenBy(ctx context.Context, field graphql.CollectedField, obj *Partition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Partition_writtenBy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.WrittenBy, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOID2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Partition_writtenBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Partition", field, false, false, "ID")
+}
+
+func (ec *executionContext) _Partition_runId(ctx context.Context, field graphql.CollectedField, obj *Partition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Partition_runId(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RunID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Partition_runId(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Partition", field, false, false, "String")
+}
+
 func (ec *executionContext) _Partition_expectedBy(ctx context.Context, field graphql.CollectedField, obj *Partition) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -16702,6 +19999,29 @@ func (ec *executionContext) _Partition_expectedBy(ctx context.Context, field gra
 }
 func (ec *executionContext) fieldContext_Partition_expectedBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Partition", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Partition_expectedBasis(ctx context.Context, field graphql.CollectedField, obj *Partition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Partition_expectedBasis(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ExpectedBasis, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *DueBasis) graphql.Marshaler {
+			return ec.marshalODueBasis2ᚖheadwaterᚋgatewayᚋapiᚐDueBasis(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Partition_expectedBasis(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Partition", field, false, false, "DueBasis")
 }
 
 func (ec *executionContext) _PartitionConnection_nodes(ctx context.Context, field graphql.CollectedField, obj *connection[*Partition]) (ret graphql.Marshaler) {
@@ -18078,6 +21398,182 @@ func (ec *executionContext) fieldContext_Query_recentChanges(ctx context.Context
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Query_recentChanges_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_runs(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_runs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Runs(ctx, fc.Args["of"].(NodeRef), fc.Args["first"].(int), fc.Args["at"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *RunHistory) graphql.Marshaler {
+			return ec.marshalNRunHistory2ᚖheadwaterᚋgatewayᚋapiᚐRunHistory(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_runs(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_RunHistory(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_runs_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_health(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_health(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Health(ctx, fc.Args["of"].([]string), fc.Args["at"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Health) graphql.Marshaler {
+			return ec.marshalNHealth2ᚖheadwaterᚋgatewayᚋapiᚐHealth(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_health(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Health(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_health_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_rootCause(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_rootCause(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).RootCause(ctx, fc.Args["of"].(NodeRef), fc.Args["symptom"].(*Symptom), fc.Args["at"].(*string), fc.Args["since"].(*string), fc.Args["first"].(int), fc.Args["limit"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *RootCause) graphql.Marshaler {
+			return ec.marshalNRootCause2ᚖheadwaterᚋgatewayᚋapiᚐRootCause(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_rootCause(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_RootCause(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_rootCause_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_deadlines(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_deadlines(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Deadlines(ctx, fc.Args["name"].(*string), fc.Args["through"].(*NodeRef), fc.Args["at"].(*string), fc.Args["first"].(int), fc.Args["limit"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Deadlines) graphql.Marshaler {
+			return ec.marshalNDeadlines2ᚖheadwaterᚋgatewayᚋapiᚐDeadlines(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_deadlines(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Deadlines(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_deadlines_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -19575,6 +23071,391 @@ func (ec *executionContext) fieldContext_ReportedName_name(_ context.Context, fi
 	return graphql.NewScalarFieldContext("ReportedName", field, false, false, "String")
 }
 
+func (ec *executionContext) _RootCause_root(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_root(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Root, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_root(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCause",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCause_suspects(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_suspects(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Suspects, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*RootCauseSuspect) graphql.Marshaler {
+			return ec.marshalNRootCauseSuspect2ᚕᚖheadwaterᚋgatewayᚋapiᚐRootCauseSuspectᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_suspects(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCause",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_RootCauseSuspect(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCause_suspectCount(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_suspectCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.SuspectCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_suspectCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCause", field, false, false, "Int")
+}
+
+func (ec *executionContext) _RootCause_examined(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_examined(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Examined, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_examined(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCause", field, false, false, "Int")
+}
+
+func (ec *executionContext) _RootCause_complete(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCause", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _RootCause_truncated(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_truncated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Truncated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Truncation) graphql.Marshaler {
+			return ec.marshalOTruncation2ᚖheadwaterᚋgatewayᚋapiᚐTruncation(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_truncated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCause",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Truncation(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCause_gaps(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCause",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCauseSuspect_cause(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_cause(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Cause, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Finding) graphql.Marshaler {
+			return ec.marshalNFinding2ᚖheadwaterᚋgatewayᚋapiᚐFinding(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_cause(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCauseSuspect",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Finding(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCauseSuspect_score(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_score(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Score, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v float64) graphql.Marshaler {
+			return ec.marshalNFloat2float64(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_score(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCauseSuspect", field, false, false, "Float")
+}
+
+func (ec *executionContext) _RootCauseSuspect_why(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCauseSuspect", field, false, false, "String")
+}
+
+func (ec *executionContext) _RootCauseSuspect_path(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []node) graphql.Marshaler {
+			return ec.marshalNNode2ᚕheadwaterᚋgatewayᚋapiᚐnodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCauseSuspect",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCauseSuspect_hops(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_hops(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Hops, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_hops(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCauseSuspect", field, false, false, "Int")
+}
+
+func (ec *executionContext) _RootCauseSuspect_consequences(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_consequences(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Consequences, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Finding) graphql.Marshaler {
+			return ec.marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_consequences(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCauseSuspect",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Finding(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCauseSuspect_consequenceCount(ctx context.Context, field graphql.CollectedField, obj *RootCauseSuspect) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCauseSuspect_consequenceCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ConsequenceCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCauseSuspect_consequenceCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCauseSuspect", field, false, false, "Int")
+}
+
 func (ec *executionContext) _Run_runId(ctx context.Context, field graphql.CollectedField, obj *Run) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -19688,6 +23569,492 @@ func (ec *executionContext) _Run_endedAt(ctx context.Context, field graphql.Coll
 }
 func (ec *executionContext) fieldContext_Run_endedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Run", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _RunHistory_node(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_due(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_due(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Due, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Due) graphql.Marshaler {
+			return ec.marshalODue2ᚖheadwaterᚋgatewayᚋapiᚐDue(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_due(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Due(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_runs(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_runs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Runs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*RunRecord) graphql.Marshaler {
+			return ec.marshalNRunRecord2ᚕᚖheadwaterᚋgatewayᚋapiᚐRunRecordᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_runs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_RunRecord(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_writes(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_writes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Writes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*WriteRecord) graphql.Marshaler {
+			return ec.marshalNWriteRecord2ᚕᚖheadwaterᚋgatewayᚋapiᚐWriteRecordᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_writes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_WriteRecord(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_tests(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_tests(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tests, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TestResult) graphql.Marshaler {
+			return ec.marshalNTestResult2ᚕᚖheadwaterᚋgatewayᚋapiᚐTestResultᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_tests(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TestResult(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_problems(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_problems(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Problems, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Finding) graphql.Marshaler {
+			return ec.marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_problems(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Finding(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_next(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_next(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Next, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_next(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunHistory", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _RunHistory_complete(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunHistory", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _RunHistory_gaps(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunRecord_runId(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_runId(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RunID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_runId(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "String")
+}
+
+func (ec *executionContext) _RunRecord_state(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "String")
+}
+
+func (ec *executionContext) _RunRecord_startedAt(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_startedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.StartedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_startedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _RunRecord_endedAt(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_endedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.EndedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_endedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _RunRecord_nominalTime(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_nominalTime(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.NominalTime, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_nominalTime(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _RunRecord_error(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_error(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Error, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_error(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "String")
+}
+
+func (ec *executionContext) _RunRecord_rows(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_rows(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rows, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_rows(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "Float")
+}
+
+func (ec *executionContext) _RunRecord_cost(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_cost(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Cost, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_cost(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunRecord", field, false, false, "Float")
+}
+
+func (ec *executionContext) _RunRecord_tests(ctx context.Context, field graphql.CollectedField, obj *RunRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunRecord_tests(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tests, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TestResult) graphql.Marshaler {
+			return ec.marshalNTestResult2ᚕᚖheadwaterᚋgatewayᚋapiᚐTestResultᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunRecord_tests(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunRecord",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TestResult(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _ServiceMap_services(ctx context.Context, field graphql.CollectedField, obj *ServiceMap) (ret graphql.Marshaler) {
@@ -22152,6 +26519,121 @@ func (ec *executionContext) fieldContext_Tag_from(_ context.Context, field graph
 	return graphql.NewScalarFieldContext("Tag", field, false, false, "ID")
 }
 
+func (ec *executionContext) _TestResult_name(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TestResult_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TestResult_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TestResult", field, false, false, "String")
+}
+
+func (ec *executionContext) _TestResult_column(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TestResult_column(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Column, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TestResult_column(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TestResult", field, false, false, "String")
+}
+
+func (ec *executionContext) _TestResult_passed(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TestResult_passed(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Passed, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TestResult_passed(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TestResult", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _TestResult_warning(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TestResult_warning(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Warning, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TestResult_warning(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TestResult", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _TestResult_time(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TestResult_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TestResult_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TestResult", field, false, false, "DateTime")
+}
+
 func (ec *executionContext) _Traffic_firstSeen(ctx context.Context, field graphql.CollectedField, obj *Traffic) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -22614,6 +27096,130 @@ func (ec *executionContext) fieldContext_Usage_gaps(_ context.Context, field gra
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _WriteRecord_time(ctx context.Context, field graphql.CollectedField, obj *WriteRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_WriteRecord_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_WriteRecord_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("WriteRecord", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _WriteRecord_process(ctx context.Context, field graphql.CollectedField, obj *WriteRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_WriteRecord_process(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Process, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *process) graphql.Marshaler {
+			return ec.marshalOProcess2ᚖheadwaterᚋgatewayᚋapiᚐprocess(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_WriteRecord_process(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "WriteRecord",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Process(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _WriteRecord_runId(ctx context.Context, field graphql.CollectedField, obj *WriteRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_WriteRecord_runId(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RunID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_WriteRecord_runId(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("WriteRecord", field, false, false, "String")
+}
+
+func (ec *executionContext) _WriteRecord_partitions(ctx context.Context, field graphql.CollectedField, obj *WriteRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_WriteRecord_partitions(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Partitions, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_WriteRecord_partitions(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("WriteRecord", field, false, false, "String")
+}
+
+func (ec *executionContext) _WriteRecord_rows(ctx context.Context, field graphql.CollectedField, obj *WriteRecord) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_WriteRecord_rows(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rows, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_WriteRecord_rows(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("WriteRecord", field, false, false, "Float")
 }
 
 func (ec *executionContext) ___Directive_name(ctx context.Context, field graphql.CollectedField, obj *introspection.Directive) (ret graphql.Marshaler) {
@@ -24906,6 +29512,137 @@ func (ec *executionContext) _CatalogRegion(ctx context.Context, sel ast.Selectio
 	return out
 }
 
+var chainOwnerImplementors = []string{"ChainOwner"}
+
+func (ec *executionContext) _ChainOwner(ctx context.Context, sel ast.SelectionSet, obj *ChainOwner) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, chainOwnerImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ChainOwner")
+		case "name":
+			out.Values[i] = ec._ChainOwner_name(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "tasks":
+			out.Values[i] = ec._ChainOwner_tasks(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "signed":
+			out.Values[i] = ec._ChainOwner_signed(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "signedBy":
+			out.Values[i] = ec._ChainOwner_signedBy(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "signedAt":
+			out.Values[i] = ec._ChainOwner_signedAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var chainTaskImplementors = []string{"ChainTask"}
+
+func (ec *executionContext) _ChainTask(ctx context.Context, sel ast.SelectionSet, obj *ChainTask) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, chainTaskImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ChainTask")
+		case "process":
+			out.Values[i] = ec._ChainTask_process(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._ChainTask_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "runId":
+			out.Values[i] = ec._ChainTask_runId(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "error":
+			out.Values[i] = ec._ChainTask_error(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "after":
+			out.Values[i] = ec._ChainTask_after(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "usualSeconds":
+			out.Values[i] = ec._ChainTask_usualSeconds(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "start":
+			out.Values[i] = ec._ChainTask_start(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "finish":
+			out.Values[i] = ec._ChainTask_finish(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "latestFinish":
+			out.Values[i] = ec._ChainTask_latestFinish(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "priority":
+			out.Values[i] = ec._ChainTask_priority(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var changeImplementors = []string{"Change"}
 
 func (ec *executionContext) _Change(ctx context.Context, sel ast.SelectionSet, obj *Change) graphql.Marshaler {
@@ -25362,6 +30099,177 @@ func (ec *executionContext) _DayUsage(ctx context.Context, sel ast.SelectionSet,
 	return out
 }
 
+var deadlineImplementors = []string{"Deadline"}
+
+func (ec *executionContext) _Deadline(ctx context.Context, sel ast.SelectionSet, obj *Deadline) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, deadlineImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Deadline")
+		case "name":
+			out.Values[i] = ec._Deadline_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "node":
+			out.Values[i] = ec._Deadline_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "at":
+			out.Values[i] = ec._Deadline_at(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "timeZone":
+			out.Values[i] = ec._Deadline_timeZone(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "priority":
+			out.Values[i] = ec._Deadline_priority(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._Deadline_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "declared":
+			out.Values[i] = ec._Deadline_declared(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._Deadline_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._Deadline_reason(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "due":
+			out.Values[i] = ec._Deadline_due(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "finish":
+			out.Values[i] = ec._Deadline_finish(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "done":
+			out.Values[i] = ec._Deadline_done(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "blame":
+			out.Values[i] = ec._Deadline_blame(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "tasks":
+			out.Values[i] = ec._Deadline_tasks(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "criticalPath":
+			out.Values[i] = ec._Deadline_criticalPath(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "silent":
+			out.Values[i] = ec._Deadline_silent(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "failedTests":
+			out.Values[i] = ec._Deadline_failedTests(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "owners":
+			out.Values[i] = ec._Deadline_owners(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var deadlinesImplementors = []string{"Deadlines"}
+
+func (ec *executionContext) _Deadlines(ctx context.Context, sel ast.SelectionSet, obj *Deadlines) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, deadlinesImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Deadlines")
+		case "deadlines":
+			out.Values[i] = ec._Deadlines_deadlines(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "totalCount":
+			out.Values[i] = ec._Deadlines_totalCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Deadlines_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "truncated":
+			out.Values[i] = ec._Deadlines_truncated(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Deadlines_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var declarationImplementors = []string{"Declaration"}
 
 func (ec *executionContext) _Declaration(ctx context.Context, sel ast.SelectionSet, obj *declaration) graphql.Marshaler {
@@ -25469,6 +30377,107 @@ func (ec *executionContext) _Disagreement(ctx context.Context, sel ast.Selection
 		case "job":
 			out.Values[i] = ec._Disagreement_job(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var dueImplementors = []string{"Due"}
+
+func (ec *executionContext) _Due(ctx context.Context, sel ast.SelectionSet, obj *Due) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, dueImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Due")
+		case "time":
+			out.Values[i] = ec._Due_time(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "basis":
+			out.Values[i] = ec._Due_basis(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._Due_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var findingImplementors = []string{"Finding"}
+
+func (ec *executionContext) _Finding(ctx context.Context, sel ast.SelectionSet, obj *Finding) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, findingImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Finding")
+		case "node":
+			out.Values[i] = ec._Finding_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kind":
+			out.Values[i] = ec._Finding_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "since":
+			out.Values[i] = ec._Finding_since(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "until":
+			out.Values[i] = ec._Finding_until(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "evidence":
+			out.Values[i] = ec._Finding_evidence(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "runId":
+			out.Values[i] = ec._Finding_runId(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -25976,6 +30985,49 @@ func (ec *executionContext) _GroupedGraph(ctx context.Context, sel ast.Selection
 	return out
 }
 
+var healthImplementors = []string{"Health"}
+
+func (ec *executionContext) _Health(ctx context.Context, sel ast.SelectionSet, obj *Health) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, healthImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Health")
+		case "unhealthy":
+			out.Values[i] = ec._Health_unhealthy(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Health_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Health_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var hiddenImplementors = []string{"Hidden"}
 
 func (ec *executionContext) _Hidden(ctx context.Context, sel ast.SelectionSet, obj *Hidden) graphql.Marshaler {
@@ -26417,6 +31469,27 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "setDeadline":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setDeadline(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "removeDeadline":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_removeDeadline(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "signDeadline":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_signDeadline(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "setFilter":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_setFilter(ctx, field)
@@ -26755,6 +31828,44 @@ func (ec *executionContext) _NodeGroup(ctx context.Context, sel ast.SelectionSet
 	return out
 }
 
+var nodeHealthImplementors = []string{"NodeHealth"}
+
+func (ec *executionContext) _NodeHealth(ctx context.Context, sel ast.SelectionSet, obj *NodeHealth) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, nodeHealthImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NodeHealth")
+		case "id":
+			out.Values[i] = ec._NodeHealth_id(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "problems":
+			out.Values[i] = ec._NodeHealth_problems(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var operatorImplementors = []string{"Operator"}
 
 func (ec *executionContext) _Operator(ctx context.Context, sel ast.SelectionSet, obj *Operator) graphql.Marshaler {
@@ -26958,8 +32069,28 @@ func (ec *executionContext) _Partition(ctx context.Context, sel ast.SelectionSet
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
+		case "writtenAt":
+			out.Values[i] = ec._Partition_writtenAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "writtenBy":
+			out.Values[i] = ec._Partition_writtenBy(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "runId":
+			out.Values[i] = ec._Partition_runId(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
 		case "expectedBy":
 			out.Values[i] = ec._Partition_expectedBy(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "expectedBasis":
+			out.Values[i] = ec._Partition_expectedBasis(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
@@ -27444,6 +32575,30 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_recentChanges(ctx, field)
+				})
+		case "runs":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_runs(ctx, field)
+				})
+		case "health":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_health(ctx, field)
+				})
+		case "rootCause":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_rootCause(ctx, field)
+				})
+		case "deadlines":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_deadlines(ctx, field)
 				})
 		case "usage":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
@@ -27956,6 +33111,132 @@ func (ec *executionContext) _ReportedName(ctx context.Context, sel ast.Selection
 	return out
 }
 
+var rootCauseImplementors = []string{"RootCause"}
+
+func (ec *executionContext) _RootCause(ctx context.Context, sel ast.SelectionSet, obj *RootCause) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, rootCauseImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("RootCause")
+		case "root":
+			out.Values[i] = ec._RootCause_root(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "suspects":
+			out.Values[i] = ec._RootCause_suspects(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "suspectCount":
+			out.Values[i] = ec._RootCause_suspectCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "examined":
+			out.Values[i] = ec._RootCause_examined(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._RootCause_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "truncated":
+			out.Values[i] = ec._RootCause_truncated(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._RootCause_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var rootCauseSuspectImplementors = []string{"RootCauseSuspect"}
+
+func (ec *executionContext) _RootCauseSuspect(ctx context.Context, sel ast.SelectionSet, obj *RootCauseSuspect) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, rootCauseSuspectImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("RootCauseSuspect")
+		case "cause":
+			out.Values[i] = ec._RootCauseSuspect_cause(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "score":
+			out.Values[i] = ec._RootCauseSuspect_score(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._RootCauseSuspect_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._RootCauseSuspect_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "hops":
+			out.Values[i] = ec._RootCauseSuspect_hops(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "consequences":
+			out.Values[i] = ec._RootCauseSuspect_consequences(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "consequenceCount":
+			out.Values[i] = ec._RootCauseSuspect_consequenceCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var runImplementors = []string{"Run"}
 
 func (ec *executionContext) _Run(ctx context.Context, sel ast.SelectionSet, obj *Run) graphql.Marshaler {
@@ -27990,6 +33271,152 @@ func (ec *executionContext) _Run(ctx context.Context, sel ast.SelectionSet, obj 
 		case "endedAt":
 			out.Values[i] = ec._Run_endedAt(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var runHistoryImplementors = []string{"RunHistory"}
+
+func (ec *executionContext) _RunHistory(ctx context.Context, sel ast.SelectionSet, obj *RunHistory) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, runHistoryImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("RunHistory")
+		case "node":
+			out.Values[i] = ec._RunHistory_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "due":
+			out.Values[i] = ec._RunHistory_due(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "runs":
+			out.Values[i] = ec._RunHistory_runs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "writes":
+			out.Values[i] = ec._RunHistory_writes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "tests":
+			out.Values[i] = ec._RunHistory_tests(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "problems":
+			out.Values[i] = ec._RunHistory_problems(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "next":
+			out.Values[i] = ec._RunHistory_next(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._RunHistory_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._RunHistory_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var runRecordImplementors = []string{"RunRecord"}
+
+func (ec *executionContext) _RunRecord(ctx context.Context, sel ast.SelectionSet, obj *RunRecord) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, runRecordImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("RunRecord")
+		case "runId":
+			out.Values[i] = ec._RunRecord_runId(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._RunRecord_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "startedAt":
+			out.Values[i] = ec._RunRecord_startedAt(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "endedAt":
+			out.Values[i] = ec._RunRecord_endedAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "nominalTime":
+			out.Values[i] = ec._RunRecord_nominalTime(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "error":
+			out.Values[i] = ec._RunRecord_error(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "rows":
+			out.Values[i] = ec._RunRecord_rows(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "cost":
+			out.Values[i] = ec._RunRecord_cost(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "tests":
+			out.Values[i] = ec._RunRecord_tests(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:
@@ -29054,6 +34481,59 @@ func (ec *executionContext) _Tag(ctx context.Context, sel ast.SelectionSet, obj 
 	return out
 }
 
+var testResultImplementors = []string{"TestResult"}
+
+func (ec *executionContext) _TestResult(ctx context.Context, sel ast.SelectionSet, obj *TestResult) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, testResultImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TestResult")
+		case "name":
+			out.Values[i] = ec._TestResult_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "column":
+			out.Values[i] = ec._TestResult_column(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "passed":
+			out.Values[i] = ec._TestResult_passed(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "warning":
+			out.Values[i] = ec._TestResult_warning(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "time":
+			out.Values[i] = ec._TestResult_time(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var trafficImplementors = []string{"Traffic"}
 
 func (ec *executionContext) _Traffic(ctx context.Context, sel ast.SelectionSet, obj *Traffic) graphql.Marshaler {
@@ -29214,6 +34694,59 @@ func (ec *executionContext) _Usage(ctx context.Context, sel ast.SelectionSet, ob
 		case "gaps":
 			out.Values[i] = ec._Usage_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var writeRecordImplementors = []string{"WriteRecord"}
+
+func (ec *executionContext) _WriteRecord(ctx context.Context, sel ast.SelectionSet, obj *WriteRecord) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, writeRecordImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("WriteRecord")
+		case "time":
+			out.Values[i] = ec._WriteRecord_time(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "process":
+			out.Values[i] = ec._WriteRecord_process(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "runId":
+			out.Values[i] = ec._WriteRecord_runId(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "partitions":
+			out.Values[i] = ec._WriteRecord_partitions(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rows":
+			out.Values[i] = ec._WriteRecord_rows(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -29897,6 +35430,64 @@ func (ec *executionContext) marshalNCatalogRegion2ᚕheadwaterᚋgatewayᚋcatal
 	return ret
 }
 
+func (ec *executionContext) marshalNChainOwner2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainOwnerᚄ(ctx context.Context, sel ast.SelectionSet, v []*ChainOwner) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNChainOwner2ᚖheadwaterᚋgatewayᚋapiᚐChainOwner(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNChainOwner2ᚖheadwaterᚋgatewayᚋapiᚐChainOwner(ctx context.Context, sel ast.SelectionSet, v *ChainOwner) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ChainOwner!")
+		return graphql.Null
+	}
+	return ec._ChainOwner(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNChainTask2ᚕᚖheadwaterᚋgatewayᚋapiᚐChainTaskᚄ(ctx context.Context, sel ast.SelectionSet, v []*ChainTask) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNChainTask2ᚖheadwaterᚋgatewayᚋapiᚐChainTask(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNChainTask2ᚖheadwaterᚋgatewayᚋapiᚐChainTask(ctx context.Context, sel ast.SelectionSet, v *ChainTask) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ChainTask!")
+		return graphql.Null
+	}
+	return ec._ChainTask(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNChainTaskState2headwaterᚋgatewayᚋapiᚐChainTaskState(ctx context.Context, v any) (ChainTaskState, error) {
+	var res ChainTaskState
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNChainTaskState2headwaterᚋgatewayᚋapiᚐChainTaskState(ctx context.Context, sel ast.SelectionSet, v ChainTaskState) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) marshalNChange2ᚖheadwaterᚋgatewayᚋapiᚐChange(ctx context.Context, sel ast.SelectionSet, v *Change) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "Change!")
@@ -30061,6 +35652,48 @@ func (ec *executionContext) marshalNDayUsage2ᚖheadwaterᚋgatewayᚋapiᚐDayU
 		return graphql.Null
 	}
 	return ec._DayUsage(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNDeadline2ᚕᚖheadwaterᚋgatewayᚋapiᚐDeadlineᚄ(ctx context.Context, sel ast.SelectionSet, v []*Deadline) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDeadline2ᚖheadwaterᚋgatewayᚋapiᚐDeadline(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDeadline2ᚖheadwaterᚋgatewayᚋapiᚐDeadline(ctx context.Context, sel ast.SelectionSet, v *Deadline) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Deadline!")
+		return graphql.Null
+	}
+	return ec._Deadline(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNDeadlineState2headwaterᚋgatewayᚋapiᚐDeadlineState(ctx context.Context, v any) (DeadlineState, error) {
+	var res DeadlineState
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNDeadlineState2headwaterᚋgatewayᚋapiᚐDeadlineState(ctx context.Context, sel ast.SelectionSet, v DeadlineState) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) marshalNDeadlines2ᚖheadwaterᚋgatewayᚋapiᚐDeadlines(ctx context.Context, sel ast.SelectionSet, v *Deadlines) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Deadlines!")
+		return graphql.Null
+	}
+	return ec._Deadlines(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNDeclaration2ᚕᚖheadwaterᚋgatewayᚋapiᚐdeclarationᚄ(ctx context.Context, sel ast.SelectionSet, v []*declaration) graphql.Marshaler {
@@ -30295,6 +35928,50 @@ func (ec *executionContext) unmarshalNDisagreementKind2headwaterᚋgatewayᚋapi
 }
 
 func (ec *executionContext) marshalNDisagreementKind2headwaterᚋgatewayᚋapiᚐDisagreementKind(ctx context.Context, sel ast.SelectionSet, v DisagreementKind) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNDueBasis2headwaterᚋgatewayᚋapiᚐDueBasis(ctx context.Context, v any) (DueBasis, error) {
+	var res DueBasis
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNDueBasis2headwaterᚋgatewayᚋapiᚐDueBasis(ctx context.Context, sel ast.SelectionSet, v DueBasis) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx context.Context, sel ast.SelectionSet, v []*Finding) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNFinding2ᚖheadwaterᚋgatewayᚋapiᚐFinding(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNFinding2ᚖheadwaterᚋgatewayᚋapiᚐFinding(ctx context.Context, sel ast.SelectionSet, v *Finding) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Finding!")
+		return graphql.Null
+	}
+	return ec._Finding(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNFindingKind2headwaterᚋgatewayᚋapiᚐFindingKind(ctx context.Context, v any) (FindingKind, error) {
+	var res FindingKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNFindingKind2headwaterᚋgatewayᚋapiᚐFindingKind(ctx context.Context, sel ast.SelectionSet, v FindingKind) graphql.Marshaler {
 	return v
 }
 
@@ -30582,6 +36259,14 @@ func (ec *executionContext) marshalNGroupedGraph2ᚖheadwaterᚋgatewayᚋapiᚐ
 		return graphql.Null
 	}
 	return ec._GroupedGraph(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNHealth2ᚖheadwaterᚋgatewayᚋapiᚐHealth(ctx context.Context, sel ast.SelectionSet, v *Health) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Health!")
+		return graphql.Null
+	}
+	return ec._Health(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNHidden2ᚖheadwaterᚋgatewayᚋapiᚐHidden(ctx context.Context, sel ast.SelectionSet, v *Hidden) graphql.Marshaler {
@@ -30942,6 +36627,30 @@ func (ec *executionContext) marshalNNodeGroup2ᚖheadwaterᚋgatewayᚋapiᚐNod
 		return graphql.Null
 	}
 	return ec._NodeGroup(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNNodeHealth2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeHealthᚄ(ctx context.Context, sel ast.SelectionSet, v []*NodeHealth) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNodeHealth2ᚖheadwaterᚋgatewayᚋapiᚐNodeHealth(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNodeHealth2ᚖheadwaterᚋgatewayᚋapiᚐNodeHealth(ctx context.Context, sel ast.SelectionSet, v *NodeHealth) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NodeHealth!")
+		return graphql.Null
+	}
+	return ec._NodeHealth(ctx, sel, v)
 }
 
 func (ec *executionContext) unmarshalNNodeKind2headwaterᚋgatewayᚋapiᚐNodeKind(ctx context.Context, v any) (NodeKind, error) {
@@ -31339,6 +37048,70 @@ func (ec *executionContext) marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐ
 		return graphql.Null
 	}
 	return ec._ReportedName(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNRootCause2ᚖheadwaterᚋgatewayᚋapiᚐRootCause(ctx context.Context, sel ast.SelectionSet, v *RootCause) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "RootCause!")
+		return graphql.Null
+	}
+	return ec._RootCause(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNRootCauseSuspect2ᚕᚖheadwaterᚋgatewayᚋapiᚐRootCauseSuspectᚄ(ctx context.Context, sel ast.SelectionSet, v []*RootCauseSuspect) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNRootCauseSuspect2ᚖheadwaterᚋgatewayᚋapiᚐRootCauseSuspect(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNRootCauseSuspect2ᚖheadwaterᚋgatewayᚋapiᚐRootCauseSuspect(ctx context.Context, sel ast.SelectionSet, v *RootCauseSuspect) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "RootCauseSuspect!")
+		return graphql.Null
+	}
+	return ec._RootCauseSuspect(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNRunHistory2ᚖheadwaterᚋgatewayᚋapiᚐRunHistory(ctx context.Context, sel ast.SelectionSet, v *RunHistory) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "RunHistory!")
+		return graphql.Null
+	}
+	return ec._RunHistory(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNRunRecord2ᚕᚖheadwaterᚋgatewayᚋapiᚐRunRecordᚄ(ctx context.Context, sel ast.SelectionSet, v []*RunRecord) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNRunRecord2ᚖheadwaterᚋgatewayᚋapiᚐRunRecord(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNRunRecord2ᚖheadwaterᚋgatewayᚋapiᚐRunRecord(ctx context.Context, sel ast.SelectionSet, v *RunRecord) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "RunRecord!")
+		return graphql.Null
+	}
+	return ec._RunRecord(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNServiceMap2ᚖheadwaterᚋgatewayᚋapiᚐServiceMap(ctx context.Context, sel ast.SelectionSet, v *ServiceMap) graphql.Marshaler {
@@ -31806,6 +37579,30 @@ func (ec *executionContext) marshalNTag2ᚖheadwaterᚋgatewayᚋapiᚐTag(ctx c
 	return ec._Tag(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalNTestResult2ᚕᚖheadwaterᚋgatewayᚋapiᚐTestResultᚄ(ctx context.Context, sel ast.SelectionSet, v []*TestResult) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNTestResult2ᚖheadwaterᚋgatewayᚋapiᚐTestResult(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNTestResult2ᚖheadwaterᚋgatewayᚋapiᚐTestResult(ctx context.Context, sel ast.SelectionSet, v *TestResult) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TestResult!")
+		return graphql.Null
+	}
+	return ec._TestResult(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNTraffic2ᚖheadwaterᚋgatewayᚋapiᚐTraffic(ctx context.Context, sel ast.SelectionSet, v *Traffic) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "Traffic!")
@@ -31820,6 +37617,30 @@ func (ec *executionContext) marshalNUsage2ᚖheadwaterᚋgatewayᚋapiᚐUsage(c
 		return graphql.Null
 	}
 	return ec._Usage(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNWriteRecord2ᚕᚖheadwaterᚋgatewayᚋapiᚐWriteRecordᚄ(ctx context.Context, sel ast.SelectionSet, v []*WriteRecord) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNWriteRecord2ᚖheadwaterᚋgatewayᚋapiᚐWriteRecord(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNWriteRecord2ᚖheadwaterᚋgatewayᚋapiᚐWriteRecord(ctx context.Context, sel ast.SelectionSet, v *WriteRecord) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "WriteRecord!")
+		return graphql.Null
+	}
+	return ec._WriteRecord(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalN__Directive2githubᚗcomᚋ99designsᚋgqlgenᚋgraphqlᚋintrospectionᚐDirective(ctx context.Context, sel ast.SelectionSet, v introspection.Directive) graphql.Marshaler {
@@ -32001,6 +37822,13 @@ func (ec *executionContext) marshalOCatalogFilter2ᚖheadwaterᚋgatewayᚋapi�
 	return ec._CatalogFilter(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalOChainTask2ᚖheadwaterᚋgatewayᚋapiᚐChainTask(ctx context.Context, sel ast.SelectionSet, v *ChainTask) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._ChainTask(ctx, sel, v)
+}
+
 func (ec *executionContext) unmarshalODateTime2headwaterᚋgatewayᚋapiᚐTime(ctx context.Context, v any) (Time, error) {
 	var res Time
 	err := res.UnmarshalGQL(v)
@@ -32070,6 +37898,29 @@ func (ec *executionContext) marshalODependencyKind2ᚕheadwaterᚋgraphᚐKinds�
 	}
 
 	return ret
+}
+
+func (ec *executionContext) marshalODue2ᚖheadwaterᚋgatewayᚋapiᚐDue(ctx context.Context, sel ast.SelectionSet, v *Due) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._Due(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalODueBasis2ᚖheadwaterᚋgatewayᚋapiᚐDueBasis(ctx context.Context, v any) (*DueBasis, error) {
+	if v == nil {
+		return nil, nil
+	}
+	var res = new(DueBasis)
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalODueBasis2ᚖheadwaterᚋgatewayᚋapiᚐDueBasis(ctx context.Context, sel ast.SelectionSet, v *DueBasis) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return v
 }
 
 func (ec *executionContext) unmarshalOFloat2ᚖfloat64(ctx context.Context, v any) (*float64, error) {
@@ -32321,6 +38172,22 @@ func (ec *executionContext) marshalOString2ᚖstring(ctx context.Context, sel as
 	_ = ctx
 	res := graphql.MarshalString(*v)
 	return res
+}
+
+func (ec *executionContext) unmarshalOSymptom2ᚖheadwaterᚋgatewayᚋapiᚐSymptom(ctx context.Context, v any) (*Symptom, error) {
+	if v == nil {
+		return nil, nil
+	}
+	var res = new(Symptom)
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalOSymptom2ᚖheadwaterᚋgatewayᚋapiᚐSymptom(ctx context.Context, sel ast.SelectionSet, v *Symptom) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return v
 }
 
 func (ec *executionContext) marshalOTruncation2ᚖheadwaterᚋgatewayᚋapiᚐTruncation(ctx context.Context, sel ast.SelectionSet, v *Truncation) graphql.Marshaler {

@@ -113,6 +113,23 @@ func (w *jsonWriter) optionalString(s *string) {
 	}
 }
 
+// writeEnum writes a value of an enum that is its own name, or null.
+func writeEnum[T ~string](w *jsonWriter, v *T) {
+	if v == nil {
+		w.null()
+		return
+	}
+	w.string(string(*v))
+}
+
+func (w *jsonWriter) optionalFloat(v *float64) {
+	if v == nil {
+		w.null()
+		return
+	}
+	w.float(*v)
+}
+
 func (w *jsonWriter) optionalInt(n *int) {
 	if n == nil {
 		w.null()

@@ -42,6 +42,44 @@ type CatalogGateway struct {
 	Leads bool `json:"leads"`
 }
 
+// An owner of tasks on a chain.
+type ChainOwner struct {
+	// The owner, or null for the tasks that have none.
+	Name *string `json:"name"`
+	// Their tasks. What is asked of them is the `latestFinish` of each, the earliest first.
+	Tasks []*ChainTask `json:"tasks"`
+	// Whether they have signed for all these tasks, and none is now needed more than 10 minutes earlier.
+	Signed bool `json:"signed"`
+	// Who last signed for them, if anybody.
+	SignedBy *string `json:"signedBy"`
+	// When that was.
+	SignedAt *string `json:"signedAt"`
+}
+
+// A task that has to run for a deadline.
+type ChainTask struct {
+	// The task.
+	Process *process `json:"process"`
+	// How far it is.
+	State ChainTaskState `json:"state"`
+	// The ID of the run that `state` is about, if any.
+	RunID *string `json:"runId"`
+	// The error of that run, if reported.
+	Error *string `json:"error"`
+	// The IDs of the tasks that it waits for.
+	After []string `json:"after"`
+	// The median duration of its last 30 runs, in seconds.
+	UsualSeconds float64 `json:"usualSeconds"`
+	// When it started, or is expected to.
+	Start string `json:"start"`
+	// When it finished, or is expected to at the earliest.
+	Finish string `json:"finish"`
+	// By when it must finish for this deadline to be kept.
+	LatestFinish string `json:"latestFinish"`
+	// The highest priority of all core nodes that need it.
+	Priority string `json:"priority"`
+}
+
 // An event of `changes`.
 type Change struct {
 	// The revision of the graph with the change, as in `Lineage.revision`.
@@ -62,6 +100,60 @@ type DayUsage struct {
 	Day string `json:"day"`
 	// The number of queries.
 	Reads int `json:"reads"`
+}
+
+// A core task or table, with the prediction for the deadline whose runs have begun last.
+type Deadline struct {
+	// Its name in the catalog, or that of the task whose definition has the deadline.
+	Name string `json:"name"`
+	// The data store or process. Only its ID is known if it does not exist, or its region does not respond.
+	Node node `json:"node"`
+	// The time of day or the cron expression. It is null if the node has only a priority.
+	At *string `json:"at"`
+	// The time zone of `at`.
+	TimeZone string `json:"timeZone"`
+	// P0, the highest, to P9.
+	Priority string `json:"priority"`
+	// Why the node matters, if that was given.
+	Why *string `json:"why"`
+	// Whether `at` was set in the catalog, rather than in the definition of the task.
+	Declared bool `json:"declared"`
+	// Whether the deadline is kept.
+	State DeadlineState `json:"state"`
+	// The same as a sentence that continues the name, with the cause.
+	Reason string `json:"reason"`
+	// The time of the deadline.
+	Due *string `json:"due"`
+	// When the node was ready, or is expected to be.
+	Finish *string `json:"finish"`
+	// Whether it is ready.
+	Done bool `json:"done"`
+	// The task that holds it up, if any.
+	Blame *ChainTask `json:"blame"`
+	// The tasks that have to run, each after those that it waits for.
+	Tasks []*ChainTask `json:"tasks"`
+	// The tasks that decide `finish`, in order.
+	CriticalPath []*ChainTask `json:"criticalPath"`
+	// The processes upstream that report no runs. They are assumed to take no time.
+	Silent []*process `json:"silent"`
+	// The tests that fail on the chain.
+	FailedTests []*Finding `json:"failedTests"`
+	// The owners of the tasks, those that have to finish first at the top.
+	Owners []*ChainOwner `json:"owners"`
+}
+
+// The core tasks and tables.
+type Deadlines struct {
+	// The deadlines: the worst state first, then by priority and time.
+	Deadlines []*Deadline `json:"deadlines"`
+	// The number of deadlines, including those beyond `first`.
+	TotalCount int `json:"totalCount"`
+	// Whether no limit was reached, and all regions responded.
+	Complete bool `json:"complete"`
+	// Why chains or deadlines are missing, or null if none is.
+	Truncated *Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
 }
 
 // A change for `declare`.
@@ -92,6 +184,32 @@ type Disagreement struct {
 	Jobs int `json:"jobs"`
 	// One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce.
 	Job string `json:"job"`
+}
+
+// When the next run or write is expected.
+type Due struct {
+	// The time. It is in the past if the node is late.
+	Time string `json:"time"`
+	// How it is known.
+	Basis DueBasis `json:"basis"`
+	// The same in words.
+	Why string `json:"why"`
+}
+
+// A problem of a node, or a change.
+type Finding struct {
+	// The data store or the process.
+	Node node `json:"node"`
+	// What it is.
+	Kind FindingKind `json:"kind"`
+	// When it began.
+	Since string `json:"since"`
+	// When it was over, or null if it is not.
+	Until *string `json:"until"`
+	// What shows it, as a sentence that continues the name of the node.
+	Evidence string `json:"evidence"`
+	// The ID of the run that shows it, if any.
+	RunID *string `json:"runId"`
 }
 
 // The result of adding or removing a gateway.
@@ -133,6 +251,16 @@ type GroupedGraph struct {
 	Groups []*NodeGroup `json:"groups"`
 	// The flows between groups, and between groups and the members of open groups.
 	Flows []*GroupFlow `json:"flows"`
+}
+
+// The problems of some nodes.
+type Health struct {
+	// The nodes that have any, in the order in which they were asked for.
+	Unhealthy []*NodeHealth `json:"unhealthy"`
+	// Whether all regions responded.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
 }
 
 // The number of nodes that were left out of an answer on purpose.
@@ -229,6 +357,14 @@ type NodeGroup struct {
 	Open bool `json:"open"`
 }
 
+// The problems of one node.
+type NodeHealth struct {
+	// The ID as it was asked for.
+	ID string `json:"id"`
+	// The problems, the oldest first. A data store also has those of the processes that write it, and a column those of its data store.
+	Problems []*Finding `json:"problems"`
+}
+
 // Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
 // would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
 // column, the NOT_FOUND error suggests similar column names.
@@ -299,8 +435,16 @@ type Partition struct {
 	Name string `json:"name"`
 	// When a run first wrote the partition.
 	CreatedAt *string `json:"createdAt"`
-	// When the partition was due. It is always null: no schedules are known.
+	// When it was last written, or first listed by a catalog. It is null if that was before the retention of runs.
+	WrittenAt *string `json:"writtenAt"`
+	// The ID of the process behind that write, if known.
+	WrittenBy *string `json:"writtenBy"`
+	// The ID of its run.
+	RunID *string `json:"runId"`
+	// When its first write was due, if known.
 	ExpectedBy *string `json:"expectedBy"`
+	// How `expectedBy` is known.
+	ExpectedBasis *DueBasis `json:"expectedBasis"`
 }
 
 // An operator of a logical plan.
@@ -415,6 +559,42 @@ type ReportedName struct {
 	Name string `json:"name"`
 }
 
+// Why a node is late or wrong.
+type RootCause struct {
+	// The node that was asked about.
+	Root node `json:"root"`
+	// The findings upstream that no other finding explains, the most likely first.
+	Suspects []*RootCauseSuspect `json:"suspects"`
+	// The number of suspects, including those beyond `first`.
+	SuspectCount int `json:"suspectCount"`
+	// The number of data stores and processes that were examined.
+	Examined int `json:"examined"`
+	// Whether the limit was not reached, and all regions responded.
+	Complete bool `json:"complete"`
+	// Why not everything upstream was examined, or null if it was.
+	Truncated *Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A possible cause.
+type RootCauseSuspect struct {
+	// What is wrong.
+	Cause *Finding `json:"cause"`
+	// A number from 0 to 1 that orders the suspects. It is no probability.
+	Score float64 `json:"score"`
+	// What has raised or lowered the score, in words.
+	Why []string `json:"why"`
+	// The data stores and processes from the suspect to the root, on a shortest way.
+	Path []node `json:"path"`
+	// The number of steps on the path. A process and what it writes are one.
+	Hops int `json:"hops"`
+	// The first 100 of the findings between it and the root that it explains, the oldest first.
+	Consequences []*Finding `json:"consequences"`
+	// The number of all of these.
+	ConsequenceCount int `json:"consequenceCount"`
+}
+
 // A run of a process.
 type Run struct {
 	// The ID that the producer gave the run. Runs of other processes can have the same.
@@ -427,6 +607,50 @@ type Run struct {
 	StartedAt *string `json:"startedAt"`
 	// When the run completed, failed or was aborted, or null if it has not ended.
 	EndedAt *string `json:"endedAt"`
+}
+
+// What has happened to a data store or a process, within the retention of runs.
+type RunHistory struct {
+	// The node.
+	Node node `json:"node"`
+	// When it is due next, or null if that is not known.
+	Due *Due `json:"due"`
+	// The runs of a process, the newest first.
+	Runs []*RunRecord `json:"runs"`
+	// The writes of a data store, the newest first.
+	Writes []*WriteRecord `json:"writes"`
+	// The last result of each test of the node, the failed ones first.
+	Tests []*TestResult `json:"tests"`
+	// Its problems, the newest first, including those that are over.
+	Problems []*Finding `json:"problems"`
+	// The value of `at` for the next page of runs or writes, or null on the last.
+	Next *string `json:"next"`
+	// Whether all regions responded.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A run in the history of a process.
+type RunRecord struct {
+	// The ID that the producer gave the run.
+	RunID string `json:"runId"`
+	// START, COMPLETE, FAIL or ABORT.
+	State string `json:"state"`
+	// The time of its first event.
+	StartedAt string `json:"startedAt"`
+	// When it ended, or null if it has not.
+	EndedAt *string `json:"endedAt"`
+	// The time that it ran for, if reported.
+	NominalTime *string `json:"nominalTime"`
+	// The first 1,000 bytes of its error, if reported.
+	Error *string `json:"error"`
+	// The number of rows that it wrote, if reported.
+	Rows *float64 `json:"rows"`
+	// Its cost, or else that in the definition of its task, if any.
+	Cost *float64 `json:"cost"`
+	// The results of the tests that it reported.
+	Tests []*TestResult `json:"tests"`
 }
 
 // What services do, as their traces show it.
@@ -664,6 +888,20 @@ type Tag struct {
 	From *string `json:"from"`
 }
 
+// The result of a test of quality.
+type TestResult struct {
+	// The name of the test.
+	Name string `json:"name"`
+	// The column that it tests, if any.
+	Column *string `json:"column"`
+	// Whether it passed.
+	Passed bool `json:"passed"`
+	// Whether a failure is only a warning.
+	Warning bool `json:"warning"`
+	// When it was reported.
+	Time string `json:"time"`
+}
+
 // Numbers about calls. They are estimates if the traces were sampled.
 type Traffic struct {
 	// When the first call was seen, regardless of the time range.
@@ -715,6 +953,73 @@ type Usage struct {
 	Gaps []*view.Gap `json:"gaps"`
 }
 
+// What one run has written to a data store, or a list of its partitions from a catalog.
+type WriteRecord struct {
+	// When the run completed, or the list arrived.
+	Time string `json:"time"`
+	// The process, or null for a list.
+	Process *process `json:"process"`
+	// The ID of the run.
+	RunID *string `json:"runId"`
+	// The partitions, as far as they were reported.
+	Partitions []string `json:"partitions"`
+	// The number of rows, if reported.
+	Rows *float64 `json:"rows"`
+}
+
+// How far a task is for one deadline.
+type ChainTaskState string
+
+const (
+	// It has not started.
+	ChainTaskStateWaiting ChainTaskState = "WAITING"
+	// It runs.
+	ChainTaskStateRunning ChainTaskState = "RUNNING"
+	// It has completed.
+	ChainTaskStateDone ChainTaskState = "DONE"
+	// Its last run failed.
+	ChainTaskStateFailed ChainTaskState = "FAILED"
+	// It completed before something that it needs, and has to run again.
+	ChainTaskStateStale ChainTaskState = "STALE"
+)
+
+var AllChainTaskState = []ChainTaskState{
+	ChainTaskStateWaiting,
+	ChainTaskStateRunning,
+	ChainTaskStateDone,
+	ChainTaskStateFailed,
+	ChainTaskStateStale,
+}
+
+func (e ChainTaskState) IsValid() bool {
+	switch e {
+	case ChainTaskStateWaiting, ChainTaskStateRunning, ChainTaskStateDone, ChainTaskStateFailed, ChainTaskStateStale:
+		return true
+	}
+	return false
+}
+
+func (e ChainTaskState) String() string {
+	return string(e)
+}
+
+func (e *ChainTaskState) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = ChainTaskState(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid ChainTaskState", str)
+	}
+	return nil
+}
+
+func (e ChainTaskState) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
 // What happened to a node.
 type ChangeKind string
 
@@ -762,6 +1067,56 @@ func (e ChangeKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
+// Whether a deadline is kept.
+type DeadlineState string
+
+const (
+	// The node was ready in time, or is expected to be.
+	DeadlineStateSafe DeadlineState = "SAFE"
+	// It is expected to be late, or a task has to be run again.
+	DeadlineStateAtRisk DeadlineState = "AT_RISK"
+	// It was not ready in time.
+	DeadlineStateMissed DeadlineState = "MISSED"
+	// Nothing can be predicted; `reason` says why.
+	DeadlineStateUnknown DeadlineState = "UNKNOWN"
+)
+
+var AllDeadlineState = []DeadlineState{
+	DeadlineStateSafe,
+	DeadlineStateAtRisk,
+	DeadlineStateMissed,
+	DeadlineStateUnknown,
+}
+
+func (e DeadlineState) IsValid() bool {
+	switch e {
+	case DeadlineStateSafe, DeadlineStateAtRisk, DeadlineStateMissed, DeadlineStateUnknown:
+		return true
+	}
+	return false
+}
+
+func (e DeadlineState) String() string {
+	return string(e)
+}
+
+func (e *DeadlineState) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = DeadlineState(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid DeadlineState", str)
+	}
+	return nil
+}
+
+func (e DeadlineState) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
 // Which side lacks a flow.
 type DisagreementKind string
 
@@ -803,6 +1158,112 @@ func (e *DisagreementKind) UnmarshalGQL(v any) error {
 }
 
 func (e DisagreementKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// How it is known when something is due.
+type DueBasis string
+
+const (
+	// A deadline in the catalog, or in the definition of a task.
+	DueBasisDeclared DueBasis = "DECLARED"
+	// The schedule of the task, and how long its runs usually take.
+	DueBasisSchedule DueBasis = "SCHEDULE"
+	// The times at which it has arrived before.
+	DueBasisLearnt DueBasis = "LEARNT"
+)
+
+var AllDueBasis = []DueBasis{
+	DueBasisDeclared,
+	DueBasisSchedule,
+	DueBasisLearnt,
+}
+
+func (e DueBasis) IsValid() bool {
+	switch e {
+	case DueBasisDeclared, DueBasisSchedule, DueBasisLearnt:
+		return true
+	}
+	return false
+}
+
+func (e DueBasis) String() string {
+	return string(e)
+}
+
+func (e *DueBasis) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = DueBasis(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid DueBasis", str)
+	}
+	return nil
+}
+
+func (e DueBasis) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What is wrong with a node, or has changed.
+type FindingKind string
+
+const (
+	// A run failed or was aborted, and none has completed since.
+	FindingKindFailedRun FindingKind = "FAILED_RUN"
+	// No run had completed when one was due.
+	FindingKindMissingRun FindingKind = "MISSING_RUN"
+	// A data store had not been written, or had no new partition, when that was due.
+	FindingKindLatePartition FindingKind = "LATE_PARTITION"
+	// A test of quality failed.
+	FindingKindFailedTest FindingKind = "FAILED_TEST"
+	// A run wrote less than half of the usual rows.
+	FindingKindRowDrop FindingKind = "ROW_DROP"
+	// The SQL of a process computes something else.
+	FindingKindChangedSQL FindingKind = "CHANGED_SQL"
+	// A data store has lost a column, or one has another type.
+	FindingKindChangedSchema FindingKind = "CHANGED_SCHEMA"
+)
+
+var AllFindingKind = []FindingKind{
+	FindingKindFailedRun,
+	FindingKindMissingRun,
+	FindingKindLatePartition,
+	FindingKindFailedTest,
+	FindingKindRowDrop,
+	FindingKindChangedSQL,
+	FindingKindChangedSchema,
+}
+
+func (e FindingKind) IsValid() bool {
+	switch e {
+	case FindingKindFailedRun, FindingKindMissingRun, FindingKindLatePartition, FindingKindFailedTest, FindingKindRowDrop, FindingKindChangedSQL, FindingKindChangedSchema:
+		return true
+	}
+	return false
+}
+
+func (e FindingKind) String() string {
+	return string(e)
+}
+
+func (e *FindingKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = FindingKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid FindingKind", str)
+	}
+	return nil
+}
+
+func (e FindingKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
@@ -959,5 +1420,49 @@ func (e *ServiceUse) UnmarshalGQL(v any) error {
 }
 
 func (e ServiceUse) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What is wrong with a node.
+type Symptom string
+
+const (
+	// Its data has not arrived.
+	SymptomLate Symptom = "LATE"
+	// Its data is not right.
+	SymptomWrong Symptom = "WRONG"
+)
+
+var AllSymptom = []Symptom{
+	SymptomLate,
+	SymptomWrong,
+}
+
+func (e Symptom) IsValid() bool {
+	switch e {
+	case SymptomLate, SymptomWrong:
+		return true
+	}
+	return false
+}
+
+func (e Symptom) String() string {
+	return string(e)
+}
+
+func (e *Symptom) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Symptom(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Symptom", str)
+	}
+	return nil
+}
+
+func (e Symptom) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }

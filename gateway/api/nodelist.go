@@ -29,6 +29,8 @@ type nodeList struct {
 	processes map[graph.ID]*processDetails
 	// declarations has those of each data store and process, if they are selected.
 	declarations map[graph.ID][]*declaration
+	// partitions has what the history of runs says about those of each data store, by name, if that is selected.
+	partitions map[graph.ID]map[string]Partition
 	// columns has the nodes by data store, if this is a list of columns (see DataStore.columns).
 	columns map[graph.ID][]view.Node
 
@@ -85,6 +87,13 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	}
 	if sel.has("sql", "dialect", "plan", "unresolved", "overruled", "parent", "lastRun", "provisional") {
 		g, err := l.loadProcessDetails(ctx)
+		if err != nil {
+			return nil, nil, err
+		}
+		gaps = append(gaps, g...)
+	}
+	if sel.at("partitions").elements().has("writtenAt", "writtenBy", "runId", "expectedBy", "expectedBasis") {
+		g, err := l.loadPartitionHistories(ctx)
 		if err != nil {
 			return nil, nil, err
 		}

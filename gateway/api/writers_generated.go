@@ -25,6 +25,14 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newOverviewWriter(ctx, selected).write)
 	case *RecentChanges:
 		return marshalValue(ctx, v, newRecentChangesWriter(ctx, selected).write)
+	case *RunHistory:
+		return marshalValue(ctx, v, newRunHistoryWriter(ctx, selected).write)
+	case *Health:
+		return marshalValue(ctx, v, newHealthWriter(ctx, selected).write)
+	case *RootCause:
+		return marshalValue(ctx, v, newRootCauseWriter(ctx, selected).write)
+	case *Deadlines:
+		return marshalValue(ctx, v, newDeadlinesWriter(ctx, selected).write)
 	case *sqlChain:
 		return marshalValue(ctx, v, newSqlChainWriter(ctx, selected).write)
 	case *paths:
@@ -127,6 +135,60 @@ func catalogPatternField(ctx context.Context, f graphql.CollectedField) fieldWri
 		return func(w *jsonWriter, v *catalog.Pattern) { w.string(v.Tag) }
 	}
 	panic("no field CatalogPattern." + f.Name) // unreachable: such a query is invalid
+}
+
+// newChainOwnerWriter returns a writer of the selected fields of ChainOwner.
+func newChainOwnerWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ChainOwner] {
+	return newObjectWriter(ctx, selected, chainOwnerImplementors, chainOwnerField)
+}
+
+// chainOwnerField returns the writer of one selected field of ChainOwner.
+func chainOwnerField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ChainOwner] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *ChainOwner) { w.optionalString(v.Name) }
+	case "tasks":
+		return writeField(f, func(v *ChainOwner) []*ChainTask { return v.Tasks }, each(newChainTaskWriter(ctx, f.Selections).write))
+	case "signed":
+		return func(w *jsonWriter, v *ChainOwner) { w.bool(v.Signed) }
+	case "signedBy":
+		return func(w *jsonWriter, v *ChainOwner) { w.optionalString(v.SignedBy) }
+	case "signedAt":
+		return func(w *jsonWriter, v *ChainOwner) { w.optionalString(v.SignedAt) }
+	}
+	panic("no field ChainOwner." + f.Name) // unreachable: such a query is invalid
+}
+
+// newChainTaskWriter returns a writer of the selected fields of ChainTask.
+func newChainTaskWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ChainTask] {
+	return newObjectWriter(ctx, selected, chainTaskImplementors, chainTaskField)
+}
+
+// chainTaskField returns the writer of one selected field of ChainTask.
+func chainTaskField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ChainTask] {
+	switch f.Name {
+	case "process":
+		return writeField(f, func(v *ChainTask) *process { return v.Process }, newProcessWriter(ctx, f.Selections).write)
+	case "state":
+		return func(w *jsonWriter, v *ChainTask) { writeEnum(w, &v.State) }
+	case "runId":
+		return func(w *jsonWriter, v *ChainTask) { w.optionalString(v.RunID) }
+	case "error":
+		return func(w *jsonWriter, v *ChainTask) { w.optionalString(v.Error) }
+	case "after":
+		return func(w *jsonWriter, v *ChainTask) { w.strings(v.After) }
+	case "usualSeconds":
+		return func(w *jsonWriter, v *ChainTask) { w.float(v.UsualSeconds) }
+	case "start":
+		return func(w *jsonWriter, v *ChainTask) { w.string(v.Start) }
+	case "finish":
+		return func(w *jsonWriter, v *ChainTask) { w.string(v.Finish) }
+	case "latestFinish":
+		return func(w *jsonWriter, v *ChainTask) { w.string(v.LatestFinish) }
+	case "priority":
+		return func(w *jsonWriter, v *ChainTask) { w.string(v.Priority) }
+	}
+	panic("no field ChainTask." + f.Name) // unreachable: such a query is invalid
 }
 
 // newColumnWriter returns a writer of the selected fields of Column.
@@ -281,6 +343,76 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field DataStore." + f.Name) // unreachable: such a query is invalid
 }
 
+// newDeadlineWriter returns a writer of the selected fields of Deadline.
+func newDeadlineWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Deadline] {
+	return newObjectWriter(ctx, selected, deadlineImplementors, deadlineField)
+}
+
+// deadlineField returns the writer of one selected field of Deadline.
+func deadlineField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Deadline] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *Deadline) { w.string(v.Name) }
+	case "node":
+		return writeField(f, func(v *Deadline) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "at":
+		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.At) }
+	case "timeZone":
+		return func(w *jsonWriter, v *Deadline) { w.string(v.TimeZone) }
+	case "priority":
+		return func(w *jsonWriter, v *Deadline) { w.string(v.Priority) }
+	case "why":
+		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.Why) }
+	case "declared":
+		return func(w *jsonWriter, v *Deadline) { w.bool(v.Declared) }
+	case "state":
+		return func(w *jsonWriter, v *Deadline) { writeEnum(w, &v.State) }
+	case "reason":
+		return func(w *jsonWriter, v *Deadline) { w.string(v.Reason) }
+	case "due":
+		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.Due) }
+	case "finish":
+		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.Finish) }
+	case "done":
+		return func(w *jsonWriter, v *Deadline) { w.bool(v.Done) }
+	case "blame":
+		return orNull(writeField(f, func(v *Deadline) *ChainTask { return v.Blame }, pointerOrNull(newChainTaskWriter(ctx, f.Selections).write)))
+	case "tasks":
+		return writeField(f, func(v *Deadline) []*ChainTask { return v.Tasks }, each(newChainTaskWriter(ctx, f.Selections).write))
+	case "criticalPath":
+		return writeField(f, func(v *Deadline) []*ChainTask { return v.CriticalPath }, each(newChainTaskWriter(ctx, f.Selections).write))
+	case "silent":
+		return writeField(f, func(v *Deadline) []*process { return v.Silent }, each(newProcessWriter(ctx, f.Selections).write))
+	case "failedTests":
+		return writeField(f, func(v *Deadline) []*Finding { return v.FailedTests }, each(newFindingWriter(ctx, f.Selections).write))
+	case "owners":
+		return writeField(f, func(v *Deadline) []*ChainOwner { return v.Owners }, each(newChainOwnerWriter(ctx, f.Selections).write))
+	}
+	panic("no field Deadline." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDeadlinesWriter returns a writer of the selected fields of Deadlines.
+func newDeadlinesWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Deadlines] {
+	return newObjectWriter(ctx, selected, deadlinesImplementors, deadlinesField)
+}
+
+// deadlinesField returns the writer of one selected field of Deadlines.
+func deadlinesField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Deadlines] {
+	switch f.Name {
+	case "deadlines":
+		return writeField(f, func(v *Deadlines) []*Deadline { return v.Deadlines }, each(newDeadlineWriter(ctx, f.Selections).write))
+	case "totalCount":
+		return func(w *jsonWriter, v *Deadlines) { w.int(v.TotalCount) }
+	case "complete":
+		return func(w *jsonWriter, v *Deadlines) { w.bool(v.Complete) }
+	case "truncated":
+		return orNull(writeField(f, func(v *Deadlines) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *Deadlines) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Deadlines." + f.Name) // unreachable: such a query is invalid
+}
+
 // newDeclarationWriter returns a writer of the selected fields of Declaration.
 func newDeclarationWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*declaration] {
 	return newObjectWriter(ctx, selected, declarationImplementors, declarationField)
@@ -309,6 +441,48 @@ func declarationField(ctx context.Context, f graphql.CollectedField) fieldWriter
 		return func(w *jsonWriter, v *declaration) { w.optionalString(v.Why()) }
 	}
 	panic("no field Declaration." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDueWriter returns a writer of the selected fields of Due.
+func newDueWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Due] {
+	return newObjectWriter(ctx, selected, dueImplementors, dueField)
+}
+
+// dueField returns the writer of one selected field of Due.
+func dueField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Due] {
+	switch f.Name {
+	case "time":
+		return func(w *jsonWriter, v *Due) { w.string(v.Time) }
+	case "basis":
+		return func(w *jsonWriter, v *Due) { writeEnum(w, &v.Basis) }
+	case "why":
+		return func(w *jsonWriter, v *Due) { w.string(v.Why) }
+	}
+	panic("no field Due." + f.Name) // unreachable: such a query is invalid
+}
+
+// newFindingWriter returns a writer of the selected fields of Finding.
+func newFindingWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Finding] {
+	return newObjectWriter(ctx, selected, findingImplementors, findingField)
+}
+
+// findingField returns the writer of one selected field of Finding.
+func findingField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Finding] {
+	switch f.Name {
+	case "node":
+		return writeField(f, func(v *Finding) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "kind":
+		return func(w *jsonWriter, v *Finding) { writeEnum(w, &v.Kind) }
+	case "since":
+		return func(w *jsonWriter, v *Finding) { w.string(v.Since) }
+	case "until":
+		return func(w *jsonWriter, v *Finding) { w.optionalString(v.Until) }
+	case "evidence":
+		return func(w *jsonWriter, v *Finding) { w.string(v.Evidence) }
+	case "runId":
+		return func(w *jsonWriter, v *Finding) { w.optionalString(v.RunID) }
+	}
+	panic("no field Finding." + f.Name) // unreachable: such a query is invalid
 }
 
 // newFlowSourceWriter returns a writer of the selected fields of FlowSource.
@@ -385,6 +559,24 @@ func groupedGraphField(ctx context.Context, f graphql.CollectedField) fieldWrite
 		return writeField(f, func(v *GroupedGraph) []*GroupFlow { return v.Flows }, each(newGroupFlowWriter(ctx, f.Selections).write))
 	}
 	panic("no field GroupedGraph." + f.Name) // unreachable: such a query is invalid
+}
+
+// newHealthWriter returns a writer of the selected fields of Health.
+func newHealthWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Health] {
+	return newObjectWriter(ctx, selected, healthImplementors, healthField)
+}
+
+// healthField returns the writer of one selected field of Health.
+func healthField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Health] {
+	switch f.Name {
+	case "unhealthy":
+		return writeField(f, func(v *Health) []*NodeHealth { return v.Unhealthy }, each(newNodeHealthWriter(ctx, f.Selections).write))
+	case "complete":
+		return func(w *jsonWriter, v *Health) { w.bool(v.Complete) }
+	case "gaps":
+		return writeField(f, func(v *Health) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Health." + f.Name) // unreachable: such a query is invalid
 }
 
 // newHiddenWriter returns a writer of the selected fields of Hidden.
@@ -553,6 +745,22 @@ func nodeGroupField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field NodeGroup." + f.Name) // unreachable: such a query is invalid
 }
 
+// newNodeHealthWriter returns a writer of the selected fields of NodeHealth.
+func newNodeHealthWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NodeHealth] {
+	return newObjectWriter(ctx, selected, nodeHealthImplementors, nodeHealthField)
+}
+
+// nodeHealthField returns the writer of one selected field of NodeHealth.
+func nodeHealthField(ctx context.Context, f graphql.CollectedField) fieldWriter[*NodeHealth] {
+	switch f.Name {
+	case "id":
+		return func(w *jsonWriter, v *NodeHealth) { w.string(v.ID) }
+	case "problems":
+		return writeField(f, func(v *NodeHealth) []*Finding { return v.Problems }, each(newFindingWriter(ctx, f.Selections).write))
+	}
+	panic("no field NodeHealth." + f.Name) // unreachable: such a query is invalid
+}
+
 // newOperatorWriter returns a writer of the selected fields of Operator.
 func newOperatorWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Operator] {
 	return newObjectWriter(ctx, selected, operatorImplementors, operatorField)
@@ -641,8 +849,16 @@ func partitionField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return func(w *jsonWriter, v *Partition) { w.string(v.Name) }
 	case "createdAt":
 		return func(w *jsonWriter, v *Partition) { w.optionalString(v.CreatedAt) }
+	case "writtenAt":
+		return func(w *jsonWriter, v *Partition) { w.optionalString(v.WrittenAt) }
+	case "writtenBy":
+		return func(w *jsonWriter, v *Partition) { w.optionalString(v.WrittenBy) }
+	case "runId":
+		return func(w *jsonWriter, v *Partition) { w.optionalString(v.RunID) }
 	case "expectedBy":
 		return func(w *jsonWriter, v *Partition) { w.optionalString(v.ExpectedBy) }
+	case "expectedBasis":
+		return func(w *jsonWriter, v *Partition) { writeEnum(w, v.ExpectedBasis) }
 	}
 	panic("no field Partition." + f.Name) // unreachable: such a query is invalid
 }
@@ -839,6 +1055,58 @@ func reportedNameField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field ReportedName." + f.Name) // unreachable: such a query is invalid
 }
 
+// newRootCauseWriter returns a writer of the selected fields of RootCause.
+func newRootCauseWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RootCause] {
+	return newObjectWriter(ctx, selected, rootCauseImplementors, rootCauseField)
+}
+
+// rootCauseField returns the writer of one selected field of RootCause.
+func rootCauseField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RootCause] {
+	switch f.Name {
+	case "root":
+		return writeField(f, func(v *RootCause) node { return v.Root }, newNodeWriter(ctx, f.Selections).write)
+	case "suspects":
+		return writeField(f, func(v *RootCause) []*RootCauseSuspect { return v.Suspects }, each(newRootCauseSuspectWriter(ctx, f.Selections).write))
+	case "suspectCount":
+		return func(w *jsonWriter, v *RootCause) { w.int(v.SuspectCount) }
+	case "examined":
+		return func(w *jsonWriter, v *RootCause) { w.int(v.Examined) }
+	case "complete":
+		return func(w *jsonWriter, v *RootCause) { w.bool(v.Complete) }
+	case "truncated":
+		return orNull(writeField(f, func(v *RootCause) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *RootCause) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field RootCause." + f.Name) // unreachable: such a query is invalid
+}
+
+// newRootCauseSuspectWriter returns a writer of the selected fields of RootCauseSuspect.
+func newRootCauseSuspectWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RootCauseSuspect] {
+	return newObjectWriter(ctx, selected, rootCauseSuspectImplementors, rootCauseSuspectField)
+}
+
+// rootCauseSuspectField returns the writer of one selected field of RootCauseSuspect.
+func rootCauseSuspectField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RootCauseSuspect] {
+	switch f.Name {
+	case "cause":
+		return writeField(f, func(v *RootCauseSuspect) *Finding { return v.Cause }, newFindingWriter(ctx, f.Selections).write)
+	case "score":
+		return func(w *jsonWriter, v *RootCauseSuspect) { w.float(v.Score) }
+	case "why":
+		return func(w *jsonWriter, v *RootCauseSuspect) { w.strings(v.Why) }
+	case "path":
+		return writeField(f, func(v *RootCauseSuspect) []node { return v.Path }, each(newNodeWriter(ctx, f.Selections).write))
+	case "hops":
+		return func(w *jsonWriter, v *RootCauseSuspect) { w.int(v.Hops) }
+	case "consequences":
+		return writeField(f, func(v *RootCauseSuspect) []*Finding { return v.Consequences }, each(newFindingWriter(ctx, f.Selections).write))
+	case "consequenceCount":
+		return func(w *jsonWriter, v *RootCauseSuspect) { w.int(v.ConsequenceCount) }
+	}
+	panic("no field RootCauseSuspect." + f.Name) // unreachable: such a query is invalid
+}
+
 // newRunWriter returns a writer of the selected fields of Run.
 func newRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Run] {
 	return newObjectWriter(ctx, selected, runImplementors, runField)
@@ -859,6 +1127,66 @@ func runField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Run] {
 		return func(w *jsonWriter, v *Run) { w.optionalString(v.EndedAt) }
 	}
 	panic("no field Run." + f.Name) // unreachable: such a query is invalid
+}
+
+// newRunHistoryWriter returns a writer of the selected fields of RunHistory.
+func newRunHistoryWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunHistory] {
+	return newObjectWriter(ctx, selected, runHistoryImplementors, runHistoryField)
+}
+
+// runHistoryField returns the writer of one selected field of RunHistory.
+func runHistoryField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RunHistory] {
+	switch f.Name {
+	case "node":
+		return writeField(f, func(v *RunHistory) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "due":
+		return orNull(writeField(f, func(v *RunHistory) *Due { return v.Due }, pointerOrNull(newDueWriter(ctx, f.Selections).write)))
+	case "runs":
+		return writeField(f, func(v *RunHistory) []*RunRecord { return v.Runs }, each(newRunRecordWriter(ctx, f.Selections).write))
+	case "writes":
+		return writeField(f, func(v *RunHistory) []*WriteRecord { return v.Writes }, each(newWriteRecordWriter(ctx, f.Selections).write))
+	case "tests":
+		return writeField(f, func(v *RunHistory) []*TestResult { return v.Tests }, each(newTestResultWriter(ctx, f.Selections).write))
+	case "problems":
+		return writeField(f, func(v *RunHistory) []*Finding { return v.Problems }, each(newFindingWriter(ctx, f.Selections).write))
+	case "next":
+		return func(w *jsonWriter, v *RunHistory) { w.optionalString(v.Next) }
+	case "complete":
+		return func(w *jsonWriter, v *RunHistory) { w.bool(v.Complete) }
+	case "gaps":
+		return writeField(f, func(v *RunHistory) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field RunHistory." + f.Name) // unreachable: such a query is invalid
+}
+
+// newRunRecordWriter returns a writer of the selected fields of RunRecord.
+func newRunRecordWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunRecord] {
+	return newObjectWriter(ctx, selected, runRecordImplementors, runRecordField)
+}
+
+// runRecordField returns the writer of one selected field of RunRecord.
+func runRecordField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RunRecord] {
+	switch f.Name {
+	case "runId":
+		return func(w *jsonWriter, v *RunRecord) { w.string(v.RunID) }
+	case "state":
+		return func(w *jsonWriter, v *RunRecord) { w.string(v.State) }
+	case "startedAt":
+		return func(w *jsonWriter, v *RunRecord) { w.string(v.StartedAt) }
+	case "endedAt":
+		return func(w *jsonWriter, v *RunRecord) { w.optionalString(v.EndedAt) }
+	case "nominalTime":
+		return func(w *jsonWriter, v *RunRecord) { w.optionalString(v.NominalTime) }
+	case "error":
+		return func(w *jsonWriter, v *RunRecord) { w.optionalString(v.Error) }
+	case "rows":
+		return func(w *jsonWriter, v *RunRecord) { w.optionalFloat(v.Rows) }
+	case "cost":
+		return func(w *jsonWriter, v *RunRecord) { w.optionalFloat(v.Cost) }
+	case "tests":
+		return writeField(f, func(v *RunRecord) []*TestResult { return v.Tests }, each(newTestResultWriter(ctx, f.Selections).write))
+	}
+	panic("no field RunRecord." + f.Name) // unreachable: such a query is invalid
 }
 
 // newServiceMapWriter returns a writer of the selected fields of ServiceMap.
@@ -981,6 +1309,28 @@ func tagField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag] {
 	panic("no field Tag." + f.Name) // unreachable: such a query is invalid
 }
 
+// newTestResultWriter returns a writer of the selected fields of TestResult.
+func newTestResultWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TestResult] {
+	return newObjectWriter(ctx, selected, testResultImplementors, testResultField)
+}
+
+// testResultField returns the writer of one selected field of TestResult.
+func testResultField(ctx context.Context, f graphql.CollectedField) fieldWriter[*TestResult] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *TestResult) { w.string(v.Name) }
+	case "column":
+		return func(w *jsonWriter, v *TestResult) { w.optionalString(v.Column) }
+	case "passed":
+		return func(w *jsonWriter, v *TestResult) { w.bool(v.Passed) }
+	case "warning":
+		return func(w *jsonWriter, v *TestResult) { w.bool(v.Warning) }
+	case "time":
+		return func(w *jsonWriter, v *TestResult) { w.string(v.Time) }
+	}
+	panic("no field TestResult." + f.Name) // unreachable: such a query is invalid
+}
+
 // newTrafficWriter returns a writer of the selected fields of Traffic.
 func newTrafficWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Traffic] {
 	return newObjectWriter(ctx, selected, trafficImplementors, trafficField)
@@ -1021,4 +1371,26 @@ func truncationField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return func(w *jsonWriter, v *Truncation) { w.optionalString(v.After) }
 	}
 	panic("no field Truncation." + f.Name) // unreachable: such a query is invalid
+}
+
+// newWriteRecordWriter returns a writer of the selected fields of WriteRecord.
+func newWriteRecordWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*WriteRecord] {
+	return newObjectWriter(ctx, selected, writeRecordImplementors, writeRecordField)
+}
+
+// writeRecordField returns the writer of one selected field of WriteRecord.
+func writeRecordField(ctx context.Context, f graphql.CollectedField) fieldWriter[*WriteRecord] {
+	switch f.Name {
+	case "time":
+		return func(w *jsonWriter, v *WriteRecord) { w.string(v.Time) }
+	case "process":
+		return orNull(writeField(f, func(v *WriteRecord) *process { return v.Process }, pointerOrNull(newProcessWriter(ctx, f.Selections).write)))
+	case "runId":
+		return func(w *jsonWriter, v *WriteRecord) { w.optionalString(v.RunID) }
+	case "partitions":
+		return func(w *jsonWriter, v *WriteRecord) { w.strings(v.Partitions) }
+	case "rows":
+		return func(w *jsonWriter, v *WriteRecord) { w.optionalFloat(v.Rows) }
+	}
+	panic("no field WriteRecord." + f.Name) // unreachable: such a query is invalid
 }

@@ -117,12 +117,20 @@ func (h *History) sort() {
 	slices.SortStableFunc(h.Checks, func(a, b Check) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Run, b.Run)) })
 }
 
-// Since returns the part of the history that was not over before a time.
-func (h *History) Since(t int64) *History {
+// Between returns the history as it was known at the time through, without what was over before the time from.
+func (h *History) Between(from, through int64) *History {
 	part := *h
-	part.Runs = slices.DeleteFunc(slices.Clone(h.Runs), func(r Run) bool { return r.End != 0 && r.End < t })
-	part.Writes = slices.DeleteFunc(slices.Clone(h.Writes), func(w Write) bool { return w.Time < t })
-	part.Checks = slices.DeleteFunc(slices.Clone(h.Checks), func(c Check) bool { return c.Time < t })
+	part.Runs = nil
+	for _, r := range h.Runs {
+		if r.End > through {
+			r = Run{ID: r.ID, State: graph.Started, Start: r.Start, Nominal: r.Nominal, Rows: NoRows, Streaming: r.Streaming}
+		}
+		if r.Start <= through && (r.End == 0 || r.End >= from) {
+			part.Runs = append(part.Runs, r)
+		}
+	}
+	part.Writes = slices.DeleteFunc(slices.Clone(h.Writes), func(w Write) bool { return w.Time < from || w.Time > through })
+	part.Checks = slices.DeleteFunc(slices.Clone(h.Checks), func(c Check) bool { return c.Time < from || c.Time > through })
 	return &part
 }
 

@@ -8,12 +8,14 @@ import (
 
 	"github.com/99designs/gqlgen/codegen"
 	"github.com/99designs/gqlgen/codegen/templates"
+	"github.com/vektah/gqlparser/v2/ast"
 )
 
 // leafMethods has the method of jsonWriter for each Go type that leaves of the schema are bound to.
 var leafMethods = map[string]string{
 	"bool":                             "bool",
 	"float64":                          "float",
+	"*float64":                         "optionalFloat",
 	"int":                              "int",
 	"*int":                             "optionalInt",
 	"[]int":                            "ints",
@@ -40,6 +42,12 @@ func fieldWriter(f *codegen.Field) (string, error) {
 		goType := types.TypeString(f.TypeReference.GO, nil)
 		method := leafMethods[goType]
 		switch {
+		case method == "" && f.IsVariable() && f.TypeReference.Definition.Kind == ast.Enum && !f.TypeReference.IsSlice():
+			value := "&v." + f.GoFieldName
+			if f.TypeReference.IsPtr() {
+				value = value[1:]
+			}
+			return fmt.Sprintf("return func(w *jsonWriter, v %s) { writeEnum(w, %s) }", object, value), nil
 		case method == "":
 			return "", fmt.Errorf("jsonWriter has no method for the Go type %s; add it there and to leafMethods of writergen", goType)
 		case f.IsVariable():

@@ -1,0 +1,169 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+)
+
+const deadlinesQuery = `query ($name: String, $through: NodeRef, $at: DateTime, $first: Int!, $limit: Int!, $details: Boolean!) {
+  answer: deadlines(name: $name, through: $through, at: $at, first: $first, limit: $limit) {
+    deadlines {
+      name node { ` + briefNodeFields + ` } at timeZone priority why declared state reason due finish done blame { ...task }
+      tasks @include(if: $details) { ...task after } criticalPath { ...task } silent { id namespace name } failedTests { ` + findingFields + ` }
+      owners { name signed signedBy signedAt tasks { process { id namespace name } latestFinish } }
+    }
+    totalCount complete truncated { reason } gaps { region reason }
+  }
+}
+fragment task on ChainTask { process { id namespace name owners } state runId error usualSeconds start finish latestFinish priority }`
+
+const (
+	setDeadlineMutation = `mutation ($name: String!, $of: NodeRef!, $by: String, $zone: String!, $priority: String!, $why: String!) {
+  answer: setDeadline(name: $name, of: $of, at: $by, timeZone: $zone, priority: $priority, why: $why) { version changed }
+}`
+	removeDeadlineMutation = `mutation ($name: String!) { answer: removeDeadline(name: $name) { version changed } }`
+	signDeadlineMutation   = `mutation ($name: String!, $owner: String!) { answer: signDeadline(name: $name, owner: $owner) { version changed } }`
+)
+
+func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect, v := clientFlags(f), map[string]any{}
+		timeFlag(f, v, "at", "predict as of this `time` (RFC 3339, or a duration ago)")
+		first := f.Int("first", 100, "maximum number of `deadlines`, the worst first")
+		limit := f.Int("limit", 20000, "maximum number of `nodes` upstream of them")
+		through := f.Bool("through", false, "only those that need the node in the arguments NAMESPACE NAME")
+		by := f.String("by", "", "for set: the deadline, as a `time` of day like 06:00 or a cron expression")
+		zone := f.String("time-zone", "UTC", "for set: the time `zone` of --by")
+		priority := f.String("priority", "P2", "for set: P0, the highest `priority`, to P9")
+		why := f.String("why", "", "for set: the `reason` why the node matters")
+		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			query, into := deadlinesQuery, report(&deadlinesReport{detailed: len(args) == 1})
+			v["first"], v["limit"], v["details"] = *first, *limit, len(args) == 1
+			switch verb := append(args, "")[0]; {
+			case *through && len(args) == 2:
+				v["through"] = nodeArgument(args[0], args[1], *region)
+			case *through:
+				return errUsage
+			case verb == "set" && len(args) == 4:
+				if v["at"] != nil {
+					return fmt.Errorf("--at is the time to predict for; the deadline is --by")
+				}
+				v = map[string]any{"name": args[1], "of": nodeArgument(args[2], args[3], *region), "by": *by, "zone": *zone, "priority": *priority, "why": *why}
+				query, into = setDeadlineMutation, &changeReport{}
+			case verb == "remove" && len(args) == 2:
+				v, query, into = map[string]any{"name": args[1]}, removeDeadlineMutation, &changeReport{}
+			case verb == "sign" && len(args) == 3:
+				v, query, into = map[string]any{"name": args[1], "owner": args[2]}, signDeadlineMutation, &changeReport{}
+			case len(args) > 1:
+				return errUsage
+			case len(args) == 1 && verb != "list":
+				v["name"] = args[0]
+			}
+			return printAnswer(ctx, connect(), out, *asJSON, query, v, into)
+		}
+	}
+}
+
+// A changeReport is the GraphQL type CatalogChange.
+type changeReport struct {
+	Version int
+	Changed bool
+}
+
+func (r *changeReport) print(out io.Writer) error {
+	text := "done"
+	if !r.Changed {
+		text = "unchanged"
+	}
+	_, err := fmt.Fprintf(out, "%s; the catalog has version %d\n", text, r.Version)
+	return err
+}
+
+type chainTask struct {
+	Process                     briefNode
+	State                       string
+	Start, Finish, LatestFinish time.Time
+}
+
+type deadlineReport struct {
+	Name, At, TimeZone, Priority, State, Reason string
+	Node                                        briefNode
+	Due                                         time.Time
+	CriticalPath                                []chainTask
+	Silent                                      []briefNode
+	FailedTests                                 []finding
+	Owners                                      []struct {
+		Name, SignedBy string
+		Signed         bool
+		Tasks          []chainTask
+	}
+}
+
+type deadlinesReport struct {
+	coverage
+	Deadlines  []deadlineReport
+	TotalCount int
+	detailed   bool
+}
+
+func (r *deadlinesReport) print(out io.Writer) error {
+	if len(r.Deadlines) == 0 {
+		fmt.Fprintln(out, "no deadlines; `headwater deadlines set NAME NAMESPACE NODE --by 06:00` sets one")
+	}
+	var rows [][]any
+	for _, d := range r.Deadlines {
+		rows = append(rows, []any{d.State, d.Priority, d.Name, d.Due, d.Node.Name + " " + d.Reason})
+	}
+	err := printTable(out, "STATE\tPRIORITY\tNAME\tDUE\tREASON", rows)
+	for i := 0; i < len(r.Deadlines) && r.detailed; i++ {
+		err = cmp.Or(err, r.Deadlines[i].printChain(out))
+	}
+	if more := r.TotalCount - len(r.Deadlines); more > 0 {
+		fmt.Fprintf(out, "%d more; raise --first\n", more)
+	}
+	r.coverage.print(out)
+	return err
+}
+
+func (d *deadlineReport) printChain(out io.Writer) error {
+	zone, err := time.LoadLocation(d.TimeZone)
+	if err != nil {
+		zone = time.UTC
+	}
+	clock := func(t time.Time) string { return t.In(zone).Format("15:04") }
+	var path, owners [][]any
+	for _, t := range d.CriticalPath {
+		path = append(path, []any{t.Process.Name, t.State, clock(t.Start), clock(t.Finish), clock(t.LatestFinish), strings.Join(t.Process.Owners, ", ")})
+	}
+	for _, o := range d.Owners {
+		signed := "no"
+		if o.Signed {
+			signed = "by " + o.SignedBy
+		} else if o.SignedBy != "" {
+			signed = "no longer: more is asked than " + o.SignedBy + " signed"
+		}
+		for _, t := range o.Tasks {
+			owners = append(owners, []any{cmp.Or(o.Name, "-"), t.Process.Name, clock(t.LatestFinish), signed})
+		}
+	}
+	if len(path) > 0 {
+		fmt.Fprintf(out, "\nTimes are in %s.\n", zone)
+		err = printTable(out, "CRITICAL PATH\tSTATE\tSTART\tFINISH\tLATEST\tOWNERS", path)
+		fmt.Fprintln(out)
+		err = cmp.Or(err, printTable(out, "OWNER\tTASK\tASKED BY\tSIGNED", owners))
+	}
+	for _, f := range d.FailedTests {
+		fmt.Fprintf(out, "on the chain, %s\n", f)
+	}
+	if len(d.Silent) > 0 {
+		fmt.Fprintf(out, "assumed to take no time, because they report no runs: %s, such as %s\n", plural(len(d.Silent), "task"), d.Silent[0])
+	}
+	return err
+}

@@ -1,0 +1,121 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const runsQuery = `query ($of: NodeRef!, $first: Int!, $at: DateTime) {
+  answer: runs(of: $of, first: $first, at: $at) {
+    node { ` + briefNodeFields + ` }
+    due { time basis why }
+    runs { runId state startedAt endedAt nominalTime error rows cost tests { name column passed warning } }
+    writes { time process { id namespace name } runId partitions rows }
+    tests { name column passed warning time }
+    problems { ` + findingFields + ` }
+    next complete gaps { region reason }
+  }
+}`
+
+func runsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect, v := clientFlags(f), map[string]any{}
+		timeFlag(f, v, "at", "only what had happened by this `time` (RFC 3339, or a duration ago)")
+		first := f.Int("first", 20, "maximum number of `runs` or writes, the newest first")
+		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			if len(args) != 2 {
+				return errUsage
+			}
+			v["of"], v["first"] = nodeArgument(args[0], args[1], *region), *first
+			return printAnswer(ctx, connect(), out, *asJSON, runsQuery, v, &runsReport{})
+		}
+	}
+}
+
+type runsReport struct {
+	coverage
+	Node briefNode
+	Due  *struct {
+		Time time.Time
+		Why  string
+	}
+	Runs []struct {
+		State, Error                    string
+		StartedAt, EndedAt, NominalTime time.Time
+		Rows, Cost                      *float64
+	}
+	Writes []struct {
+		Time       time.Time
+		Process    briefNode
+		Partitions []string
+		Rows       *float64
+	}
+	Tests []struct {
+		Name, Column string
+		Passed       bool
+	}
+	Problems []finding
+	Next     string
+}
+
+func numberOrDash(n *float64) string {
+	if n == nil {
+		return "-"
+	}
+	return strconv.FormatFloat(*n, 'f', -1, 64)
+}
+
+func (r *runsReport) print(out io.Writer) error {
+	switch {
+	case r.Due != nil:
+		fmt.Fprintf(out, "%s is due at %s: %s\n", r.Node, r.Due.Time.Format(time.RFC3339), escapeControls(r.Due.Why))
+	case len(r.Runs)+len(r.Writes) == 0:
+		fmt.Fprintf(out, "%s: no runs or writes were reported within the retention\n", r.Node)
+	default:
+		fmt.Fprintf(out, "%s: it is not known when it is due\n", r.Node)
+	}
+	for _, p := range r.Problems {
+		if p.Until.IsZero() {
+			fmt.Fprintf(out, "%s: %s\n", p.Kind, escapeControls(p.Evidence))
+		}
+	}
+	var runs, writes [][]any
+	for _, run := range r.Runs {
+		took := "-"
+		if !run.EndedAt.IsZero() {
+			took = run.EndedAt.Sub(run.StartedAt).Round(time.Second).String()
+		}
+		message, _, _ := strings.Cut(strings.TrimSpace(run.Error), "\n")
+		runs = append(runs, []any{run.StartedAt, took, run.State, run.NominalTime, numberOrDash(run.Rows), numberOrDash(run.Cost), message})
+	}
+	for _, w := range r.Writes {
+		partitions := strings.Join(w.Partitions, ", ")
+		if n := len(w.Partitions); n > 3 {
+			partitions = fmt.Sprintf("%s to %s (%d)", w.Partitions[0], w.Partitions[n-1], n)
+		}
+		writes = append(writes, []any{w.Time, cmp.Or(w.Process.Name, "-"), numberOrDash(w.Rows), partitions})
+	}
+	err := cmp.Or(printTable(out, "STARTED\tTOOK\tSTATE\tNOMINAL\tROWS\tCOST\tERROR", runs), printTable(out, "WRITTEN\tBY\tROWS\tPARTITIONS", writes))
+	passed := 0
+	for _, t := range r.Tests {
+		if t.Passed {
+			passed++
+		}
+	}
+	if len(r.Tests) > 0 {
+		fmt.Fprintf(out, "%d of %s passed when they last ran\n", passed, plural(len(r.Tests), "test"))
+	}
+	if r.Next != "" {
+		fmt.Fprintf(out, "older ones follow with --at %s\n", r.Next)
+	}
+	r.coverage.print(out)
+	return err
+}

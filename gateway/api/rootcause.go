@@ -1,0 +1,85 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"headwater/analysis/cause"
+	"headwater/graph"
+)
+
+const (
+	// defaultLookback covers the last two nights.
+	defaultLookback = 48 * time.Hour
+	maxConsequences = 100
+)
+
+// RootCause implements the GraphQL field Query.rootCause.
+func (q *query) RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at, since *string, first, limit int) (*RootCause, error) {
+	if _, err := checkFirst(&first, 0); err != nil {
+		return nil, err
+	}
+	if err := q.checkBounds(0, limit); err != nil {
+		return nil, err
+	}
+	a, err := newRunAnalysis(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	question := cause.Query{At: a.at, Since: a.at.Add(-defaultLookback), Past: at != nil, Limit: limit}
+	if symptom != nil {
+		question.Symptom = cause.Symptom(*symptom)
+	}
+	if since != nil {
+		if question.Since, err = parseTime("since", *since); err != nil {
+			return nil, err
+		}
+		if !question.Since.Before(a.at) {
+			return nil, badInput("since: must be before %s", formatTime(a.at))
+		}
+	}
+	root, err := a.find(ctx, "of", of)
+	if err != nil {
+		return nil, err
+	}
+	question.Root = root.ID
+	found, err := a.findCauses(ctx, question)
+	if err != nil {
+		return nil, fmt.Errorf("root cause of %s: %w", root.Name, err)
+	}
+	suspects, ids := found.Suspects[:min(first, len(found.Suspects))], []graph.ID{root.ID}
+	for _, s := range suspects {
+		ids = append(append(ids, s.Node), s.Path...)
+		for _, c := range s.Consequences[:min(maxConsequences, len(s.Consequences))] {
+			ids = append(ids, c.Node)
+		}
+	}
+	err = a.load(ctx, ids, []string{"root"}, []string{"suspects", "path"}, []string{"suspects", "cause", "node"}, []string{"suspects", "consequences", "node"})
+	if err != nil {
+		return nil, fmt.Errorf("root cause of %s: %w", root.Name, err)
+	}
+	r := &RootCause{Root: a.nodes.typed(root.ID), SuspectCount: len(found.Suspects), Examined: found.Examined}
+	for _, s := range suspects {
+		suspect := &RootCauseSuspect{
+			Cause: a.finding(&s.Problem), Score: s.Score, Why: s.Why, Path: a.nodes.allTyped(s.Path), Hops: cause.Hops(s.Path),
+			ConsequenceCount: len(s.Consequences),
+		}
+		for _, c := range s.Consequences[:min(maxConsequences, len(s.Consequences))] {
+			suspect.Consequences = append(suspect.Consequences, a.finding(&c.Problem))
+		}
+		r.Suspects = append(r.Suspects, suspect)
+	}
+	r.Complete, r.Truncated, r.Gaps = a.completeness(found.Cut, found.Gaps)
+	return r, nil
+}
+
+func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answer, error) {
+	ctx, cancel := a.readContext(ctx)
+	defer cancel()
+	declared, err := a.declaredDeadlines(ctx, a.view)
+	if err != nil {
+		return cause.Answer{}, err
+	}
+	return cause.Find(ctx, cause.Sources{View: a.view.View, Reader: a.options.Reader, Runs: a.options.Runs, Declared: declared}, q)
+}
