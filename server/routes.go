@@ -140,6 +140,8 @@ var fieldRights = map[string]access.Right{
 	"Query.lineage":               access.Read,
 	"Query.overview":              access.Read,
 	"Query.sqlChain":              access.Read,
+	"Query.impact":                access.Read,
+	"Query.backfill":              access.Read,
 	"Query.analyzeSql":            access.Read,
 	"Query.paths":                 access.Read,
 	"Query.serviceMap":            access.Read,

@@ -211,19 +211,17 @@ func isStoredAs(name, stored string) bool {
 	return strings.HasSuffix(stored, "."+name) || strings.Contains(name, ".") && strings.HasSuffix(stored, "_"+name)
 }
 
-// A downstreamAnswer is what is downstream of a node.
+// A downstreamAnswer is what the data of a node flow into.
 type downstreamAnswer struct {
-	Root  struct{ ID string }
-	Nodes []struct {
-		Node struct {
-			Typename                    string `json:"__typename"`
-			ID, Region, Namespace, Name string
-			Kind, Path                  string
-			Owners                      []string
-			DataStore                   struct{ Kind string }
-		}
+	Root struct {
+		ID        string
+		DataStore struct{ ID string }
 	}
-	Edges     []struct{ From, To string }
+	Affected []struct {
+		Node           struct{ ID, Region, Namespace, Name, Kind string }
+		Columns        []struct{ Path string }
+		Inputs, Owners []string
+	}
 	Truncated *struct{ Reason string }
 	Gaps      []struct{ Region, Reason string }
 }
@@ -239,30 +237,20 @@ func (a *downstreamAnswer) gaps(q question) (list []string) {
 	return list
 }
 
-// downstream returns the lineage of several nodes. It includes what filters of the catalog hide, which breaks all the same.
+// downstream returns the impact of several nodes. It asks where their data flow, even for those that are removed: the server has
+// the old SQL of the repository, so what breaks according to that may be mended by the same change.
 func (g *serverGraph) downstream(ctx context.Context, questions []question, ids map[question]string) ([]*downstreamAnswer, error) {
-	list, err := g.filteredDownstream(ctx, questions, ids, "{showUnimportant: true}")
-	if err != nil && strings.Contains(err.Error(), "showUnimportant") { // the server is older, and hides nothing
-		return g.filteredDownstream(ctx, questions, ids, "{}")
-	}
-	return list, err
-}
-
-func (g *serverGraph) filteredDownstream(ctx context.Context, questions []question, ids map[question]string,
-	filter string) ([]*downstreamAnswer, error) {
 	var b aliased
 	for i, q := range questions {
-		granularity := "COLUMN"
-		if q.column == "" {
-			granularity = "DATASTORE"
-		}
-		b.add(i, `lineage(of: $%s, filter: `+filter+`, direction: DOWNSTREAM, granularity: `+granularity+fmt.Sprintf(`, depth: 50, limit: %d) {
-			root { id } edges { from to } truncated { reason } gaps { region reason }
-			nodes { node { __typename id region namespace name owners ... on DataStore { kind } ... on Column { path dataStore { kind } } } } }`, maxDownstream),
+		b.add(i, "impact(of: $%s, "+fmt.Sprintf(`limit: %d) {
+			root { id ... on Column { dataStore { id } } } truncated { reason } gaps { region reason }
+			affected { node { id region namespace name ... on DataStore { kind } } columns { path } inputs owners } }`, maxDownstream),
 			"NodeRef!", map[string]any{"id": ids[q]})
 	}
 	answer := make(map[string]*downstreamAnswer)
-	if err := b.send(ctx, g.client, &answer); err != nil {
+	if err := b.send(ctx, g.client, &answer); err != nil && strings.Contains(err.Error(), `field "impact"`) {
+		return nil, fmt.Errorf("the server is older than this command; upgrade it, or use the command of its version: %w", err)
+	} else if err != nil {
 		return nil, err
 	}
 	list := make([]*downstreamAnswer, len(questions))
@@ -280,19 +268,18 @@ func (g *serverGraph) outside(a *downstreamAnswer, c *impact.Change, r *impact.R
 		affected[strings.ToLower(t.Table)] = true
 	}
 	own := make(map[string]string) // tables of the repository by the ID of their node
-	for _, n := range a.Nodes {
-		if n.Node.Namespace == g.namespace {
-			if table, ok := r.Defines(n.Node.Name); ok {
-				own[n.Node.ID] = strings.ToLower(table)
-			}
+	next := make(map[string][]string)
+	for _, n := range a.Affected {
+		if table, ok := r.Defines(n.Node.Name); ok && n.Node.Namespace == g.namespace {
+			own[n.Node.ID] = strings.ToLower(table)
+		}
+		for _, from := range n.Inputs {
+			next[from] = append(next[from], n.Node.ID)
 		}
 	}
-	next := make(map[string][]string)
-	for _, e := range a.Edges {
-		next[e.From] = append(next[e.From], e.To)
-	}
-	reached := map[string]bool{a.Root.ID: true}
-	for queue := []string{a.Root.ID}; len(queue) > 0; queue = queue[1:] {
+	root := cmp.Or(a.Root.DataStore.ID, a.Root.ID)
+	reached := map[string]bool{root: true}
+	for queue := []string{root}; len(queue) > 0; queue = queue[1:] {
 		for _, to := range next[queue[0]] {
 			if table, ok := own[to]; reached[to] || ok && !affected[table] {
 				continue
@@ -301,14 +288,18 @@ func (g *serverGraph) outside(a *downstreamAnswer, c *impact.Change, r *impact.R
 			queue = append(queue, to)
 		}
 	}
-	for _, n := range a.Nodes {
-		if _, ok := own[n.Node.ID]; ok || !reached[n.Node.ID] || n.Node.ID == a.Root.ID {
+	for _, n := range a.Affected {
+		if _, ok := own[n.Node.ID]; ok || !reached[n.Node.ID] {
 			continue
 		}
-		list = append(list, impact.Outside{
-			Kind: cmp.Or(n.Node.Kind, n.Node.DataStore.Kind), Namespace: n.Node.Namespace, Name: n.Node.Name, Column: n.Node.Path,
-			Region: n.Node.Region, Owners: n.Node.Owners,
-		})
+		o := impact.Outside{Kind: n.Node.Kind, Namespace: n.Node.Namespace, Name: n.Node.Name, Region: n.Node.Region, Owners: n.Owners}
+		for _, column := range n.Columns {
+			o.Column = column.Path
+			list = append(list, o)
+		}
+		if len(n.Columns) == 0 {
+			list = append(list, o)
+		}
 	}
 	return list
 }

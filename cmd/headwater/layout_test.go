@@ -84,6 +84,11 @@ var layout = map[string][]string{
 	"analysis/deadline": {"analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
+	// What a change affects, and what must run again.
+	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
+	"analysis/affected": {"analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+
 	// A region.
 	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log"},
 	"region/lifetime":     {"graph", "graph/plan", "graph/view"},
@@ -117,7 +122,7 @@ var layout = map[string][]string{
 	"gateway/export":     {"gateway/feed", "graph"},
 	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/view", "region/bus", "region/cdc"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
+	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 

@@ -39,6 +39,8 @@ func commands(out, log io.Writer) []command {
 		{"why", "NAMESPACE NAME[#COLUMN]", "why something is late or wrong: the suspects upstream, with their evidence", whyCommand(plain)},
 		{"runs", "NAMESPACE NAME", "the runs of a task or the writes of a table, its tests, and when it is due", runsCommand(plain)},
 		{"deadlines", "[NAME] | set NAME NAMESPACE NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
+		{"affected", "NAMESPACE NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
+		{"backfill", "NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},

@@ -3,6 +3,7 @@ package api
 import (
 	"math"
 
+	"headwater/analysis/affected"
 	"headwater/graph"
 	"headwater/ingest/usage"
 )
@@ -31,6 +32,14 @@ func setComplexity(c *ComplexityRoot) {
 		return call(multiply(child, limit))
 	}
 	c.Query.SQLChain = func(child int, _ NodeRef, _ int, _ []graph.Kinds, limit int) int {
+		return call(multiply(child, limit))
+	}
+	c.Query.Impact = func(child int, _ NodeRef, _ affected.Change, _ *string, _ []graph.Kinds, _ []*RowCondition, _ *string,
+		limit int) int {
+		return call(multiply(child, limit))
+	}
+	c.Query.Backfill = func(child int, _ []*NodeRef, _, _, _ *string, _, _ []*NodeRef, _ *BackfillFilter, _ []graph.Kinds,
+		limit int) int {
 		return call(multiply(child, limit))
 	}
 	c.Query.Paths = func(child int, _, _ NodeRef, _ graph.Granularity, _ []graph.Kinds, _ *string,

@@ -16,6 +16,7 @@ import (
 	gqlparser "github.com/vektah/gqlparser/v2"
 	"github.com/vektah/gqlparser/v2/ast"
 
+	"headwater/analysis/affected"
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -40,6 +41,34 @@ type DirectiveRoot struct {
 }
 
 type ComplexityRoot struct {
+	Affected struct {
+		Cause    func(childComplexity int) int
+		Columns  func(childComplexity int) int
+		Distance func(childComplexity int) int
+		Doubt    func(childComplexity int) int
+		Effect   func(childComplexity int) int
+		Inputs   func(childComplexity int) int
+		Node     func(childComplexity int) int
+		Owners   func(childComplexity int) int
+		Path     func(childComplexity int) int
+		Priority func(childComplexity int) int
+		Process  func(childComplexity int) int
+		Reason   func(childComplexity int) int
+		Usage    func(childComplexity int) int
+	}
+
+	AffectedOwner struct {
+		Breaks  func(childComplexity int) int
+		Changes func(childComplexity int) int
+		Nodes   func(childComplexity int) int
+		Owner   func(childComplexity int) int
+	}
+
+	AffectedUsage struct {
+		Reads func(childComplexity int) int
+		Users func(childComplexity int) int
+	}
+
 	AliasConflict struct {
 		Name    func(childComplexity int) int
 		Targets func(childComplexity int) int
@@ -75,6 +104,27 @@ type ComplexityRoot struct {
 		Version func(childComplexity int) int
 		What    func(childComplexity int) int
 		Who     func(childComplexity int) int
+	}
+
+	Backfill struct {
+		Complete  func(childComplexity int) int
+		Gaps      func(childComplexity int) int
+		Skipped   func(childComplexity int) int
+		Steps     func(childComplexity int) int
+		Truncated func(childComplexity int) int
+	}
+
+	BackfillStep struct {
+		Doubt         func(childComplexity int) int
+		Outputs       func(childComplexity int) int
+		Partitions    func(childComplexity int) int
+		Path          func(childComplexity int) int
+		Reason        func(childComplexity int) int
+		Runs          func(childComplexity int) int
+		Sequential    func(childComplexity int) int
+		Task          func(childComplexity int) int
+		UnknownWindow func(childComplexity int) int
+		Wave          func(childComplexity int) int
 	}
 
 	Catalog struct {
@@ -240,6 +290,11 @@ type ComplexityRoot struct {
 		UpdatedAt    func(childComplexity int) int
 	}
 
+	DayRange struct {
+		From func(childComplexity int) int
+		To   func(childComplexity int) int
+	}
+
 	DayUsage struct {
 		Day   func(childComplexity int) int
 		Reads func(childComplexity int) int
@@ -298,6 +353,12 @@ type ComplexityRoot struct {
 		Basis func(childComplexity int) int
 		Time  func(childComplexity int) int
 		Why   func(childComplexity int) int
+	}
+
+	ExcludedFlow struct {
+		From   func(childComplexity int) int
+		Reason func(childComplexity int) int
+		To     func(childComplexity int) int
 	}
 
 	Finding struct {
@@ -388,6 +449,16 @@ type ComplexityRoot struct {
 		Filtered    func(childComplexity int) int
 		Temporary   func(childComplexity int) int
 		Unimportant func(childComplexity int) int
+	}
+
+	Impact struct {
+		Affected  func(childComplexity int) int
+		Complete  func(childComplexity int) int
+		Excluded  func(childComplexity int) int
+		Gaps      func(childComplexity int) int
+		Owners    func(childComplexity int) int
+		Root      func(childComplexity int) int
+		Truncated func(childComplexity int) int
 	}
 
 	Lineage struct {
@@ -610,9 +681,11 @@ type ComplexityRoot struct {
 	Query struct {
 		AliasConflicts        func(childComplexity int, first *int, after *string) int
 		AnalyzeSQL            func(childComplexity int, sql string, dialect string, namespace *string, catalog *string, database *string) int
+		Backfill              func(childComplexity int, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int) int
 		Catalog               func(childComplexity int) int
 		Deadlines             func(childComplexity int, name *string, through *NodeRef, at *string, first int, limit int) int
 		Health                func(childComplexity int, of []string, at *string) int
+		Impact                func(childComplexity int, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds, scope []*RowCondition, asOf *string, limit int) int
 		Lineage               func(childComplexity int, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) int
 		LineageCheck          func(childComplexity int, days int) int
 		MaterializedViewUsage func(childComplexity int, days int) int
@@ -1007,6 +1080,123 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 	_ = ec
 	switch typeName + "." + field {
 
+	case "Affected.cause":
+		if e.ComplexityRoot.Affected.Cause == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Cause(childComplexity), true
+	case "Affected.columns":
+		if e.ComplexityRoot.Affected.Columns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Columns(childComplexity), true
+	case "Affected.distance":
+		if e.ComplexityRoot.Affected.Distance == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Distance(childComplexity), true
+	case "Affected.doubt":
+		if e.ComplexityRoot.Affected.Doubt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Doubt(childComplexity), true
+	case "Affected.effect":
+		if e.ComplexityRoot.Affected.Effect == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Effect(childComplexity), true
+	case "Affected.inputs":
+		if e.ComplexityRoot.Affected.Inputs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Inputs(childComplexity), true
+	case "Affected.node":
+		if e.ComplexityRoot.Affected.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Node(childComplexity), true
+	case "Affected.owners":
+		if e.ComplexityRoot.Affected.Owners == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Owners(childComplexity), true
+	case "Affected.path":
+		if e.ComplexityRoot.Affected.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Path(childComplexity), true
+	case "Affected.priority":
+		if e.ComplexityRoot.Affected.Priority == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Priority(childComplexity), true
+	case "Affected.process":
+		if e.ComplexityRoot.Affected.Process == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Process(childComplexity), true
+	case "Affected.reason":
+		if e.ComplexityRoot.Affected.Reason == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Reason(childComplexity), true
+	case "Affected.usage":
+		if e.ComplexityRoot.Affected.Usage == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Affected.Usage(childComplexity), true
+
+	case "AffectedOwner.breaks":
+		if e.ComplexityRoot.AffectedOwner.Breaks == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedOwner.Breaks(childComplexity), true
+	case "AffectedOwner.changes":
+		if e.ComplexityRoot.AffectedOwner.Changes == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedOwner.Changes(childComplexity), true
+	case "AffectedOwner.nodes":
+		if e.ComplexityRoot.AffectedOwner.Nodes == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedOwner.Nodes(childComplexity), true
+	case "AffectedOwner.owner":
+		if e.ComplexityRoot.AffectedOwner.Owner == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedOwner.Owner(childComplexity), true
+
+	case "AffectedUsage.reads":
+		if e.ComplexityRoot.AffectedUsage.Reads == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedUsage.Reads(childComplexity), true
+	case "AffectedUsage.users":
+		if e.ComplexityRoot.AffectedUsage.Users == nil {
+			break
+		}
+
+		return e.ComplexityRoot.AffectedUsage.Users(childComplexity), true
+
 	case "AliasConflict.name":
 		if e.ComplexityRoot.AliasConflict.Name == nil {
 			break
@@ -1126,6 +1316,98 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.AuditEntry.Who(childComplexity), true
+
+	case "Backfill.complete":
+		if e.ComplexityRoot.Backfill.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Backfill.Complete(childComplexity), true
+	case "Backfill.gaps":
+		if e.ComplexityRoot.Backfill.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Backfill.Gaps(childComplexity), true
+	case "Backfill.skipped":
+		if e.ComplexityRoot.Backfill.Skipped == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Backfill.Skipped(childComplexity), true
+	case "Backfill.steps":
+		if e.ComplexityRoot.Backfill.Steps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Backfill.Steps(childComplexity), true
+	case "Backfill.truncated":
+		if e.ComplexityRoot.Backfill.Truncated == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Backfill.Truncated(childComplexity), true
+
+	case "BackfillStep.doubt":
+		if e.ComplexityRoot.BackfillStep.Doubt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Doubt(childComplexity), true
+	case "BackfillStep.outputs":
+		if e.ComplexityRoot.BackfillStep.Outputs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Outputs(childComplexity), true
+	case "BackfillStep.partitions":
+		if e.ComplexityRoot.BackfillStep.Partitions == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Partitions(childComplexity), true
+	case "BackfillStep.path":
+		if e.ComplexityRoot.BackfillStep.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Path(childComplexity), true
+	case "BackfillStep.reason":
+		if e.ComplexityRoot.BackfillStep.Reason == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Reason(childComplexity), true
+	case "BackfillStep.runs":
+		if e.ComplexityRoot.BackfillStep.Runs == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Runs(childComplexity), true
+	case "BackfillStep.sequential":
+		if e.ComplexityRoot.BackfillStep.Sequential == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Sequential(childComplexity), true
+	case "BackfillStep.task":
+		if e.ComplexityRoot.BackfillStep.Task == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Task(childComplexity), true
+	case "BackfillStep.unknownWindow":
+		if e.ComplexityRoot.BackfillStep.UnknownWindow == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.UnknownWindow(childComplexity), true
+	case "BackfillStep.wave":
+		if e.ComplexityRoot.BackfillStep.Wave == nil {
+			break
+		}
+
+		return e.ComplexityRoot.BackfillStep.Wave(childComplexity), true
 
 	case "Catalog.ageSeconds":
 		if e.ComplexityRoot.Catalog.AgeSeconds == nil {
@@ -1834,6 +2116,19 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.DataStore.UpdatedAt(childComplexity), true
 
+	case "DayRange.from":
+		if e.ComplexityRoot.DayRange.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DayRange.From(childComplexity), true
+	case "DayRange.to":
+		if e.ComplexityRoot.DayRange.To == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DayRange.To(childComplexity), true
+
 	case "DayUsage.day":
 		if e.ComplexityRoot.DayUsage.Day == nil {
 			break
@@ -2091,6 +2386,25 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Due.Why(childComplexity), true
+
+	case "ExcludedFlow.from":
+		if e.ComplexityRoot.ExcludedFlow.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ExcludedFlow.From(childComplexity), true
+	case "ExcludedFlow.reason":
+		if e.ComplexityRoot.ExcludedFlow.Reason == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ExcludedFlow.Reason(childComplexity), true
+	case "ExcludedFlow.to":
+		if e.ComplexityRoot.ExcludedFlow.To == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ExcludedFlow.To(childComplexity), true
 
 	case "Finding.evidence":
 		if e.ComplexityRoot.Finding.Evidence == nil {
@@ -2398,6 +2712,49 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Hidden.Unimportant(childComplexity), true
+
+	case "Impact.affected":
+		if e.ComplexityRoot.Impact.Affected == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Affected(childComplexity), true
+	case "Impact.complete":
+		if e.ComplexityRoot.Impact.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Complete(childComplexity), true
+	case "Impact.excluded":
+		if e.ComplexityRoot.Impact.Excluded == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Excluded(childComplexity), true
+	case "Impact.gaps":
+		if e.ComplexityRoot.Impact.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Gaps(childComplexity), true
+	case "Impact.owners":
+		if e.ComplexityRoot.Impact.Owners == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Owners(childComplexity), true
+	case "Impact.root":
+		if e.ComplexityRoot.Impact.Root == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Root(childComplexity), true
+	case "Impact.truncated":
+		if e.ComplexityRoot.Impact.Truncated == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Impact.Truncated(childComplexity), true
 
 	case "Lineage.changed":
 		if e.ComplexityRoot.Lineage.Changed == nil {
@@ -3435,6 +3792,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.AnalyzeSQL(childComplexity, args["sql"].(string), args["dialect"].(string), args["namespace"].(*string), args["catalog"].(*string), args["database"].(*string)), true
+	case "Query.backfill":
+		if e.ComplexityRoot.Query.Backfill == nil {
+			break
+		}
+
+		args, err := ec.field_Query_backfill_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Backfill(childComplexity, args["of"].([]*NodeRef), args["from"].(*string), args["to"].(*string), args["partitionColumn"].(*string), args["first"].([]*NodeRef), args["last"].([]*NodeRef), args["filter"].(*BackfillFilter), args["dependencies"].([]graph.Kinds), args["limit"].(int)), true
 	case "Query.catalog":
 		if e.ComplexityRoot.Query.Catalog == nil {
 			break
@@ -3463,6 +3831,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Health(childComplexity, args["of"].([]string), args["at"].(*string)), true
+	case "Query.impact":
+		if e.ComplexityRoot.Query.Impact == nil {
+			break
+		}
+
+		args, err := ec.field_Query_impact_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Impact(childComplexity, args["of"].(NodeRef), args["change"].(affected.Change), args["to"].(*string), args["dependencies"].([]graph.Kinds), args["scope"].([]*RowCondition), args["asOf"].(*string), args["limit"].(int)), true
 
 	case "Query.lineage":
 		if e.ComplexityRoot.Query.Lineage == nil {
@@ -4866,11 +5245,13 @@ func (e *executableSchema) Exec(ctx context.Context) graphql.ResponseHandler {
 	ec := newExecutionContext(opCtx, e, make(chan graphql.DeferredResult))
 	inputUnmarshalers := func() *graphql.InputUnmarshalerIndex {
 		return graphql.NewInputUnmarshalerIndex(
+			graphql.NewInputUnmarshaler("BackfillFilter", ec.unmarshalInputBackfillFilter),
 			graphql.NewInputUnmarshaler("DeclarationInput", ec.unmarshalInputDeclarationInput),
 			graphql.NewInputUnmarshaler("LineageFilter", ec.unmarshalInputLineageFilter),
 			graphql.NewInputUnmarshaler("NodePattern", ec.unmarshalInputNodePattern),
 			graphql.NewInputUnmarshaler("NodeRef", ec.unmarshalInputNodeRef),
 			graphql.NewInputUnmarshaler("RegionalName", ec.unmarshalInputRegionalName),
+			graphql.NewInputUnmarshaler("RowCondition", ec.unmarshalInputRowCondition),
 		)
 	}
 	first := true
@@ -5661,6 +6042,196 @@ type Traffic {
   p50: Float!
   "The latency in milliseconds that 99% of the calls do not exceed."
   p99: Float!
+}
+
+"What is done to a node."
+enum ImpactChange {
+  "The values of a column or the rows of a data store change. For a process: all that it writes."
+  DATA
+  "A column is dropped, or a data store or a process is retired."
+  DROP
+  "A column or a data store is renamed."
+  RENAME
+  "A column gets another type."
+  RETYPE
+}
+
+"What a change does to a node."
+enum ImpactEffect {
+  "Its task still runs, but its data or its columns differ."
+  CHANGES
+  "Its task fails, or it cannot be read."
+  BREAKS
+}
+
+"Why a node is affected."
+enum ImpactCause {
+  "Its task names a column that is gone, if only in a filter."
+  NAMES_COLUMN
+  "A star gives its task other columns than an INSERT or a set operation needs."
+  COLUMN_COUNT
+  "Its task does with a column what the new type does not allow."
+  WRONG_TYPE
+  "It reads a data store that is retired or renamed."
+  INPUT_GONE
+  "It reads something that breaks and has no rows of its own, such as a view or a model that is rebuilt."
+  INPUT_BREAKS
+  "It takes over the change of a column: the column disappears, or has the new name or type."
+  SCHEMA
+  "It, or something upstream, is no longer written."
+  STALE
+  "Some of its columns are computed from changed data."
+  VALUES
+  "Changed data decide which rows it has."
+  ROWS
+}
+
+"A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range."
+input RowCondition {
+  "A column of the data store that changes."
+  column: String!
+  "The values that the column can have."
+  values: [String!]
+  "Its lowest value: a number, or a day such as 2026-03-01."
+  from: String
+  "Its highest value."
+  to: String
+}
+
+"What a change breaks, and what it merely changes."
+type Impact {
+  "The node that changes."
+  root: Node!
+  "What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide."
+  affected: [Affected!]!
+  "The same by owner: those for whom the most breaks first, and what has no owner last."
+  owners: [AffectedOwner!]!
+  "The flows that the scope leaves out."
+  excluded: [ExcludedFlow!]!
+  "Whether no limit was reached and all regions responded."
+  complete: Boolean!
+  "Why the answer was cut, or null. It cannot be continued."
+  truncated: Truncation
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A node that a change affects."
+type Affected {
+  "A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes."
+  node: Node!
+  "Whether it breaks."
+  effect: ImpactEffect!
+  "Why it is affected."
+  cause: ImpactCause!
+  "The cause in words, with the line of the SQL if one is to blame."
+  reason: String!
+  "Why the effect is not certain, or null if it is."
+  doubt: String
+  "The task through which the change arrives, if one is known."
+  process: Process
+  "The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change."
+  columns: [Column!]!
+  "The data stores by which the change arrives, from that of the root, or from the root if it is a process, to this node."
+  path: [ID!]!
+  "The number of hops of the path."
+  distance: Int!
+  "All nodes from which the change flows directly into this one."
+  inputs: [ID!]!
+  "The owners of the node, or else those of its task."
+  owners: [String!]!
+  "The highest priority of the core nodes that it is or feeds within the answer: P0, P1 … It is null if there is none."
+  priority: String
+  "Its reads in the last 30 days. It is null if no query log covers it, and for all but the first 200 nodes."
+  usage: AffectedUsage
+}
+
+"How often an affected data store is read."
+type AffectedUsage {
+  "The number of queries."
+  reads: Int!
+  "The number of different users."
+  users: Int!
+}
+
+"The affected nodes of one owner. A node with several owners counts for each."
+type AffectedOwner {
+  "The owner, or null for the nodes that have none."
+  owner: String
+  "The number of nodes that break."
+  breaks: Int!
+  "The number of nodes that merely change."
+  changes: Int!
+  "The nodes, in the order of ` + "`" + `affected` + "`" + `."
+  nodes: [ID!]!
+}
+
+"A flow that no changed row passes."
+type ExcludedFlow {
+  "The data store whose rows change."
+  from: Node!
+  "The data store that reads none of them. It can be affected by another flow."
+  to: Node!
+  "The argument: the predicate, and the condition that contradicts it."
+  reason: String!
+}
+
+"Selects the tasks of a backfill. A task must match each list that is given."
+input BackfillFilter {
+  "The task has one of these owners."
+  owners: [String!]
+  "It is in one of these namespaces."
+  namespaces: [String!]
+  "It is of one of these kinds."
+  kinds: [String!]
+  "It has none of these tags, each a name or name=value."
+  withoutTags: [String!]
+}
+
+"The tasks that must run again after data have been corrected."
+type Backfill {
+  "The tasks, by wave."
+  steps: [BackfillStep!]!
+  "The tasks that ` + "`" + `first` + "`" + `, ` + "`" + `last` + "`" + ` and ` + "`" + `filter` + "`" + ` leave out."
+  skipped: [BackfillStep!]!
+  "Whether no limit was reached and all regions responded."
+  complete: Boolean!
+  "Why the plan was cut, or null. It cannot be continued."
+  truncated: Truncation
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A task that must run again."
+type BackfillStep {
+  "A process, or a data store of which no process is known to write it."
+  task: Node!
+  "From 1. The tasks of a wave can run at the same time, after all earlier waves. It is 0 if the task is skipped."
+  wave: Int!
+  "The dates to run the task for. It is null if the task has no date, and one run does it all."
+  runs: DayRange
+  "Whether a run reads what an earlier one wrote, so that they must follow each other."
+  sequential: Boolean!
+  "The data stores of the task that change."
+  outputs: [Node!]!
+  "Their days that change."
+  partitions: DayRange!
+  "The data stores from a changed one to an output."
+  path: [ID!]!
+  "Why it must run for these dates, or why it is skipped."
+  reason: String!
+  "Whether the dates are a precaution, because the window of this task or of one upstream is not known."
+  unknownWindow: Boolean!
+  "Why the step is not certain, or null if it is."
+  doubt: String
+}
+
+"A range of days. Both ends are included."
+type DayRange {
+  "The first day, such as 2026-03-01, or null for the earliest there is."
+  from: String
+  "The last day, or null for the latest there is."
+  to: String
 }
 
 "The SQL that produces a column, from its sources on: one step per task, reduced to what the column needs."
@@ -6525,6 +7096,44 @@ type Query {
     "The maximum number of columns to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
     limit: Int! = 200
   ): SqlChain!
+  "Returns what a change of a column, a data store or a task breaks, and what it merely changes."
+  impact(
+    "The node that changes."
+    of: NodeRef!
+    "What is done to it."
+    change: ImpactChange! = DATA
+    "The new name or type of a column. Without a type, nothing is found to break by RETYPE."
+    to: String
+    "The kinds of dependency along which changed data are followed. Default: all. What breaks does so whatever they are."
+    dependencies: [DependencyKind!]
+    "For DATA: which rows change. Flows whose predicates contradict one of the conditions are left out. At most 20."
+    scope: [RowCondition!]
+    "See ` + "`" + `lineage` + "`" + `."
+    asOf: DateTime
+    "The maximum number of affected nodes, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 1000
+  ): Impact!
+  "Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves."
+  backfill(
+    "The columns and data stores that were corrected, and the tasks that have changed. At most 100."
+    of: [NodeRef!]!
+    "The first day that has changed, such as 2026-03-01. Default: the earliest."
+    from: String
+    "The last day that has changed. Default: the latest."
+    to: String
+    "The column that has the day in the changed data stores. Default: dt, ds, pt, p_date, partition_date, event_date, date or day."
+    partitionColumn: String
+    "Only the tasks from these tasks and data stores on. A data store includes the task that writes it. At most 100."
+    first: [NodeRef!]
+    "Only the tasks up to these. At most 100."
+    last: [NodeRef!]
+    "Only the tasks that match."
+    filter: BackfillFilter
+    "The kinds of dependency to follow. Default: all."
+    dependencies: [DependencyKind!]
+    "The maximum number of data stores to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 1000
+  ): Backfill!
   """
   Analyses a SQL script: which tables and columns each statement reads and writes, how every output column is computed,
   and which operators the data passes. The schemas of tables are taken from the graph. The script is not stored.
@@ -7540,6 +8149,62 @@ var parsedSchema = gqlparser.MustLoadSchema(sources...)
 // Each function is generated once per unique object type, deduplicating the
 // switch statements that were previously inlined in every fieldContext_* function.
 
+func (ec *executionContext) childFields_Affected(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "node":
+		return ec.fieldContext_Affected_node(ctx, field)
+	case "effect":
+		return ec.fieldContext_Affected_effect(ctx, field)
+	case "cause":
+		return ec.fieldContext_Affected_cause(ctx, field)
+	case "reason":
+		return ec.fieldContext_Affected_reason(ctx, field)
+	case "doubt":
+		return ec.fieldContext_Affected_doubt(ctx, field)
+	case "process":
+		return ec.fieldContext_Affected_process(ctx, field)
+	case "columns":
+		return ec.fieldContext_Affected_columns(ctx, field)
+	case "path":
+		return ec.fieldContext_Affected_path(ctx, field)
+	case "distance":
+		return ec.fieldContext_Affected_distance(ctx, field)
+	case "inputs":
+		return ec.fieldContext_Affected_inputs(ctx, field)
+	case "owners":
+		return ec.fieldContext_Affected_owners(ctx, field)
+	case "priority":
+		return ec.fieldContext_Affected_priority(ctx, field)
+	case "usage":
+		return ec.fieldContext_Affected_usage(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Affected", field.Name)
+}
+
+func (ec *executionContext) childFields_AffectedOwner(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "owner":
+		return ec.fieldContext_AffectedOwner_owner(ctx, field)
+	case "breaks":
+		return ec.fieldContext_AffectedOwner_breaks(ctx, field)
+	case "changes":
+		return ec.fieldContext_AffectedOwner_changes(ctx, field)
+	case "nodes":
+		return ec.fieldContext_AffectedOwner_nodes(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type AffectedOwner", field.Name)
+}
+
+func (ec *executionContext) childFields_AffectedUsage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "reads":
+		return ec.fieldContext_AffectedUsage_reads(ctx, field)
+	case "users":
+		return ec.fieldContext_AffectedUsage_users(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type AffectedUsage", field.Name)
+}
+
 func (ec *executionContext) childFields_AliasConflict(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "name":
@@ -7612,6 +8277,48 @@ func (ec *executionContext) childFields_AuditEntry(ctx context.Context, field gr
 		return ec.fieldContext_AuditEntry_after(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type AuditEntry", field.Name)
+}
+
+func (ec *executionContext) childFields_Backfill(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "steps":
+		return ec.fieldContext_Backfill_steps(ctx, field)
+	case "skipped":
+		return ec.fieldContext_Backfill_skipped(ctx, field)
+	case "complete":
+		return ec.fieldContext_Backfill_complete(ctx, field)
+	case "truncated":
+		return ec.fieldContext_Backfill_truncated(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Backfill_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Backfill", field.Name)
+}
+
+func (ec *executionContext) childFields_BackfillStep(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "task":
+		return ec.fieldContext_BackfillStep_task(ctx, field)
+	case "wave":
+		return ec.fieldContext_BackfillStep_wave(ctx, field)
+	case "runs":
+		return ec.fieldContext_BackfillStep_runs(ctx, field)
+	case "sequential":
+		return ec.fieldContext_BackfillStep_sequential(ctx, field)
+	case "outputs":
+		return ec.fieldContext_BackfillStep_outputs(ctx, field)
+	case "partitions":
+		return ec.fieldContext_BackfillStep_partitions(ctx, field)
+	case "path":
+		return ec.fieldContext_BackfillStep_path(ctx, field)
+	case "reason":
+		return ec.fieldContext_BackfillStep_reason(ctx, field)
+	case "unknownWindow":
+		return ec.fieldContext_BackfillStep_unknownWindow(ctx, field)
+	case "doubt":
+		return ec.fieldContext_BackfillStep_doubt(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type BackfillStep", field.Name)
 }
 
 func (ec *executionContext) childFields_Catalog(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -7940,6 +8647,16 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 	return nil, fmt.Errorf("no field named %q was found under type DataStore", field.Name)
 }
 
+func (ec *executionContext) childFields_DayRange(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_DayRange_from(ctx, field)
+	case "to":
+		return ec.fieldContext_DayRange_to(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type DayRange", field.Name)
+}
+
 func (ec *executionContext) childFields_DayUsage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "day":
@@ -8058,6 +8775,18 @@ func (ec *executionContext) childFields_Due(ctx context.Context, field graphql.C
 		return ec.fieldContext_Due_why(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Due", field.Name)
+}
+
+func (ec *executionContext) childFields_ExcludedFlow(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_ExcludedFlow_from(ctx, field)
+	case "to":
+		return ec.fieldContext_ExcludedFlow_to(ctx, field)
+	case "reason":
+		return ec.fieldContext_ExcludedFlow_reason(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ExcludedFlow", field.Name)
 }
 
 func (ec *executionContext) childFields_Finding(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -8238,6 +8967,26 @@ func (ec *executionContext) childFields_Hidden(ctx context.Context, field graphq
 		return ec.fieldContext_Hidden_filtered(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Hidden", field.Name)
+}
+
+func (ec *executionContext) childFields_Impact(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "root":
+		return ec.fieldContext_Impact_root(ctx, field)
+	case "affected":
+		return ec.fieldContext_Impact_affected(ctx, field)
+	case "owners":
+		return ec.fieldContext_Impact_owners(ctx, field)
+	case "excluded":
+		return ec.fieldContext_Impact_excluded(ctx, field)
+	case "complete":
+		return ec.fieldContext_Impact_complete(ctx, field)
+	case "truncated":
+		return ec.fieldContext_Impact_truncated(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Impact_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Impact", field.Name)
 }
 
 func (ec *executionContext) childFields_Lineage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -10394,6 +11143,84 @@ func (ec *executionContext) field_Query_analyzeSql_args(ctx context.Context, raw
 	return args, nil
 }
 
+func (ec *executionContext) field_Query_backfill_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) ([]*NodeRef, error) {
+			return ec.unmarshalNNodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "from",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["from"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "to",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["to"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "partitionColumn",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["partitionColumn"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) ([]*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "last",
+		func(ctx context.Context, v any) ([]*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["last"] = arg5
+	arg6, err := graphql.ProcessArgField(ctx, rawArgs, "filter",
+		func(ctx context.Context, v any) (*BackfillFilter, error) {
+			return ec.unmarshalOBackfillFilter2ᚖheadwaterᚋgatewayᚋapiᚐBackfillFilter(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["filter"] = arg6
+	arg7, err := graphql.ProcessArgField(ctx, rawArgs, "dependencies",
+		func(ctx context.Context, v any) ([]graph.Kinds, error) {
+			return ec.unmarshalODependencyKind2ᚕheadwaterᚋgraphᚐKindsᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["dependencies"] = arg7
+	arg8, err := graphql.ProcessArgField(ctx, rawArgs, "limit",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["limit"] = arg8
+	return args, nil
+}
+
 func (ec *executionContext) field_Query_deadlines_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -10459,6 +11286,68 @@ func (ec *executionContext) field_Query_health_args(ctx context.Context, rawArgs
 		return nil, err
 	}
 	args["at"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_impact_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "change",
+		func(ctx context.Context, v any) (affected.Change, error) {
+			return ec.unmarshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["change"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "to",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["to"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "dependencies",
+		func(ctx context.Context, v any) ([]graph.Kinds, error) {
+			return ec.unmarshalODependencyKind2ᚕheadwaterᚋgraphᚐKindsᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["dependencies"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "scope",
+		func(ctx context.Context, v any) ([]*RowCondition, error) {
+			return ec.unmarshalORowCondition2ᚕᚖheadwaterᚋgatewayᚋapiᚐRowConditionᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["scope"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "asOf",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["asOf"] = arg5
+	arg6, err := graphql.ProcessArgField(ctx, rawArgs, "limit",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["limit"] = arg6
 	return args, nil
 }
 
@@ -11146,6 +12035,479 @@ func (ec *executionContext) field___Type_inputFields_args(ctx context.Context, r
 
 // region    **************************** field.gotpl *****************************
 
+func (ec *executionContext) _Affected_node(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Affected",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Affected_effect(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_effect(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Effect(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v ImpactEffect) graphql.Marshaler {
+			return ec.marshalNImpactEffect2headwaterᚋgatewayᚋapiᚐImpactEffect(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_effect(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "ImpactEffect")
+}
+
+func (ec *executionContext) _Affected_cause(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_cause(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Cause(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v ImpactCause) graphql.Marshaler {
+			return ec.marshalNImpactCause2headwaterᚋgatewayᚋapiᚐImpactCause(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_cause(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "ImpactCause")
+}
+
+func (ec *executionContext) _Affected_reason(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "String")
+}
+
+func (ec *executionContext) _Affected_doubt(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_doubt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubt(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_doubt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "String")
+}
+
+func (ec *executionContext) _Affected_process(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_process(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Process(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *process) graphql.Marshaler {
+			return ec.marshalOProcess2ᚖheadwaterᚋgatewayᚋapiᚐprocess(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_process(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Affected",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Process(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Affected_columns(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_columns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Columns(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*column) graphql.Marshaler {
+			return ec.marshalNColumn2ᚕᚖheadwaterᚋgatewayᚋapiᚐcolumnᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_columns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Affected",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Column(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Affected_path(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NodeID) graphql.Marshaler {
+			return ec.marshalNID2ᚕheadwaterᚋgatewayᚋapiᚐNodeIDᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "ID")
+}
+
+func (ec *executionContext) _Affected_distance(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_distance(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Distance(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_distance(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "Int")
+}
+
+func (ec *executionContext) _Affected_inputs(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_inputs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Inputs(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NodeID) graphql.Marshaler {
+			return ec.marshalNID2ᚕheadwaterᚋgatewayᚋapiᚐNodeIDᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_inputs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "ID")
+}
+
+func (ec *executionContext) _Affected_owners(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_owners(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owners(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_owners(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "String")
+}
+
+func (ec *executionContext) _Affected_priority(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_priority(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Priority(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_priority(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Affected", field, true, false, "String")
+}
+
+func (ec *executionContext) _Affected_usage(ctx context.Context, field graphql.CollectedField, obj *affectedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Affected_usage(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Usage(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *AffectedUsage) graphql.Marshaler {
+			return ec.marshalOAffectedUsage2ᚖheadwaterᚋgatewayᚋapiᚐAffectedUsage(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Affected_usage(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Affected",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_AffectedUsage(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _AffectedOwner_owner(ctx context.Context, field graphql.CollectedField, obj *affectedOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedOwner_owner(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owner, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedOwner_owner(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedOwner", field, false, false, "String")
+}
+
+func (ec *executionContext) _AffectedOwner_breaks(ctx context.Context, field graphql.CollectedField, obj *affectedOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedOwner_breaks(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Breaks, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedOwner_breaks(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedOwner", field, false, false, "Int")
+}
+
+func (ec *executionContext) _AffectedOwner_changes(ctx context.Context, field graphql.CollectedField, obj *affectedOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedOwner_changes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Changes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedOwner_changes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedOwner", field, false, false, "Int")
+}
+
+func (ec *executionContext) _AffectedOwner_nodes(ctx context.Context, field graphql.CollectedField, obj *affectedOwner) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedOwner_nodes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Nodes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NodeID) graphql.Marshaler {
+			return ec.marshalNID2ᚕheadwaterᚋgatewayᚋapiᚐNodeIDᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedOwner_nodes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedOwner", field, false, false, "ID")
+}
+
+func (ec *executionContext) _AffectedUsage_reads(ctx context.Context, field graphql.CollectedField, obj *AffectedUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedUsage_reads(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reads, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedUsage_reads(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedUsage", field, false, false, "Int")
+}
+
+func (ec *executionContext) _AffectedUsage_users(ctx context.Context, field graphql.CollectedField, obj *AffectedUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedUsage_users(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Users, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedUsage_users(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedUsage", field, false, false, "Int")
+}
+
 func (ec *executionContext) _AliasConflict_name(ctx context.Context, field graphql.CollectedField, obj *AliasConflict) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -11671,6 +13033,423 @@ func (ec *executionContext) _AuditEntry_after(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_AuditEntry_after(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("AuditEntry", field, false, false, "String")
+}
+
+func (ec *executionContext) _Backfill_steps(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_steps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Steps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*backfillStep) graphql.Marshaler {
+			return ec.marshalNBackfillStep2ᚕᚖheadwaterᚋgatewayᚋapiᚐbackfillStepᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_steps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Backfill",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_BackfillStep(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Backfill_skipped(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_skipped(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Skipped, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*backfillStep) graphql.Marshaler {
+			return ec.marshalNBackfillStep2ᚕᚖheadwaterᚋgatewayᚋapiᚐbackfillStepᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_skipped(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Backfill",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_BackfillStep(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Backfill_complete(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Backfill", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Backfill_truncated(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_truncated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Truncated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Truncation) graphql.Marshaler {
+			return ec.marshalOTruncation2ᚖheadwaterᚋgatewayᚋapiᚐTruncation(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_truncated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Backfill",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Truncation(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Backfill_gaps(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Backfill",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _BackfillStep_task(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_task(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Task, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_task(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "BackfillStep",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _BackfillStep_wave(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_wave(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Wave, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_wave(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "Int")
+}
+
+func (ec *executionContext) _BackfillStep_runs(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_runs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Runs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *DayRange) graphql.Marshaler {
+			return ec.marshalODayRange2ᚖheadwaterᚋgatewayᚋapiᚐDayRange(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_runs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "BackfillStep",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DayRange(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _BackfillStep_sequential(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_sequential(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Sequential, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_sequential(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _BackfillStep_outputs(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_outputs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Outputs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []node) graphql.Marshaler {
+			return ec.marshalNNode2ᚕheadwaterᚋgatewayᚋapiᚐnodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_outputs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "BackfillStep",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _BackfillStep_partitions(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_partitions(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Partitions, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *DayRange) graphql.Marshaler {
+			return ec.marshalNDayRange2ᚖheadwaterᚋgatewayᚋapiᚐDayRange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_partitions(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "BackfillStep",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DayRange(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _BackfillStep_path(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NodeID) graphql.Marshaler {
+			return ec.marshalNID2ᚕheadwaterᚋgatewayᚋapiᚐNodeIDᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "ID")
+}
+
+func (ec *executionContext) _BackfillStep_reason(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "String")
+}
+
+func (ec *executionContext) _BackfillStep_unknownWindow(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_unknownWindow(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.UnknownWindow, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_unknownWindow(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _BackfillStep_doubt(ctx context.Context, field graphql.CollectedField, obj *backfillStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_BackfillStep_doubt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_BackfillStep_doubt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("BackfillStep", field, false, false, "String")
 }
 
 func (ec *executionContext) _Catalog_version(ctx context.Context, field graphql.CollectedField, obj *catalogState) (ret graphql.Marshaler) {
@@ -14633,6 +16412,52 @@ func (ec *executionContext) fieldContext_DataStore_consumers(_ context.Context, 
 	return fc, nil
 }
 
+func (ec *executionContext) _DayRange_from(ctx context.Context, field graphql.CollectedField, obj *DayRange) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DayRange_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DayRange_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DayRange", field, false, false, "String")
+}
+
+func (ec *executionContext) _DayRange_to(ctx context.Context, field graphql.CollectedField, obj *DayRange) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DayRange_to(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.To, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DayRange_to(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DayRange", field, false, false, "String")
+}
+
 func (ec *executionContext) _DayUsage_day(ctx context.Context, field graphql.CollectedField, obj *DayUsage) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -15714,6 +17539,93 @@ func (ec *executionContext) _Due_why(ctx context.Context, field graphql.Collecte
 }
 func (ec *executionContext) fieldContext_Due_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Due", field, false, false, "String")
+}
+
+func (ec *executionContext) _ExcludedFlow_from(ctx context.Context, field graphql.CollectedField, obj *excludedFlow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ExcludedFlow_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ExcludedFlow_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ExcludedFlow",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ExcludedFlow_to(ctx context.Context, field graphql.CollectedField, obj *excludedFlow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ExcludedFlow_to(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.To, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ExcludedFlow_to(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ExcludedFlow",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ExcludedFlow_reason(ctx context.Context, field graphql.CollectedField, obj *excludedFlow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ExcludedFlow_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ExcludedFlow_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ExcludedFlow", field, false, false, "String")
 }
 
 func (ec *executionContext) _Finding_node(ctx context.Context, field graphql.CollectedField, obj *Finding) (ret graphql.Marshaler) {
@@ -16983,6 +18895,221 @@ func (ec *executionContext) _Hidden_filtered(ctx context.Context, field graphql.
 }
 func (ec *executionContext) fieldContext_Hidden_filtered(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Hidden", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Impact_root(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_root(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Root, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_root(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_affected(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_affected(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Affected(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []affectedNode) graphql.Marshaler {
+			return ec.marshalNAffected2ᚕheadwaterᚋgatewayᚋapiᚐaffectedNodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_affected(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Affected(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_owners(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_owners(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owners(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*affectedOwner) graphql.Marshaler {
+			return ec.marshalNAffectedOwner2ᚕᚖheadwaterᚋgatewayᚋapiᚐaffectedOwnerᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_owners(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_AffectedOwner(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_excluded(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_excluded(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Excluded, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*excludedFlow) graphql.Marshaler {
+			return ec.marshalNExcludedFlow2ᚕᚖheadwaterᚋgatewayᚋapiᚐexcludedFlowᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_excluded(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ExcludedFlow(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_complete(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Impact", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Impact_truncated(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_truncated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Truncated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Truncation) graphql.Marshaler {
+			return ec.marshalOTruncation2ᚖheadwaterᚋgatewayᚋapiᚐTruncation(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_truncated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Truncation(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_gaps(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _Lineage_root(ctx context.Context, field graphql.CollectedField, obj *lineage) (ret graphql.Marshaler) {
@@ -21794,6 +23921,94 @@ func (ec *executionContext) fieldContext_Query_sqlChain(ctx context.Context, fie
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Query_sqlChain_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_impact(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_impact(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Impact(ctx, fc.Args["of"].(NodeRef), fc.Args["change"].(affected.Change), fc.Args["to"].(*string), fc.Args["dependencies"].([]graph.Kinds), fc.Args["scope"].([]*RowCondition), fc.Args["asOf"].(*string), fc.Args["limit"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *impact) graphql.Marshaler {
+			return ec.marshalNImpact2ᚖheadwaterᚋgatewayᚋapiᚐimpact(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_impact(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Impact(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_impact_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_backfill(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_backfill(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Backfill(ctx, fc.Args["of"].([]*NodeRef), fc.Args["from"].(*string), fc.Args["to"].(*string), fc.Args["partitionColumn"].(*string), fc.Args["first"].([]*NodeRef), fc.Args["last"].([]*NodeRef), fc.Args["filter"].(*BackfillFilter), fc.Args["dependencies"].([]graph.Kinds), fc.Args["limit"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *backfillPlan) graphql.Marshaler {
+			return ec.marshalNBackfill2ᚖheadwaterᚋgatewayᚋapiᚐbackfillPlan(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_backfill(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Backfill(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_backfill_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -28295,6 +30510,69 @@ func (ec *executionContext) fieldContext___Type_isOneOf(_ context.Context, field
 
 // region    **************************** input.gotpl *****************************
 
+func (ec *executionContext) unmarshalInputBackfillFilter(ctx context.Context, obj any) (BackfillFilter, error) {
+	var it BackfillFilter
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	fieldsInOrder := [...]string{"owners", "namespaces", "kinds", "withoutTags"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "owners":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("owners"))
+			data, err := ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Owners = data
+		case "namespaces":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("namespaces"))
+			data, err := ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Namespaces = data
+		case "kinds":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("kinds"))
+			data, err := ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Kinds = data
+		case "withoutTags":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("withoutTags"))
+			data, err := ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.WithoutTags = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalBackfillFilter unmarshals raw into the BackfillFilter input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalBackfillFilter(ctx context.Context, raw any) (BackfillFilter, error) {
+	var out BackfillFilter
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "BackfillFilter", raw, &out)
+	return out, err
+}
+
 func (ec *executionContext) unmarshalInputDeclarationInput(ctx context.Context, obj any) (DeclarationInput, error) {
 	var it DeclarationInput
 	if obj == nil {
@@ -28701,6 +30979,69 @@ func UnmarshalRegionalName(ctx context.Context, raw any) (catalog.Name, error) {
 	return out, err
 }
 
+func (ec *executionContext) unmarshalInputRowCondition(ctx context.Context, obj any) (RowCondition, error) {
+	var it RowCondition
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	fieldsInOrder := [...]string{"column", "values", "from", "to"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "column":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("column"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Column = data
+		case "values":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("values"))
+			data, err := ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Values = data
+		case "from":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("from"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.From = data
+		case "to":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("to"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.To = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalRowCondition unmarshals raw into the RowCondition input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalRowCondition(ctx context.Context, raw any) (RowCondition, error) {
+	var out RowCondition
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "RowCondition", raw, &out)
+	return out, err
+}
+
 // endregion **************************** input.gotpl *****************************
 
 // region    ************************** interface.gotpl ***************************
@@ -28742,6 +31083,185 @@ func (ec *executionContext) _Node(ctx context.Context, sel ast.SelectionSet, obj
 // endregion ************************** interface.gotpl ***************************
 
 // region    **************************** object.gotpl ****************************
+
+var affectedImplementors = []string{"Affected"}
+
+func (ec *executionContext) _Affected(ctx context.Context, sel ast.SelectionSet, obj *affectedNode) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, affectedImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Affected")
+		case "node":
+			out.Values[i] = ec._Affected_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "effect":
+			out.Values[i] = ec._Affected_effect(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "cause":
+			out.Values[i] = ec._Affected_cause(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._Affected_reason(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubt":
+			out.Values[i] = ec._Affected_doubt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "process":
+			out.Values[i] = ec._Affected_process(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "columns":
+			out.Values[i] = ec._Affected_columns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._Affected_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "distance":
+			out.Values[i] = ec._Affected_distance(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "inputs":
+			out.Values[i] = ec._Affected_inputs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "owners":
+			out.Values[i] = ec._Affected_owners(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "priority":
+			out.Values[i] = ec._Affected_priority(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "usage":
+			out.Values[i] = ec._Affected_usage(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var affectedOwnerImplementors = []string{"AffectedOwner"}
+
+func (ec *executionContext) _AffectedOwner(ctx context.Context, sel ast.SelectionSet, obj *affectedOwner) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, affectedOwnerImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("AffectedOwner")
+		case "owner":
+			out.Values[i] = ec._AffectedOwner_owner(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "breaks":
+			out.Values[i] = ec._AffectedOwner_breaks(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "changes":
+			out.Values[i] = ec._AffectedOwner_changes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "nodes":
+			out.Values[i] = ec._AffectedOwner_nodes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var affectedUsageImplementors = []string{"AffectedUsage"}
+
+func (ec *executionContext) _AffectedUsage(ctx context.Context, sel ast.SelectionSet, obj *AffectedUsage) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, affectedUsageImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("AffectedUsage")
+		case "reads":
+			out.Values[i] = ec._AffectedUsage_reads(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "users":
+			out.Values[i] = ec._AffectedUsage_users(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
 
 var aliasConflictImplementors = []string{"AliasConflict"}
 
@@ -28987,6 +31507,137 @@ func (ec *executionContext) _AuditEntry(ctx context.Context, sel ast.SelectionSe
 		case "after":
 			out.Values[i] = ec._AuditEntry_after(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var backfillImplementors = []string{"Backfill"}
+
+func (ec *executionContext) _Backfill(ctx context.Context, sel ast.SelectionSet, obj *backfillPlan) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, backfillImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Backfill")
+		case "steps":
+			out.Values[i] = ec._Backfill_steps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "skipped":
+			out.Values[i] = ec._Backfill_skipped(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Backfill_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "truncated":
+			out.Values[i] = ec._Backfill_truncated(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Backfill_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var backfillStepImplementors = []string{"BackfillStep"}
+
+func (ec *executionContext) _BackfillStep(ctx context.Context, sel ast.SelectionSet, obj *backfillStep) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, backfillStepImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("BackfillStep")
+		case "task":
+			out.Values[i] = ec._BackfillStep_task(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "wave":
+			out.Values[i] = ec._BackfillStep_wave(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "runs":
+			out.Values[i] = ec._BackfillStep_runs(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "sequential":
+			out.Values[i] = ec._BackfillStep_sequential(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "outputs":
+			out.Values[i] = ec._BackfillStep_outputs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "partitions":
+			out.Values[i] = ec._BackfillStep_partitions(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._BackfillStep_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._BackfillStep_reason(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "unknownWindow":
+			out.Values[i] = ec._BackfillStep_unknownWindow(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubt":
+			out.Values[i] = ec._BackfillStep_doubt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -30061,6 +32712,44 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 	return out
 }
 
+var dayRangeImplementors = []string{"DayRange"}
+
+func (ec *executionContext) _DayRange(ctx context.Context, sel ast.SelectionSet, obj *DayRange) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, dayRangeImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("DayRange")
+		case "from":
+			out.Values[i] = ec._DayRange_from(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "to":
+			out.Values[i] = ec._DayRange_to(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var dayUsageImplementors = []string{"DayUsage"}
 
 func (ec *executionContext) _DayUsage(ctx context.Context, sel ast.SelectionSet, obj *DayUsage) graphql.Marshaler {
@@ -30419,6 +33108,49 @@ func (ec *executionContext) _Due(ctx context.Context, sel ast.SelectionSet, obj 
 			}
 		case "why":
 			out.Values[i] = ec._Due_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var excludedFlowImplementors = []string{"ExcludedFlow"}
+
+func (ec *executionContext) _ExcludedFlow(ctx context.Context, sel ast.SelectionSet, obj *excludedFlow) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, excludedFlowImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ExcludedFlow")
+		case "from":
+			out.Values[i] = ec._ExcludedFlow_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "to":
+			out.Values[i] = ec._ExcludedFlow_to(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._ExcludedFlow_reason(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -31051,6 +33783,69 @@ func (ec *executionContext) _Hidden(ctx context.Context, sel ast.SelectionSet, o
 			}
 		case "filtered":
 			out.Values[i] = ec._Hidden_filtered(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var impactImplementors = []string{"Impact"}
+
+func (ec *executionContext) _Impact(ctx context.Context, sel ast.SelectionSet, obj *impact) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, impactImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Impact")
+		case "root":
+			out.Values[i] = ec._Impact_root(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "affected":
+			out.Values[i] = ec._Impact_affected(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "owners":
+			out.Values[i] = ec._Impact_owners(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "excluded":
+			out.Values[i] = ec._Impact_excluded(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Impact_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "truncated":
+			out.Values[i] = ec._Impact_truncated(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Impact_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -32629,6 +35424,18 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_sqlChain(ctx, field)
+				})
+		case "impact":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_impact(ctx, field)
+				})
+		case "backfill":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_backfill(ctx, field)
 				})
 		case "analyzeSql":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
@@ -35128,6 +37935,50 @@ func (ec *executionContext) ___Type(ctx context.Context, sel ast.SelectionSet, o
 
 // region    ***************************** type.gotpl *****************************
 
+func (ec *executionContext) marshalNAffected2headwaterᚋgatewayᚋapiᚐaffectedNode(ctx context.Context, sel ast.SelectionSet, v affectedNode) graphql.Marshaler {
+	return ec._Affected(ctx, sel, &v)
+}
+
+func (ec *executionContext) marshalNAffected2ᚕheadwaterᚋgatewayᚋapiᚐaffectedNodeᚄ(ctx context.Context, sel ast.SelectionSet, v []affectedNode) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNAffected2headwaterᚋgatewayᚋapiᚐaffectedNode(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNAffectedOwner2ᚕᚖheadwaterᚋgatewayᚋapiᚐaffectedOwnerᚄ(ctx context.Context, sel ast.SelectionSet, v []*affectedOwner) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNAffectedOwner2ᚖheadwaterᚋgatewayᚋapiᚐaffectedOwner(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNAffectedOwner2ᚖheadwaterᚋgatewayᚋapiᚐaffectedOwner(ctx context.Context, sel ast.SelectionSet, v *affectedOwner) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "AffectedOwner!")
+		return graphql.Null
+	}
+	return ec._AffectedOwner(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNAliasConflict2ᚕᚖheadwaterᚋgatewayᚋapiᚐAliasConflictᚄ(ctx context.Context, sel ast.SelectionSet, v []*AliasConflict) graphql.Marshaler {
 	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
 		fc := graphql.GetFieldContext(ctx)
@@ -35230,6 +38081,38 @@ func (ec *executionContext) marshalNAuditEntry2ᚖheadwaterᚋgatewayᚋapiᚐau
 		return graphql.Null
 	}
 	return ec._AuditEntry(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNBackfill2ᚖheadwaterᚋgatewayᚋapiᚐbackfillPlan(ctx context.Context, sel ast.SelectionSet, v *backfillPlan) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Backfill!")
+		return graphql.Null
+	}
+	return ec._Backfill(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNBackfillStep2ᚕᚖheadwaterᚋgatewayᚋapiᚐbackfillStepᚄ(ctx context.Context, sel ast.SelectionSet, v []*backfillStep) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNBackfillStep2ᚖheadwaterᚋgatewayᚋapiᚐbackfillStep(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNBackfillStep2ᚖheadwaterᚋgatewayᚋapiᚐbackfillStep(ctx context.Context, sel ast.SelectionSet, v *backfillStep) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "BackfillStep!")
+		return graphql.Null
+	}
+	return ec._BackfillStep(ctx, sel, v)
 }
 
 func (ec *executionContext) unmarshalNBoolean2bool(ctx context.Context, v any) (bool, error) {
@@ -35630,6 +38513,14 @@ func (ec *executionContext) marshalNDateTime2string(ctx context.Context, sel ast
 	return res
 }
 
+func (ec *executionContext) marshalNDayRange2ᚖheadwaterᚋgatewayᚋapiᚐDayRange(ctx context.Context, sel ast.SelectionSet, v *DayRange) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "DayRange!")
+		return graphql.Null
+	}
+	return ec._DayRange(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNDayUsage2ᚕᚖheadwaterᚋgatewayᚋapiᚐDayUsageᚄ(ctx context.Context, sel ast.SelectionSet, v []*DayUsage) graphql.Marshaler {
 	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
 		fc := graphql.GetFieldContext(ctx)
@@ -35939,6 +38830,30 @@ func (ec *executionContext) unmarshalNDueBasis2headwaterᚋgatewayᚋapiᚐDueBa
 
 func (ec *executionContext) marshalNDueBasis2headwaterᚋgatewayᚋapiᚐDueBasis(ctx context.Context, sel ast.SelectionSet, v DueBasis) graphql.Marshaler {
 	return v
+}
+
+func (ec *executionContext) marshalNExcludedFlow2ᚕᚖheadwaterᚋgatewayᚋapiᚐexcludedFlowᚄ(ctx context.Context, sel ast.SelectionSet, v []*excludedFlow) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNExcludedFlow2ᚖheadwaterᚋgatewayᚋapiᚐexcludedFlow(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNExcludedFlow2ᚖheadwaterᚋgatewayᚋapiᚐexcludedFlow(ctx context.Context, sel ast.SelectionSet, v *excludedFlow) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ExcludedFlow!")
+		return graphql.Null
+	}
+	return ec._ExcludedFlow(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋapiᚐFindingᚄ(ctx context.Context, sel ast.SelectionSet, v []*Finding) graphql.Marshaler {
@@ -36388,6 +39303,64 @@ func (ec *executionContext) marshalNID2ᚕᚕheadwaterᚋgatewayᚋapiᚐNodeID�
 	return ret
 }
 
+func (ec *executionContext) marshalNImpact2ᚖheadwaterᚋgatewayᚋapiᚐimpact(ctx context.Context, sel ast.SelectionSet, v *impact) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Impact!")
+		return graphql.Null
+	}
+	return ec._Impact(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNImpactCause2headwaterᚋgatewayᚋapiᚐImpactCause(ctx context.Context, v any) (ImpactCause, error) {
+	var res ImpactCause
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNImpactCause2headwaterᚋgatewayᚋapiᚐImpactCause(ctx context.Context, sel ast.SelectionSet, v ImpactCause) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange(ctx context.Context, v any) (affected.Change, error) {
+	tmp, err := graphql.UnmarshalString(v)
+	res := unmarshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange[tmp]
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange(ctx context.Context, sel ast.SelectionSet, v affected.Change) graphql.Marshaler {
+	_ = sel
+	res := graphql.MarshalString(marshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange[v])
+	if res == graphql.Null {
+		graphql.AddInvalidNullFromMarshaler(ctx, "ImpactChange!")
+	}
+	return res
+}
+
+var (
+	unmarshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange = map[string]affected.Change{
+		"DATA":   affected.Data,
+		"DROP":   affected.Drop,
+		"RENAME": affected.Rename,
+		"RETYPE": affected.Retype,
+	}
+	marshalNImpactChange2headwaterᚋanalysisᚋaffectedᚐChange = map[affected.Change]string{
+		affected.Data:   "DATA",
+		affected.Drop:   "DROP",
+		affected.Rename: "RENAME",
+		affected.Retype: "RETYPE",
+	}
+)
+
+func (ec *executionContext) unmarshalNImpactEffect2headwaterᚋgatewayᚋapiᚐImpactEffect(ctx context.Context, v any) (ImpactEffect, error) {
+	var res ImpactEffect
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNImpactEffect2headwaterᚋgatewayᚋapiᚐImpactEffect(ctx context.Context, sel ast.SelectionSet, v ImpactEffect) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) unmarshalNInt2int(ctx context.Context, v any) (int, error) {
 	res, err := graphql.UnmarshalInt(v)
 	return res, graphql.ErrorOnPath(ctx, err)
@@ -36671,6 +39644,20 @@ func (ec *executionContext) unmarshalNNodePattern2headwaterᚋgatewayᚋcatalog�
 func (ec *executionContext) unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx context.Context, v any) (NodeRef, error) {
 	res, err := ec.unmarshalInputNodeRef(ctx, v)
 	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) unmarshalNNodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx context.Context, v any) ([]*NodeRef, error) {
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*NodeRef, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNNodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
 }
 
 func (ec *executionContext) unmarshalNNodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx context.Context, v any) (*NodeRef, error) {
@@ -37080,6 +40067,11 @@ func (ec *executionContext) marshalNRootCauseSuspect2ᚖheadwaterᚋgatewayᚋap
 		return graphql.Null
 	}
 	return ec._RootCauseSuspect(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNRowCondition2ᚖheadwaterᚋgatewayᚋapiᚐRowCondition(ctx context.Context, v any) (*RowCondition, error) {
+	res, err := ec.unmarshalInputRowCondition(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
 }
 
 func (ec *executionContext) marshalNRunHistory2ᚖheadwaterᚋgatewayᚋapiᚐRunHistory(ctx context.Context, sel ast.SelectionSet, v *RunHistory) graphql.Marshaler {
@@ -37785,6 +40777,21 @@ func (ec *executionContext) marshalN__TypeKind2string(ctx context.Context, sel a
 	return res
 }
 
+func (ec *executionContext) marshalOAffectedUsage2ᚖheadwaterᚋgatewayᚋapiᚐAffectedUsage(ctx context.Context, sel ast.SelectionSet, v *AffectedUsage) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._AffectedUsage(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalOBackfillFilter2ᚖheadwaterᚋgatewayᚋapiᚐBackfillFilter(ctx context.Context, v any) (*BackfillFilter, error) {
+	if v == nil {
+		return nil, nil
+	}
+	res, err := ec.unmarshalInputBackfillFilter(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
 func (ec *executionContext) unmarshalOBoolean2bool(ctx context.Context, v any) (bool, error) {
 	res, err := graphql.UnmarshalBoolean(v)
 	return res, graphql.ErrorOnPath(ctx, err)
@@ -37855,6 +40862,13 @@ func (ec *executionContext) marshalODateTime2ᚖstring(ctx context.Context, sel 
 	_ = ctx
 	res := graphql.MarshalString(*v)
 	return res
+}
+
+func (ec *executionContext) marshalODayRange2ᚖheadwaterᚋgatewayᚋapiᚐDayRange(ctx context.Context, sel ast.SelectionSet, v *DayRange) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._DayRange(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalODeclaration2ᚖheadwaterᚋgatewayᚋapiᚐdeclaration(ctx context.Context, sel ast.SelectionSet, v *declaration) graphql.Marshaler {
@@ -38066,6 +41080,23 @@ func (ec *executionContext) marshalONodeKind2ᚖheadwaterᚋgatewayᚋapiᚐNode
 	return v
 }
 
+func (ec *executionContext) unmarshalONodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx context.Context, v any) ([]*NodeRef, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*NodeRef, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNNodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
 func (ec *executionContext) unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx context.Context, v any) (*NodeRef, error) {
 	if v == nil {
 		return nil, nil
@@ -38086,6 +41117,23 @@ func (ec *executionContext) marshalOReportedName2ᚖheadwaterᚋgatewayᚋapiᚐ
 		return graphql.Null
 	}
 	return ec._ReportedName(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalORowCondition2ᚕᚖheadwaterᚋgatewayᚋapiᚐRowConditionᚄ(ctx context.Context, v any) ([]*RowCondition, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*RowCondition, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNRowCondition2ᚖheadwaterᚋgatewayᚋapiᚐRowCondition(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
 }
 
 func (ec *executionContext) marshalORun2ᚖheadwaterᚋgatewayᚋapiᚐRun(ctx context.Context, sel ast.SelectionSet, v *Run) graphql.Marshaler {

@@ -69,6 +69,19 @@ models:
   FlowSource: {model: headwater/gateway/api.flowSource}
   Paths: {model: headwater/gateway/api.paths}
   RecentChange: {model: headwater/gateway/api.recentChange}
+  Impact: {model: headwater/gateway/api.impact}
+  Affected: {model: headwater/gateway/api.affectedNode}
+  AffectedOwner: {model: headwater/gateway/api.affectedOwner}
+  ExcludedFlow: {model: headwater/gateway/api.excludedFlow}
+  Backfill: {model: headwater/gateway/api.backfillPlan}
+  BackfillStep: {model: headwater/gateway/api.backfillStep}
+  ImpactChange:
+    model: headwater/analysis/affected.Change
+    enum_values:
+      DATA: {value: headwater/analysis/affected.Data}
+      DROP: {value: headwater/analysis/affected.Drop}
+      RENAME: {value: headwater/analysis/affected.Rename}
+      RETYPE: {value: headwater/analysis/affected.Retype}
   SqlChain: {model: headwater/gateway/api.sqlChain}
   SqlChainStep: {model: headwater/gateway/api.sqlChainStep}
   Region: {model: headwater/gateway/api.Region}

@@ -11,6 +11,14 @@ import (
 	"headwater/graph/view"
 )
 
+// How often an affected data store is read.
+type AffectedUsage struct {
+	// The number of queries.
+	Reads int `json:"reads"`
+	// The number of different users.
+	Users int `json:"users"`
+}
+
 // A name that is reported as an alias of several nodes. It is treated as a node of its own until someone resolves the
 // conflict.
 type AliasConflict struct {
@@ -18,6 +26,18 @@ type AliasConflict struct {
 	Name *ReportedName `json:"name"`
 	// The nodes that the name is reported to be an alias of, at least two.
 	Targets []*ReportedName `json:"targets"`
+}
+
+// Selects the tasks of a backfill. A task must match each list that is given.
+type BackfillFilter struct {
+	// The task has one of these owners.
+	Owners []string `json:"owners"`
+	// It is in one of these namespaces.
+	Namespaces []string `json:"namespaces"`
+	// It is of one of these kinds.
+	Kinds []string `json:"kinds"`
+	// It has none of these tags, each a name or name=value.
+	WithoutTags []string `json:"withoutTags"`
 }
 
 // The result of a change of the catalog.
@@ -92,6 +112,14 @@ type ColumnUsage struct {
 	Path string `json:"path"`
 	// The number of queries that have returned it, or used it to filter, join, group or sort.
 	Reads int `json:"reads"`
+}
+
+// A range of days. Both ends are included.
+type DayRange struct {
+	// The first day, such as 2026-03-01, or null for the earliest there is.
+	From *string `json:"from"`
+	// The last day, or null for the latest there is.
+	To *string `json:"to"`
 }
 
 // The reads of one day.
@@ -593,6 +621,18 @@ type RootCauseSuspect struct {
 	Consequences []*Finding `json:"consequences"`
 	// The number of all of these.
 	ConsequenceCount int `json:"consequenceCount"`
+}
+
+// A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range.
+type RowCondition struct {
+	// A column of the data store that changes.
+	Column string `json:"column"`
+	// The values that the column can have.
+	Values []string `json:"values"`
+	// Its lowest value: a number, or a day such as 2026-03-01.
+	From *string `json:"from"`
+	// Its highest value.
+	To *string `json:"to"`
 }
 
 // A run of a process.
@@ -1326,6 +1366,115 @@ func (e *GroupBy) UnmarshalGQL(v any) error {
 }
 
 func (e GroupBy) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// Why a node is affected.
+type ImpactCause string
+
+const (
+	// Its task names a column that is gone, if only in a filter.
+	ImpactCauseNamesColumn ImpactCause = "NAMES_COLUMN"
+	// A star gives its task other columns than an INSERT or a set operation needs.
+	ImpactCauseColumnCount ImpactCause = "COLUMN_COUNT"
+	// Its task does with a column what the new type does not allow.
+	ImpactCauseWrongType ImpactCause = "WRONG_TYPE"
+	// It reads a data store that is retired or renamed.
+	ImpactCauseInputGone ImpactCause = "INPUT_GONE"
+	// It reads something that breaks and has no rows of its own, such as a view or a model that is rebuilt.
+	ImpactCauseInputBreaks ImpactCause = "INPUT_BREAKS"
+	// It takes over the change of a column: the column disappears, or has the new name or type.
+	ImpactCauseSchema ImpactCause = "SCHEMA"
+	// It, or something upstream, is no longer written.
+	ImpactCauseStale ImpactCause = "STALE"
+	// Some of its columns are computed from changed data.
+	ImpactCauseValues ImpactCause = "VALUES"
+	// Changed data decide which rows it has.
+	ImpactCauseRows ImpactCause = "ROWS"
+)
+
+var AllImpactCause = []ImpactCause{
+	ImpactCauseNamesColumn,
+	ImpactCauseColumnCount,
+	ImpactCauseWrongType,
+	ImpactCauseInputGone,
+	ImpactCauseInputBreaks,
+	ImpactCauseSchema,
+	ImpactCauseStale,
+	ImpactCauseValues,
+	ImpactCauseRows,
+}
+
+func (e ImpactCause) IsValid() bool {
+	switch e {
+	case ImpactCauseNamesColumn, ImpactCauseColumnCount, ImpactCauseWrongType, ImpactCauseInputGone, ImpactCauseInputBreaks, ImpactCauseSchema, ImpactCauseStale, ImpactCauseValues, ImpactCauseRows:
+		return true
+	}
+	return false
+}
+
+func (e ImpactCause) String() string {
+	return string(e)
+}
+
+func (e *ImpactCause) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = ImpactCause(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid ImpactCause", str)
+	}
+	return nil
+}
+
+func (e ImpactCause) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What a change does to a node.
+type ImpactEffect string
+
+const (
+	// Its task still runs, but its data or its columns differ.
+	ImpactEffectChanges ImpactEffect = "CHANGES"
+	// Its task fails, or it cannot be read.
+	ImpactEffectBreaks ImpactEffect = "BREAKS"
+)
+
+var AllImpactEffect = []ImpactEffect{
+	ImpactEffectChanges,
+	ImpactEffectBreaks,
+}
+
+func (e ImpactEffect) IsValid() bool {
+	switch e {
+	case ImpactEffectChanges, ImpactEffectBreaks:
+		return true
+	}
+	return false
+}
+
+func (e ImpactEffect) String() string {
+	return string(e)
+}
+
+func (e *ImpactEffect) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = ImpactEffect(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid ImpactEffect", str)
+	}
+	return nil
+}
+
+func (e ImpactEffect) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

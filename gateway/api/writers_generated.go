@@ -35,6 +35,10 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newDeadlinesWriter(ctx, selected).write)
 	case *sqlChain:
 		return marshalValue(ctx, v, newSqlChainWriter(ctx, selected).write)
+	case *impact:
+		return marshalValue(ctx, v, newImpactWriter(ctx, selected).write)
+	case *backfillPlan:
+		return marshalValue(ctx, v, newBackfillWriter(ctx, selected).write)
 	case *paths:
 		return marshalValue(ctx, v, newPathsWriter(ctx, selected).write)
 	case *ServiceMap:
@@ -75,6 +79,134 @@ func (o *nodeWriter) write(w *jsonWriter, v node) {
 		}
 		o.process.write(w, v)
 	}
+}
+
+// newAffectedWriter returns a writer of the selected fields of Affected.
+func newAffectedWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*affectedNode] {
+	return newObjectWriter(ctx, selected, affectedImplementors, affectedField)
+}
+
+// affectedField returns the writer of one selected field of Affected.
+func affectedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*affectedNode] {
+	switch f.Name {
+	case "node":
+		return writeBuffered(f, (*affectedNode).node, newNodeWriter(ctx, f.Selections).write)
+	case "effect":
+		return func(w *jsonWriter, v *affectedNode) { w.effect(v.Effect()) }
+	case "cause":
+		return func(w *jsonWriter, v *affectedNode) { w.cause(v.Cause()) }
+	case "reason":
+		return func(w *jsonWriter, v *affectedNode) { w.string(v.Reason()) }
+	case "doubt":
+		return func(w *jsonWriter, v *affectedNode) { w.optionalString(v.Doubt()) }
+	case "process":
+		return orNull(writeField(f, (*affectedNode).Process, pointerOrNull(newProcessWriter(ctx, f.Selections).write)))
+	case "columns":
+		return writeField(f, (*affectedNode).Columns, each(newColumnWriter(ctx, f.Selections).write))
+	case "path":
+		return func(w *jsonWriter, v *affectedNode) { w.ids(v.Path()) }
+	case "distance":
+		return func(w *jsonWriter, v *affectedNode) { w.int(v.Distance()) }
+	case "inputs":
+		return func(w *jsonWriter, v *affectedNode) { w.ids(v.Inputs()) }
+	case "owners":
+		return func(w *jsonWriter, v *affectedNode) { w.strings(v.Owners()) }
+	case "priority":
+		return func(w *jsonWriter, v *affectedNode) { w.optionalString(v.Priority()) }
+	case "usage":
+		return orNull(writeField(f, (*affectedNode).Usage, pointerOrNull(newAffectedUsageWriter(ctx, f.Selections).write)))
+	}
+	panic("no field Affected." + f.Name) // unreachable: such a query is invalid
+}
+
+// newAffectedOwnerWriter returns a writer of the selected fields of AffectedOwner.
+func newAffectedOwnerWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*affectedOwner] {
+	return newObjectWriter(ctx, selected, affectedOwnerImplementors, affectedOwnerField)
+}
+
+// affectedOwnerField returns the writer of one selected field of AffectedOwner.
+func affectedOwnerField(ctx context.Context, f graphql.CollectedField) fieldWriter[*affectedOwner] {
+	switch f.Name {
+	case "owner":
+		return func(w *jsonWriter, v *affectedOwner) { w.optionalString(v.Owner) }
+	case "breaks":
+		return func(w *jsonWriter, v *affectedOwner) { w.int(v.Breaks) }
+	case "changes":
+		return func(w *jsonWriter, v *affectedOwner) { w.int(v.Changes) }
+	case "nodes":
+		return func(w *jsonWriter, v *affectedOwner) { w.ids(v.Nodes) }
+	}
+	panic("no field AffectedOwner." + f.Name) // unreachable: such a query is invalid
+}
+
+// newAffectedUsageWriter returns a writer of the selected fields of AffectedUsage.
+func newAffectedUsageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*AffectedUsage] {
+	return newObjectWriter(ctx, selected, affectedUsageImplementors, affectedUsageField)
+}
+
+// affectedUsageField returns the writer of one selected field of AffectedUsage.
+func affectedUsageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*AffectedUsage] {
+	switch f.Name {
+	case "reads":
+		return func(w *jsonWriter, v *AffectedUsage) { w.int(v.Reads) }
+	case "users":
+		return func(w *jsonWriter, v *AffectedUsage) { w.int(v.Users) }
+	}
+	panic("no field AffectedUsage." + f.Name) // unreachable: such a query is invalid
+}
+
+// newBackfillWriter returns a writer of the selected fields of Backfill.
+func newBackfillWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*backfillPlan] {
+	return newObjectWriter(ctx, selected, backfillImplementors, backfillField)
+}
+
+// backfillField returns the writer of one selected field of Backfill.
+func backfillField(ctx context.Context, f graphql.CollectedField) fieldWriter[*backfillPlan] {
+	switch f.Name {
+	case "steps":
+		return writeField(f, func(v *backfillPlan) []*backfillStep { return v.Steps }, each(newBackfillStepWriter(ctx, f.Selections).write))
+	case "skipped":
+		return writeField(f, func(v *backfillPlan) []*backfillStep { return v.Skipped }, each(newBackfillStepWriter(ctx, f.Selections).write))
+	case "complete":
+		return func(w *jsonWriter, v *backfillPlan) { w.bool(v.Complete) }
+	case "truncated":
+		return orNull(writeField(f, func(v *backfillPlan) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *backfillPlan) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Backfill." + f.Name) // unreachable: such a query is invalid
+}
+
+// newBackfillStepWriter returns a writer of the selected fields of BackfillStep.
+func newBackfillStepWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*backfillStep] {
+	return newObjectWriter(ctx, selected, backfillStepImplementors, backfillStepField)
+}
+
+// backfillStepField returns the writer of one selected field of BackfillStep.
+func backfillStepField(ctx context.Context, f graphql.CollectedField) fieldWriter[*backfillStep] {
+	switch f.Name {
+	case "task":
+		return writeField(f, func(v *backfillStep) node { return v.Task }, newNodeWriter(ctx, f.Selections).write)
+	case "wave":
+		return func(w *jsonWriter, v *backfillStep) { w.int(v.Wave) }
+	case "runs":
+		return orNull(writeField(f, func(v *backfillStep) *DayRange { return v.Runs }, pointerOrNull(newDayRangeWriter(ctx, f.Selections).write)))
+	case "sequential":
+		return func(w *jsonWriter, v *backfillStep) { w.bool(v.Sequential) }
+	case "outputs":
+		return writeField(f, func(v *backfillStep) []node { return v.Outputs }, each(newNodeWriter(ctx, f.Selections).write))
+	case "partitions":
+		return writeField(f, func(v *backfillStep) *DayRange { return v.Partitions }, newDayRangeWriter(ctx, f.Selections).write)
+	case "path":
+		return func(w *jsonWriter, v *backfillStep) { w.ids(v.Path) }
+	case "reason":
+		return func(w *jsonWriter, v *backfillStep) { w.string(v.Reason) }
+	case "unknownWindow":
+		return func(w *jsonWriter, v *backfillStep) { w.bool(v.UnknownWindow) }
+	case "doubt":
+		return func(w *jsonWriter, v *backfillStep) { w.optionalString(v.Doubt) }
+	}
+	panic("no field BackfillStep." + f.Name) // unreachable: such a query is invalid
 }
 
 // newCatalogFilterWriter returns a writer of the selected fields of CatalogFilter.
@@ -343,6 +475,22 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field DataStore." + f.Name) // unreachable: such a query is invalid
 }
 
+// newDayRangeWriter returns a writer of the selected fields of DayRange.
+func newDayRangeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DayRange] {
+	return newObjectWriter(ctx, selected, dayRangeImplementors, dayRangeField)
+}
+
+// dayRangeField returns the writer of one selected field of DayRange.
+func dayRangeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DayRange] {
+	switch f.Name {
+	case "from":
+		return func(w *jsonWriter, v *DayRange) { w.optionalString(v.From) }
+	case "to":
+		return func(w *jsonWriter, v *DayRange) { w.optionalString(v.To) }
+	}
+	panic("no field DayRange." + f.Name) // unreachable: such a query is invalid
+}
+
 // newDeadlineWriter returns a writer of the selected fields of Deadline.
 func newDeadlineWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Deadline] {
 	return newObjectWriter(ctx, selected, deadlineImplementors, deadlineField)
@@ -459,6 +607,24 @@ func dueField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Due] {
 		return func(w *jsonWriter, v *Due) { w.string(v.Why) }
 	}
 	panic("no field Due." + f.Name) // unreachable: such a query is invalid
+}
+
+// newExcludedFlowWriter returns a writer of the selected fields of ExcludedFlow.
+func newExcludedFlowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*excludedFlow] {
+	return newObjectWriter(ctx, selected, excludedFlowImplementors, excludedFlowField)
+}
+
+// excludedFlowField returns the writer of one selected field of ExcludedFlow.
+func excludedFlowField(ctx context.Context, f graphql.CollectedField) fieldWriter[*excludedFlow] {
+	switch f.Name {
+	case "from":
+		return writeField(f, func(v *excludedFlow) node { return v.From }, newNodeWriter(ctx, f.Selections).write)
+	case "to":
+		return writeField(f, func(v *excludedFlow) node { return v.To }, newNodeWriter(ctx, f.Selections).write)
+	case "reason":
+		return func(w *jsonWriter, v *excludedFlow) { w.string(v.Reason) }
+	}
+	panic("no field ExcludedFlow." + f.Name) // unreachable: such a query is invalid
 }
 
 // newFindingWriter returns a writer of the selected fields of Finding.
@@ -595,6 +761,32 @@ func hiddenField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Hid
 		return func(w *jsonWriter, v *Hidden) { w.int(v.Filtered) }
 	}
 	panic("no field Hidden." + f.Name) // unreachable: such a query is invalid
+}
+
+// newImpactWriter returns a writer of the selected fields of Impact.
+func newImpactWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*impact] {
+	return newObjectWriter(ctx, selected, impactImplementors, impactField)
+}
+
+// impactField returns the writer of one selected field of Impact.
+func impactField(ctx context.Context, f graphql.CollectedField) fieldWriter[*impact] {
+	switch f.Name {
+	case "root":
+		return writeField(f, func(v *impact) node { return v.Root }, newNodeWriter(ctx, f.Selections).write)
+	case "affected":
+		return writeField(f, (*impact).affected, eachOf(newAffectedWriter(ctx, f.Selections).write))
+	case "owners":
+		return writeField(f, (*impact).Owners, each(newAffectedOwnerWriter(ctx, f.Selections).write))
+	case "excluded":
+		return writeField(f, func(v *impact) []*excludedFlow { return v.Excluded }, each(newExcludedFlowWriter(ctx, f.Selections).write))
+	case "complete":
+		return func(w *jsonWriter, v *impact) { w.bool(v.Complete) }
+	case "truncated":
+		return orNull(writeField(f, func(v *impact) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *impact) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Impact." + f.Name) // unreachable: such a query is invalid
 }
 
 // newLineageWriter returns a writer of the selected fields of Lineage.

@@ -81,7 +81,7 @@ func (t *Trace) Clip(to graph.ID, column string) []sql.Clip {
 	defer t.mu.Unlock()
 	var clips []sql.Clip
 	for _, f := range t.analysis.Flows {
-		if n, ok := t.written(f); !ok || n.ID() != to {
+		if n, ok := t.Written(f); !ok || n.ID() != to {
 			continue
 		}
 		for i := range f.Outputs {
@@ -107,8 +107,8 @@ func (t *Trace) Name(table *sql.Table) (graph.Name, bool) {
 	return t.names.dataStore(table)
 }
 
-// written returns the name of the data store that a flow writes, or false if it is not one of the graph.
-func (t *Trace) written(f *sql.Target) (graph.Name, bool) {
+// Written returns the name of the data store that a flow writes, or false if it is not one of the graph.
+func (t *Trace) Written(f *sql.Target) (graph.Name, bool) {
 	if t.names == nil {
 		return graph.Name{}, false
 	}
@@ -167,7 +167,7 @@ func (t *Trace) index() {
 		t.flows[[2]graph.ID{id, to}] = append(t.flows[[2]graph.ID{id, to}], f)
 	}
 	for _, target := range t.analysis.Flows {
-		to, ok := t.written(target)
+		to, ok := t.Written(target)
 		if !ok {
 			continue
 		}

@@ -2,6 +2,7 @@ package sql
 
 import (
 	"strconv"
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -135,6 +136,10 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 	out.names = first.names[:len(first.names)-first.hiddenCols]
 	if x.ByName {
 		out.names = r.unionNames(rels)
+	} else if slices.ContainsFunc(rels, func(rel *relation) bool {
+		return len(rel.cols)-rel.hiddenCols != len(out.names) && !r.hasStar(rel)
+	}) && !r.hasStar(first) {
+		r.analysis.UnevenSetOps = append(r.analysis.UnevenSetOps, x.Span)
 	}
 	buf := r.acquire()
 	defer r.release(buf)

@@ -156,6 +156,8 @@ type Analysis struct {
 	Views []*View
 	// Unresolved lists what the analyzer could not determine, with the reasons.
 	Unresolved []Unresolved
+	// UnevenSetOps are the set operations whose branches have different numbers of columns, as far as these are known.
+	UnevenSetOps []syntax.Span
 	// Confidence is the lowest confidence of any statement, or 1 if there are no statements.
 	Confidence float64
 	// TimedOut is set if Options.Context ended or TimeLimit passed. The results are then those found so far,

@@ -60,6 +60,7 @@ var benchmarks = []benchmark{
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
 	{"dashboards", "time until the queries of 85,000 charts are loaded and can be queried", (*suite).dashboards},
+	{"impact", "the impact of a change, compared with the lineage of the same reach", (*suite).impact},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},

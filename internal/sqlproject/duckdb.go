@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -51,6 +52,9 @@ type Result struct{ Output, Errors map[string]string }
 // marker precedes the name of a step in both streams of DuckDB.
 const marker = "@@step "
 
+// end is the name of a last, empty step. What DuckDB prints after it, such as hints, belongs to no step.
+const end = "@end"
+
 // Require skips the test unless duckdb is on the PATH.
 func Require(t testing.TB) {
 	t.Helper()
@@ -65,17 +69,14 @@ func Run(t testing.TB, steps ...[]Step) Result {
 	Require(t)
 	var script strings.Builder
 	script.WriteString(".bail off\nSET threads = 1; SET autoinstall_known_extensions = false;\n")
-	for _, list := range steps {
-		for _, s := range list {
-			fmt.Fprintf(&script, ".print %s%s\nSELECT error('%[1]s%[2]s');\n%s\n;\n", marker, s.Name, s.SQL)
-		}
+	for _, s := range append(slices.Concat(steps...), Step{Name: end}) {
+		fmt.Fprintf(&script, ".print %s%s\nSELECT error('%[1]s%[2]s');\n%s\n;\n", marker, s.Name, s.SQL)
 	}
-	script.WriteString(".print " + marker + "end\n")
 	var out, errs bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), "duckdb", "-batch", "-csv", "-noheader")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(script.String()), &out, &errs
 	// The markers are errors, so the exit code tells nothing.
-	if err := cmd.Run(); !strings.Contains(out.String(), marker+"end") {
+	if err := cmd.Run(); !strings.Contains(out.String(), marker+end) {
 		t.Fatalf("duckdb stopped early: %v\n%s", err, &errs)
 	}
 	return Result{Output: splitSteps(out.String()), Errors: splitSteps(errs.String())}
@@ -88,7 +89,7 @@ func splitSteps(stream string) map[string]string {
 	for line := range strings.Lines(stream) {
 		if _, name, ok := strings.Cut(line, marker); ok {
 			step = strings.TrimSpace(name)
-		} else if line = strings.TrimSpace(line); line != "" {
+		} else if line = strings.TrimSpace(line); line != "" && step != end {
 			texts[step] = strings.TrimPrefix(texts[step]+"\n"+line, "\n")
 		}
 	}

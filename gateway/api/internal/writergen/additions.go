@@ -10,7 +10,7 @@ import (
 // added has the fields of Query and Mutation that QueryResolver and MutationResolver must not have: a release has exported these
 // interfaces, and another method would break their implementations.
 var added = map[string][]string{
-	"Query":    {"Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines"},
+	"Query":    {"Impact", "Backfill", "Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines"},
 	"Mutation": {"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline"},
 }
 

@@ -30,6 +30,10 @@ var leafMethods = map[string]string{
 	"headwater/gateway/api.ServiceUse": "serviceUse",
 	"headwater/gateway/api.ChangeKind": "changeKind",
 	"headwater/graph.DeclarationKind":  "declarationKind",
+
+	"[]headwater/gateway/api.NodeID":     "ids",
+	"headwater/gateway/api.ImpactEffect": "effect",
+	"headwater/gateway/api.ImpactCause":  "cause",
 }
 
 // fieldWriter returns the statements that return the writer of a field.

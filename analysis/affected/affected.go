@@ -1,0 +1,282 @@
+// Package affected finds what a change of a column, a table or a task breaks, and what it merely changes.
+//
+// A task breaks if it can no longer run: it names a column or a table that is gone, or a star gives it the wrong number of
+// columns. What it writes breaks with it. If that is rebuilt from the query, as views and dbt models are, its readers break in
+// turn; a table that the task only fills keeps its old rows, so its readers still run and merely change.
+//
+// [Analyze] works in two phases. The first (columns.go) follows an altered column through the stars that pass it on, and
+// analyzes the SQL of each reader with the old and the new schemas. The second (search.go) is a breadth-first search over the
+// stored flows, which needs SQL only for broken tasks and for a row scope (scope.go). Where neither tells, a flow stays, and the
+// entries behind it have a Doubt.
+package affected
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+	"headwater/ingest/derive"
+)
+
+// A Change is what is done to a node.
+type Change uint8
+
+// The changes.
+const (
+	// Data changes the values of a column or the rows of a data store. For a process it changes all that it writes.
+	Data Change = iota
+	// Drop removes a column, or retires a data store or a process.
+	Drop
+	// Rename renames a column or a data store.
+	Rename
+	// Retype changes the type of a column.
+	Retype
+)
+
+// An Effect is what a change does to a node.
+type Effect uint8
+
+// The effects, the graver one last.
+const (
+	Changes Effect = iota
+	Breaks
+)
+
+// String returns CHANGES or BREAKS.
+func (e Effect) String() string { return [...]string{"CHANGES", "BREAKS"}[e] }
+
+// Options describe a change.
+type Options struct {
+	// Roots are the nodes that change. Only Data can have several.
+	Roots  []view.Node
+	Change Change
+	// To is the new name or type, if it is known.
+	To string
+	// Kinds are the dependencies along which changed data are followed; 0 is all. What breaks does so whatever they are.
+	Kinds graph.Kinds
+	// Scope has conditions that all changed rows satisfy, before and after a change of Data.
+	Scope []Condition
+	// Limit is the maximum number of entries; 0 is no limit.
+	Limit int
+	// SQL analyzes the scripts of tasks. If it is nil, the stored flows decide alone.
+	SQL *derive.Deriver
+	// Priorities has the core data stores and processes; see Result.Prioritize.
+	Priorities map[graph.ID]int
+}
+
+// A Result is what a change affects.
+type Result struct {
+	// Entries are sorted: what breaks first, then by distance and name.
+	Entries []*Entry
+	// Flows are those that the change passes, sorted. They include the flows of deleted data stores, which are no entries.
+	Flows []Flow
+	// Excluded are the flows that the scope leaves out, sorted.
+	Excluded []Exclusion
+	// Cut is walk.CutLimit or walk.CutDeadline if entries are missing, and otherwise empty.
+	Cut  string
+	Gaps []view.Gap
+
+	nodes map[graph.ID]*state
+}
+
+// A Flow leads from one data store to another. Task is the subject that reports it: a process, or a data store such as a view.
+// From is a process if that is the root, and To is one if it writes nothing.
+type Flow struct{ From, To, Task graph.ID }
+
+func (f Flow) compare(g Flow) int {
+	if c := f.To.Compare(g.To); c != 0 {
+		return c
+	}
+	return cmp.Or(f.From.Compare(g.From), f.Task.Compare(g.Task))
+}
+
+// An Exclusion is a flow that no changed row passes, with the argument.
+type Exclusion struct {
+	Flow
+	Reason string
+}
+
+// An Entry is an affected data store, or a process that breaks without a data store to show for it.
+type Entry struct {
+	ID     graph.ID
+	Name   graph.Name
+	Effect Effect
+	// Columns are those that change or disappear, sorted. They are nil if Whole is set: then any row may change.
+	Columns []graph.ID
+	Whole   bool
+	// Owners are those of the node, or else those of its task.
+	Owners []string
+	// Priority is the highest of the core nodes that it is or feeds, or NoPriority.
+	Priority int
+	// Inputs are the flows by which the change arrives.
+	Inputs []Flow
+
+	step *step
+}
+
+// Analyze returns what a change affects. If ctx has a deadline that is too near, the result has what was found and is marked as
+// cut. Options that make no sense give a graph.BadInputError.
+func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
+	if err := o.check(); err != nil {
+		return nil, err
+	}
+	s := &search{
+		Options: o, view: v, scripts: script.NewLoader(v, o.SQL), result: &Result{nodes: map[graph.ID]*state{}},
+		columnRanks: map[graph.ID]rank{}, verdicts: map[Flow]*verdict{},
+	}
+	searchCtx := ctx
+	if deadline, ok := ctx.Deadline(); ok {
+		var cancel context.CancelFunc
+		searchCtx, cancel = context.WithTimeout(ctx, time.Duration(float64(time.Until(deadline))*searchShare))
+		defer cancel()
+	}
+	if err := s.run(searchCtx); err != nil {
+		if ctx.Err() != nil || !errors.Is(searchCtx.Err(), context.DeadlineExceeded) {
+			return nil, err
+		}
+		s.result.Cut = walk.CutDeadline
+	}
+	if err := s.collect(ctx); err != nil {
+		return nil, err
+	}
+	s.result.Prioritize(o.Priorities)
+	return s.result, nil
+}
+
+// searchShare is the share of the time that the search may take. The rest is for the names and owners of what it has found.
+const searchShare = 0.7
+
+func badInput(argument, reason string) error {
+	return &graph.BadInputError{What: argument + ": " + reason}
+}
+
+func (o *Options) check() error {
+	switch {
+	case len(o.Roots) == 0 || len(o.Roots) > 1 && o.Change != Data:
+		return badInput("of", "name one node, or several whose data change")
+	case o.Change == Retype && !o.Roots[0].ID.IsColumn():
+		return badInput("change", "only a column can be retyped")
+	case o.Change == Rename && o.Roots[0].ID.Kind() == graph.ProcessKind:
+		return badInput("change", "only a column or a data store can be renamed")
+	case o.To != "" && (o.Change != Rename && o.Change != Retype || !o.Roots[0].ID.IsColumn()):
+		return badInput("to", "is the new name or type of a column, and has no meaning for this change")
+	case len(o.Scope) > 0 && o.Change != Data:
+		return badInput("scope", "only a change of data can be limited to some rows")
+	}
+	for _, c := range o.Scope {
+		if err := c.check(o.Roots); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// collect turns the states of the search into entries.
+func (s *search) collect(ctx context.Context) error {
+	r := s.result
+	if err := s.describe(ctx, s.reached); err != nil {
+		return err
+	}
+	var ownerless []*Entry
+	for _, n := range s.reached {
+		slices.SortFunc(n.Inputs, Flow.compare)
+		n.Inputs = slices.Compact(n.Inputs)
+		r.Flows = append(r.Flows, n.Inputs...)
+		if n.root || n.deleted {
+			continue
+		}
+		if n.Whole = n.rank > 0 || n.Effect == Breaks; n.Whole {
+			n.Columns = nil
+		}
+		n.Columns = sortedSet(n.Columns)
+		if r.Entries = append(r.Entries, &n.Entry); len(n.Owners) == 0 && !n.Task().IsZero() {
+			ownerless = append(ownerless, &n.Entry)
+		}
+	}
+	if err := s.addOwnersOfTasks(ctx, ownerless); err != nil {
+		return err
+	}
+	slices.SortFunc(r.Entries, func(a, b *Entry) int {
+		if c := cmp.Or(cmp.Compare(b.Effect, a.Effect), cmp.Compare(a.step.depth, b.step.depth)); c != 0 {
+			return c
+		}
+		return a.Name.Compare(b.Name)
+	})
+	for f, v := range s.verdicts {
+		if v.excluded != "" {
+			r.Excluded = append(r.Excluded, Exclusion{f, v.excluded})
+		}
+	}
+	slices.SortFunc(r.Excluded, func(a, b Exclusion) int { return a.compare(b.Flow) })
+	r.Gaps = append(r.Gaps, s.scripts.Gaps...)
+	slices.SortFunc(r.Gaps, func(a, b view.Gap) int {
+		return cmp.Or(cmp.Compare(a.Region, b.Region), cmp.Compare(a.Reason, b.Reason))
+	})
+	r.Gaps = slices.Compact(r.Gaps)
+	return nil
+}
+
+// describe reads the facts of the nodes that lack them.
+func (s *search) describe(ctx context.Context, nodes []*state) error {
+	ids := make([]graph.ID, 0, len(nodes))
+	for _, n := range nodes {
+		if !n.described {
+			n.described, ids = true, append(ids, n.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	gaps, err := s.view.Nodes(ctx, ids, 0, func(found view.Node) error {
+		if n := s.result.nodes[found.ID]; n != nil {
+			n.Name, n.Owners, n.kind, n.deleted = found.Name, found.Facts.Owners, found.Facts.Kind, found.Deleted != 0
+		}
+		return nil
+	})
+	if err != nil {
+		for _, id := range ids {
+			s.result.nodes[id].described = false
+		}
+	}
+	s.result.Gaps = append(s.result.Gaps, gaps...)
+	return err
+}
+
+func (s *search) addOwnersOfTasks(ctx context.Context, entries []*Entry) error {
+	if len(entries) == 0 {
+		return nil
+	}
+	tasks := make([]graph.ID, len(entries))
+	for i, e := range entries {
+		tasks[i] = e.Task()
+	}
+	owners := make(map[graph.ID][]string, len(tasks))
+	gaps, err := s.view.Nodes(ctx, tasks, 0, func(n view.Node) error {
+		owners[n.ID] = n.Facts.Owners
+		return nil
+	})
+	for _, e := range entries {
+		e.Owners = owners[e.Task()]
+	}
+	s.result.Gaps = append(s.result.Gaps, gaps...)
+	return err
+}
+
+// Describe returns the name and the reported kind of a node that the change reaches, and whether it is deleted.
+func (r *Result) Describe(id graph.ID) (name graph.Name, kind string, deleted bool) {
+	if n := r.nodes[id]; n != nil {
+		return n.Name, n.kind, n.deleted
+	}
+	return graph.Name{}, "", false
+}
+
+func sortedSet(ids []graph.ID) []graph.ID {
+	slices.SortFunc(ids, graph.ID.Compare)
+	return slices.Compact(ids)
+}

@@ -1,0 +1,210 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// An alteration is a column that is dropped, renamed or retyped: the root, or one that a rebuilt model takes over from it.
+type alteration struct {
+	column string
+	step   *step // to its data store
+}
+
+// A finding is what altered columns do to one task.
+type finding struct {
+	// fails is set if the task breaks. Its cause, reason and doubt are then those of step.
+	fails bool
+	step  step
+	// passed are the columns of its outputs that are altered in turn. changed are the columns and data stores whose data change.
+	passed  []outputColumn
+	changed []graph.ID
+}
+
+type outputColumn struct {
+	store graph.ID
+	name  string
+}
+
+// alterColumn finds the tasks that a dropped, renamed or retyped column breaks.
+//
+// Whether a task breaks can depend on several of its inputs: a UNION of two stars that both lose the column still runs. So a task
+// is inspected again whenever another input is altered, and its finding counts only when no more are.
+func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) error {
+	altered := map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}}
+	inputs := map[graph.ID][]reader{} // by task
+	findings := map[graph.ID]finding{}
+	for frontier := []graph.ID{at.node.ID}; len(frontier) > 0; {
+		readers, err := s.readers(ctx, frontier)
+		if err != nil {
+			return err
+		}
+		var tasks, columns []graph.ID
+		for _, r := range readers {
+			if tasks = append(tasks, r.task); !slices.ContainsFunc(inputs[r.task], func(o reader) bool { return o.store == r.store }) {
+				inputs[r.task] = append(inputs[r.task], r)
+			}
+		}
+		for _, store := range frontier {
+			for _, a := range altered[store] {
+				columns = append(columns, store.Column(a.column))
+			}
+		}
+		stored, err := s.storedUses(ctx, frontier, columns)
+		if err := cmp.Or(err, s.scripts.Load(ctx, tasks)); err != nil {
+			return err
+		}
+		frontier = nil
+		for _, task := range slices.Compact(tasks) {
+			f, err := s.inspect(ctx, root, inputs[task], altered, stored[task])
+			if err != nil {
+				return err
+			}
+			if f.step.prev == nil {
+				continue
+			}
+			findings[task] = f
+			for _, c := range f.passed {
+				if slices.ContainsFunc(altered[c.store], func(a alteration) bool { return strings.EqualFold(a.column, c.name) }) {
+					continue
+				}
+				next := step{prev: f.step.prev, task: task, cause: Schema, reason: s.passedReason(c.name)}
+				if reached := s.reach(c.store, Changes, next); reached != nil {
+					reached.node.Columns = append(reached.node.Columns, c.store.Column(c.name))
+					altered[c.store], frontier = append(altered[c.store], alteration{c.name, reached}), append(frontier, c.store)
+				}
+			}
+		}
+		frontier = sortedSet(frontier)
+	}
+	var failures []failure
+	for _, task := range slices.SortedFunc(maps.Keys(findings), graph.ID.Compare) {
+		f := findings[task]
+		if f.fails {
+			r := inputs[task][slices.IndexFunc(inputs[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
+			failures = append(failures, failure{r, f.step})
+			continue
+		}
+		for _, id := range f.changed {
+			next := f.step
+			if next.task, next.cause = task, Rows; id.IsColumn() {
+				next.cause = Values
+			}
+			if reached := s.reach(id.Base(), Changes, next); reached != nil {
+				s.mark(id, changed, reached)
+			}
+		}
+	}
+	return cmp.Or(s.fail(ctx, failures), s.breakWriters(ctx, root, at))
+}
+
+func (s *search) passedReason(column string) string {
+	switch s.Change {
+	case Drop:
+		return "selects * from %t, and so loses " + column
+	case Rename:
+		return "selects * from %t, and so has another name for " + column
+	}
+	return "takes the new type from %t for " + column
+}
+
+// storedUses returns, by task, the flows that leave altered columns, followed by those that leave their data stores without
+// naming a column.
+func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (map[graph.ID][]link, error) {
+	named, err := s.links(ctx, slices.Concat(columns, stores), view.FlowQuery{Layer: graph.ColumnLayer})
+	if err != nil {
+		return nil, err
+	}
+	coarse, err := s.links(ctx, stores, view.FlowQuery{Layer: graph.TableLayer, CoarseOnly: true})
+	slices.SortStableFunc(named, func(a, b link) int { return graph.CompareBools(b.from.IsColumn(), a.from.IsColumn()) })
+	uses := map[graph.ID][]link{}
+	for _, l := range append(named, coarse...) {
+		uses[l.task] = append(uses[l.task], l)
+	}
+	return uses, err
+}
+
+// inspect returns what altered columns do to the task that has some inputs. The step of the finding has no predecessor if that
+// is nothing.
+func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, altered map[graph.ID][]alteration,
+	stored []link) (finding, error) {
+	task := inputs[0].task
+	var own []alteration
+	for _, r := range inputs {
+		own = append(own, altered[r.store]...)
+	}
+	// Most readers of a wide table have nothing to do with one of its columns, and need no analysis.
+	text := strings.ToLower(s.scripts.Text(task))
+	if text != "" && len(stored) == 0 && !strings.Contains(text, "*") && !slices.ContainsFunc(own, func(a alteration) bool {
+		return strings.Contains(text, strings.ToLower(lastPart(a.column)))
+	}) {
+		return finding{}, nil
+	}
+	code, err := s.scripts.Script(ctx, task)
+	if err != nil {
+		return finding{}, err
+	}
+	switch {
+	case code == nil || slices.ContainsFunc(inputs, func(r reader) bool { return !code.Reads(r.store) }):
+		return s.inspectFlows(inputs, own, stored), nil
+	case s.Change == Retype:
+		return inspectTypes(code, own, root.Column, s.To), nil
+	}
+	f := s.inspectNames(ctx, code, own)
+	return f, ctx.Err()
+}
+
+// inspectFlows is inspect for a task of which only the stored flows are known.
+func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link) finding {
+	if s.Change == Retype { // the search follows the flows
+		return finding{}
+	}
+	for _, l := range stored {
+		for _, a := range own {
+			next := step{prev: a.step, cause: NamesColumn, reason: "reads %t#" + a.column}
+			switch store := a.step.node.ID; {
+			case l.from == store:
+				next.reason, next.doubt = "may read %t#"+a.column, unknownColumns
+			case l.from != store.Column(a.column):
+				continue
+			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash():
+				next.doubt = "its SQL is not known, and a * would copy the column without naming it"
+			}
+			return finding{fails: true, step: next}
+		}
+	}
+	if a := own[0]; len(inputs[0].outputs) == 0 { // without an output it has no flows that could tell
+		return finding{fails: true, step: step{prev: a.step, cause: NamesColumn, reason: "may read %t#" + a.column, doubt: unknownColumns}}
+	}
+	return finding{}
+}
+
+// breakWriters adds the tasks that insert into a column which is dropped or renamed. Whoever changes the table is expected to
+// change them too, so their failure is not followed.
+func (s *search) breakWriters(ctx context.Context, root *view.Node, at *step) error {
+	if s.Change == Retype {
+		return nil
+	}
+	writers, err := s.links(ctx, []graph.ID{at.node.ID}, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream})
+	for _, l := range writers {
+		var code *script.Script
+		if code, err = s.scripts.Script(ctx, l.to); err != nil {
+			break
+		}
+		if code != nil && !code.Rebuilds(at.node.ID) {
+			if cause, ok := s.writerFails(code, at.node.ID, root.Name.Column); ok {
+				s.reach(l.to, Breaks, step{prev: at, task: l.to, cause: cause, reason: "writes %t#" + root.Name.Column})
+			}
+		}
+	}
+	return err
+}
+
+func lastPart(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }

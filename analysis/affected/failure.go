@@ -1,0 +1,124 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A reader is a task that reads a data store, with the data stores that this flows into.
+type reader struct {
+	task, store graph.ID
+	outputs     []graph.ID
+}
+
+// readers returns the tasks that read data stores, sorted. They include those that write nothing, and data stores that report
+// their own lineage.
+func (s *search) readers(ctx context.Context, stores []graph.ID) ([]reader, error) {
+	flows, err := s.links(ctx, stores, view.FlowQuery{Layer: graph.TableLayer})
+	if err != nil {
+		return nil, err
+	}
+	uses, err := s.links(ctx, stores, view.FlowQuery{Layer: graph.UseLayer})
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range uses {
+		flows = append(flows, link{from: l.from, task: l.to})
+	}
+	slices.SortStableFunc(flows, func(a, b link) int { return cmp.Or(a.task.Compare(b.task), a.from.Compare(b.from)) })
+	var readers []reader
+	for _, l := range flows {
+		if last := len(readers) - 1; last < 0 || readers[last].task != l.task || readers[last].store != l.from {
+			readers = append(readers, reader{task: l.task, store: l.from})
+		}
+		if r := &readers[len(readers)-1]; !l.to.IsZero() && !slices.Contains(r.outputs, l.to) {
+			r.outputs = append(r.outputs, l.to)
+		}
+	}
+	return readers, nil
+}
+
+// A failure is a reader that breaks, and the step that leads to its outputs.
+type failure struct {
+	reader
+	step step
+}
+
+// breakReaders breaks all that reads data stores which are missing.
+func (s *search) breakReaders(ctx context.Context, marks []mark) error {
+	ids, steps := index(marks)
+	readers, err := s.readers(ctx, ids)
+	if err != nil {
+		return err
+	}
+	var failures []failure
+	for _, r := range readers {
+		if prev := steps[r.store]; prev != nil && prev.prev == nil {
+			failures = append(failures, failure{r, step{prev: prev, cause: InputGone}})
+		} else if prev != nil {
+			failures = append(failures, failure{r, step{prev: prev, cause: InputBreaks}})
+		}
+	}
+	return s.fail(ctx, failures)
+}
+
+// fail breaks all that failing tasks write. Of that, what has no rows of its own is missing to its readers, and the rest is stale.
+func (s *search) fail(ctx context.Context, failures []failure) error {
+	var processes []graph.ID
+	for _, f := range failures {
+		if f.task.Kind() == graph.ProcessKind {
+			processes = append(processes, f.task)
+		}
+	}
+	writes, err := s.links(ctx, sortedSet(processes), view.FlowQuery{Layer: graph.UseLayer})
+	if err != nil {
+		return err
+	}
+	written := make(map[graph.ID][]graph.ID, len(writes))
+	for _, l := range writes {
+		written[l.from] = append(written[l.from], l.to)
+	}
+	var broken []*step
+	var nodes []*state
+	var tasks []graph.ID
+	for _, f := range failures {
+		outputs := sortedSet(slices.Concat(f.outputs, written[f.task]))
+		if len(outputs) == 0 {
+			outputs = []graph.ID{f.task}
+		}
+		for _, id := range outputs {
+			next := f.step
+			if next.task = f.task; id != f.task && !slices.Contains(f.outputs, id) {
+				next.doubt = cmp.Or(next.doubt, "its task breaks at another output, and may still write this one")
+			}
+			if reached := s.reach(id, Breaks, next); reached != nil && id.Kind() != graph.ProcessKind && !reached.node.root {
+				broken, nodes, tasks = append(broken, reached), append(nodes, reached.node), append(tasks, f.task)
+			}
+		}
+	}
+	if err := cmp.Or(s.describe(ctx, nodes), s.scripts.Load(ctx, tasks)); err != nil {
+		return err
+	}
+	for _, at := range broken {
+		n := at.node
+		rebuilt := n.deleted || script.IsVirtual(n.kind) || n.rank >= maybeMissing
+		if !rebuilt {
+			code, err := s.scripts.Script(ctx, at.task)
+			if err != nil {
+				return err
+			}
+			rebuilt = code != nil && code.Rebuilds(n.ID)
+		}
+		if rebuilt {
+			s.mark(n.ID, missing, at)
+		} else {
+			s.mark(n.ID, changed, at)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,293 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
+)
+
+// A catalog has the schemas of a script's tables, before or after columns are dropped or renamed.
+type catalog struct {
+	code    *script.Script
+	altered []alteration
+	// edit returns the new name of an altered column, or "" if it is dropped.
+	edit func(column string) string
+}
+
+// node returns the data store that a name means in the script, which may have completed it by a current schema.
+func (c *catalog) node(name []string) (id graph.ID) {
+	for _, t := range c.code.Tables {
+		if extra := len(t.Parts) - len(name); extra >= 0 && slices.EqualFunc(t.Parts[extra:], name, strings.EqualFold) {
+			if id = c.code.Node(t); extra == 0 {
+				break
+			}
+		}
+	}
+	return id
+}
+
+// Columns implements sql.Catalog.
+func (c *catalog) Columns(table []string) ([]string, bool) {
+	id := c.node(table)
+	columns := slices.Clone(c.code.Schema(id))
+	for _, a := range c.altered {
+		if a.step.node.ID != id || len(columns) == 0 {
+			continue
+		}
+		if !slices.ContainsFunc(columns, func(path string) bool { return strings.EqualFold(path, a.column) }) {
+			columns = append(columns, a.column) // only flows know it
+		}
+		for i, path := range columns {
+			if !within(path, a.column) {
+				continue
+			}
+			if columns[i] = c.edit(a.column); columns[i] != "" {
+				columns[i] += path[len(a.column):]
+			}
+		}
+		columns = slices.DeleteFunc(columns, func(path string) bool { return path == "" })
+	}
+	return columns, len(columns) > 0
+}
+
+// within reports whether a path is a column or one of its fields.
+func within(path, column string) bool {
+	return len(path) >= len(column) && strings.EqualFold(path[:len(column)], column) && (len(path) == len(column) || path[len(column)] == '.')
+}
+
+// has reports whether a column of a data store is among sources.
+func (c *catalog) has(sources []sql.Source, store graph.ID, column string) bool {
+	return column != "" && slices.ContainsFunc(sources, func(x sql.Source) bool {
+		return x.Table != nil && within(x.Column, column) && c.node(x.Table.Parts) == store
+	})
+}
+
+// uses reports whether any write of an analysis depends on a column of a data store.
+func (c *catalog) uses(a *sql.Analysis, store graph.ID, column string) bool {
+	return slices.ContainsFunc(a.Targets, func(t *sql.Target) bool {
+		return c.has(t.Dependencies, store, column) ||
+			slices.ContainsFunc(t.Outputs, func(out sql.Output) bool { return c.has(out.Sources, store, column) })
+	})
+}
+
+// newName returns what a column is called after the change, or "" if it is dropped.
+func (s *search) newName(column string) string {
+	if s.Change == Drop {
+		return ""
+	}
+	return column[:len(column)-len(lastPart(column))] + cmp.Or(s.To, lastPart(column)+" renamed")
+}
+
+// inspectNames analyzes a script with the schemas before and after columns are dropped or renamed, and compares the results.
+func (s *search) inspectNames(ctx context.Context, code *script.Script, altered []alteration) finding {
+	old, now := &catalog{code, altered, func(column string) string { return column }}, &catalog{code, altered, s.newName}
+	before := sql.AnalyzeScript(code.Script, code.DialectReason, sql.Options{Catalog: old, Context: ctx})
+	after := sql.AnalyzeScript(code.Script, code.DialectReason, sql.Options{Catalog: now, Context: ctx})
+	if len(before.Flows) != len(code.Flows) || len(after.Flows) != len(code.Flows) {
+		return fails(altered[0], NamesColumn, "may read %t#"+altered[0].column, "its SQL was not analyzed completely")
+	}
+	if f := s.findName(old, before, after); f.fails {
+		return f
+	}
+	var f finding
+	for i, was := range before.Flows {
+		s.compareWrite(&f, old, code.Written[i], was, after.Flows[i])
+	}
+	if !f.fails && len(after.UnevenSetOps) > len(before.UnevenSetOps) {
+		f.fails = true
+		f.step = step{prev: altered[0].step, cause: ColumnCount,
+			reason: "selects * from %t in one branch of a set operation, which then lacks " + altered[0].column}
+	}
+	return f
+}
+
+func fails(a alteration, cause Cause, reason, doubt string) finding {
+	return finding{fails: true, step: step{prev: a.step, cause: cause, reason: reason, doubt: doubt}}
+}
+
+// findName returns a failure if the script names an altered column, wherever that is.
+func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
+	names := func(a alteration, at syntax.Span, doubt string) finding {
+		return fails(a, NamesColumn, "names %t#"+a.column+" in "+excerpt(before.Text, at), doubt)
+	}
+	for _, u := range after.Unresolved {
+		if slices.ContainsFunc(before.Unresolved, func(o sql.Unresolved) bool { return o.Span == u.Span }) {
+			continue
+		}
+		text := strings.ToLower(u.In(after.Text))
+		for _, a := range c.altered {
+			if strings.Contains(text, strings.ToLower(lastPart(a.column))) {
+				return names(a, u.Span, "")
+			}
+		}
+		if a := c.altered[0]; s.To != "" && strings.EqualFold(lastPart(u.Name), s.To) {
+			return fails(a, NamesColumn, "cannot tell the new name in %t from another column in "+excerpt(after.Text, u.Span), "")
+		} else if u.IsMissing() { // an alias that a list of columns gave it
+			return names(a, u.Span, "")
+		}
+	}
+	// The comparison shows nothing where a schema is unknown, in parts that were not parsed, and for names that are no expressions.
+	open := slices.ContainsFunc(c.code.Inputs, func(t *sql.Table) bool { return !t.Known })
+	for _, a := range c.altered {
+		store := a.step.node.ID
+		m := findMentions(before, lastPart(a.column))
+		known, used := len(c.code.Schema(store)) > 0, c.uses(before, store, a.column)
+		switch {
+		case m.using != nil && used, m.modifier != nil && len(c.code.Inputs) == 1:
+			return names(a, *cmp.Or(m.using, m.modifier), "")
+		case m.modifier != nil:
+			return names(a, *m.modifier, "the name may be that of another table's column")
+		case !known && m.any != nil && (used || len(c.code.Inputs) == 1):
+			return names(a, *m.any, "")
+		case !known && m.bare != nil, open && used && m.bare != nil:
+			return names(a, *m.bare, "the name may be that of another table's column, whose schema is not known")
+		case m.skipped != nil:
+			return names(a, *m.skipped, "this part of its SQL was not understood")
+		}
+	}
+	return finding{}
+}
+
+// mentions are the first places at which a script has a name: in any expression, in one without a table, in USING, in EXCEPT,
+// REPLACE or RENAME of a star, and in text that the parser skipped.
+type mentions struct{ any, bare, using, modifier, skipped *syntax.Span }
+
+func findMentions(a *sql.Analysis, name string) (m mentions) {
+	note := func(first **syntax.Span, idents ...syntax.Ident) {
+		for _, id := range idents {
+			if *first == nil && strings.EqualFold(id.Text, name) {
+				*first = &id.Span
+			}
+		}
+	}
+	for _, statement := range a.Statements {
+		for _, w := range statement.Warnings {
+			if w.Error {
+				w.End = statement.End
+			}
+			if i := strings.Index(strings.ToLower(w.In(a.Text)), strings.ToLower(name)); i >= 0 && m.skipped == nil {
+				at := min(w.Start+int32(i), w.End)
+				m.skipped = &syntax.Span{Start: at, End: at}
+			}
+		}
+		syntax.Inspect(statement.Tree, func(n syntax.Node) bool {
+			switch x := n.(type) {
+			case *syntax.Ref:
+				if note(&m.any, x.Parts...); len(x.Parts) == 1 {
+					note(&m.bare, x.Parts...)
+				}
+			case *syntax.Join:
+				note(&m.using, x.Using...)
+			case *syntax.Star:
+				note(&m.modifier, x.Except...)
+				for _, item := range x.Replace {
+					note(&m.modifier, item.Alias)
+				}
+				for _, pair := range x.Rename {
+					note(&m.modifier, pair[0])
+				}
+			}
+			return true
+		})
+	}
+	return m
+}
+
+// compareWrite adds to a finding what a write does differently, although the script names no altered column.
+func (s *search) compareWrite(f *finding, c *catalog, written graph.ID, was, now *sql.Target) {
+	for _, a := range c.altered {
+		store := a.step.node.ID
+		touch := func() {
+			if f.step.prev == nil {
+				f.step.prev = a.step
+			}
+		}
+		// lost reports whether sources had the column, and have it no longer under its new name.
+		lost := func(before, after []sql.Source) bool {
+			return c.has(before, store, a.column) && !c.has(after, store, s.newName(a.column))
+		}
+		if lost(was.Dependencies, now.Dependencies) && !written.IsZero() { // as in DISTINCT * or NATURAL JOIN
+			touch()
+			f.changed = append(f.changed, written)
+		}
+		for _, out := range was.Outputs {
+			unexpanded := out.Star && c.has(out.Sources, store, "*")
+			if !unexpanded && !c.has(out.Sources, store, a.column) {
+				continue
+			}
+			name := out.Name
+			kept := slices.IndexFunc(now.Outputs, func(o sql.Output) bool { return strings.EqualFold(o.Name, name) })
+			if unexpanded {
+				name, kept = a.column, -1
+			}
+			fewer := s.Change == Drop && (unexpanded || now.Surplus != was.Surplus || len(now.Outputs) < len(was.Outputs))
+			switch fixed, byName := targetColumns(was); {
+			case fixed && fewer, byName && s.Change == Rename && kept < 0:
+				if !f.fails {
+					f.fails = true
+					f.step = step{prev: a.step, cause: ColumnCount, reason: "selects * from %t into fixed columns, which need " + a.column}
+				}
+			case written.IsZero():
+			case kept < 0 && script.Creates(was) && !fixed:
+				touch()
+				f.passed = append(f.passed, outputColumn{written, name})
+			case kept < 0 && !fixed, kept >= 0 && lost(out.Sources, now.Outputs[kept].Sources):
+				touch()
+				f.changed = append(f.changed, written.Column(name))
+			}
+		}
+	}
+}
+
+// targetColumns reports whether a write fills given columns by position, or by their names.
+func targetColumns(t *sql.Target) (fixed, byName bool) {
+	switch x := t.Statement.Tree.Body.(type) {
+	case *syntax.Insert:
+		return !x.ByName && x.Target != nil, x.ByName
+	case *syntax.MultiInsert:
+		return true, false
+	case *syntax.Merge: // its stars need a source column for each of the target
+		return true, true
+	case *syntax.CreateView:
+		return len(x.Columns) > 0, false
+	}
+	return false, false
+}
+
+// writerFails reports whether a script that fills a data store fails if a column of that is dropped or renamed.
+func (s *search) writerFails(code *script.Script, store graph.ID, column string) (Cause, bool) {
+	for _, t := range code.Writes(store) {
+		if !slices.ContainsFunc(t.Outputs, func(out sql.Output) bool { return strings.EqualFold(out.Name, column) }) {
+			continue
+		}
+		if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); !ok || len(insert.Columns) > 0 || insert.ByName {
+			return NamesColumn, true
+		} else if s.Change == Drop {
+			return ColumnCount, true
+		}
+	}
+	return 0, false
+}
+
+// excerpt returns the number of the line at which a span begins, and the text around it.
+func excerpt(text string, at syntax.Span) string {
+	const margin = 40 // bytes on each side
+	start := strings.LastIndexByte(text[:at.Start], '\n') + 1
+	line, _, _ := strings.Cut(text[start:], "\n")
+	from, to := max(0, int(at.Start)-start-margin), min(len(line), int(at.Start)-start+margin)
+	part := strings.Join(strings.Fields(strings.ToValidUTF8(line[from:to], "")), " ")
+	if from > 0 {
+		part = "…" + part
+	}
+	if to < len(line) {
+		part += "…"
+	}
+	return "line " + strconv.Itoa(1+strings.Count(text[:start], "\n")) + ": " + part
+}

@@ -1,0 +1,342 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+)
+
+// A search is the state of one analysis.
+//
+// Invariants:
+//  1. What is known of a node only gets graver: its effect and its rank rise, and its scope loses conditions.
+//  2. A column or a data store is expanded again only if its rank rises or its scope widens, so the search ends.
+//  3. Flows are handled in sorted order, so the result does not depend on the order in which a view returns them.
+type search struct {
+	Options
+	view    view.View
+	scripts *script.Loader
+	result  *Result
+
+	reached     []*state // the values of result.nodes, in order
+	roots       int      // how many of them are roots
+	columnRanks map[graph.ID]rank
+	next        []mark // the frontier of the next level
+	verdicts    map[Flow]*verdict
+}
+
+// A state is what is known of a data store or a process.
+type state struct {
+	Entry
+	root, described, deleted bool
+	kind                     string
+	// rank is that of the data store as a whole. coarse is the rank with which its flows without columns were followed.
+	rank, coarse rank
+	// scope has the conditions that its changed rows satisfy. marks are all that were made for it, if the search has a scope.
+	scope []Condition
+	marks []mark
+}
+
+// A rank orders what can happen to the data of a node. 0 is nothing.
+type rank uint8
+
+const (
+	maybeChanged rank = 1 + iota
+	changed
+	maybeMissing
+	missing // it cannot be read
+)
+
+// given lowers a rank if a step is in doubt.
+func (r rank) given(s *step) rank {
+	if s.doubt != "" {
+		return r - 1
+	}
+	return r
+}
+
+// A mark is a column or a data store whose flows are to be followed.
+type mark struct {
+	id   graph.ID
+	rank rank
+	step *step
+}
+
+// A link is a stored flow, whose ends may be columns.
+type link struct {
+	from, to, task graph.ID
+	kinds          graph.Kinds
+}
+
+func (s *search) run(ctx context.Context) error {
+	for _, root := range s.Roots {
+		if n := s.result.nodes[root.ID.Base()]; n == nil {
+			n = s.add(root.ID.Base())
+			n.root, n.scope, n.step = true, s.Scope, &step{node: n}
+			s.roots++
+		}
+	}
+	for _, root := range s.Roots {
+		if err := s.prefetch(ctx, root.ID); err != nil {
+			return err
+		}
+		if err := s.start(ctx, &root); err != nil {
+			return err
+		}
+	}
+	for len(s.next) > 0 {
+		var gone, whole, columns []mark
+		for _, m := range s.next {
+			switch {
+			case m.rank >= maybeMissing:
+				gone = append(gone, m)
+			case !m.id.IsColumn():
+				whole = append(whole, m)
+			case m.step.node.rank < m.rank: // otherwise the flows of the whole data store include its own
+				columns = append(columns, m)
+			}
+		}
+		s.next = nil
+		if err := s.breakReaders(ctx, gone); err != nil {
+			return err
+		}
+		if err := s.followRows(ctx, whole); err != nil {
+			return err
+		}
+		if err := s.followColumns(ctx, columns); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// prefetch has remote regions walk ahead. Their view keeps the flows, so the search needs a round trip for each border between
+// regions instead of one for each level.
+func (s *search) prefetch(ctx context.Context, root graph.ID) error {
+	if _, remote := s.view.(walk.RemoteView); !remote || root.Kind() == graph.ProcessKind {
+		return nil
+	}
+	q := walk.LineageQuery{Root: root, Depth: walk.Unlimited, Limit: s.Limit, NodesOnly: true}
+	_, err := walk.Lineage(ctx, s.view, q)
+	if err == nil && root.IsColumn() {
+		q.Granularity = graph.Columns
+		_, err = walk.Lineage(ctx, s.view, q)
+	}
+	return err
+}
+
+// start applies the change to a root.
+func (s *search) start(ctx context.Context, root *view.Node) error {
+	at := s.result.nodes[root.ID.Base()].step
+	switch {
+	case root.ID.Kind() == graph.ProcessKind:
+		outputs, err := s.links(ctx, []graph.ID{root.ID}, view.FlowQuery{Layer: graph.UseLayer})
+		for _, l := range outputs {
+			next := step{prev: at, task: root.ID, cause: Rows, reason: "is written by %t"}
+			if s.Change == Drop {
+				next.cause, next.reason = Stale, "is no longer written by %t"
+			}
+			if reached := s.reach(l.to, Changes, next); reached != nil {
+				s.narrow(reached.node, s.Scope)
+				s.mark(l.to, changed, reached)
+			}
+		}
+		return err
+	case s.Change == Data:
+		s.mark(root.ID, changed, at)
+	case !root.ID.IsColumn():
+		s.mark(root.ID, missing, at)
+	default:
+		if s.Change == Retype {
+			s.mark(root.ID, changed, at)
+		}
+		return s.alterColumn(ctx, root, at)
+	}
+	return nil
+}
+
+func (s *search) add(id graph.ID) *state {
+	n := &state{Entry: Entry{ID: id}}
+	s.result.nodes[id], s.reached = n, append(s.reached, n)
+	return n
+}
+
+// reach records that a step leads to a data store or a process, and returns the completed step. It returns nil if the limit
+// leaves no room for the node.
+func (s *search) reach(id graph.ID, effect Effect, next step) *step {
+	n := s.result.nodes[id]
+	if n == nil {
+		if s.Limit > 0 && len(s.reached)-s.roots >= s.Limit {
+			s.result.Cut = walk.CutLimit
+			return nil
+		}
+		n = s.add(id)
+	}
+	next.node, next.depth, next.doubted = n, next.prev.depth+1, n
+	if next.prev.doubt != "" {
+		next.doubt, next.doubted = next.prev.doubt, next.prev.doubted
+	}
+	// Flows of columns repeat that of their tables. The last few catch most repetitions, and collect removes the rest.
+	const recent = 8
+	if f := (Flow{next.prev.node.ID, id, next.task}); !slices.Contains(n.Inputs[max(0, len(n.Inputs)-recent):], f) {
+		n.Inputs = append(n.Inputs, f)
+	}
+	if !n.root && (n.step == nil || effect > n.Effect || effect == n.Effect && n.step.doubt != "" && next.doubt == "") {
+		n.step, n.Effect = &next, effect
+	}
+	return &next
+}
+
+// mark puts a column or a data store on the frontier, unless as much is known of it already.
+func (s *search) mark(id graph.ID, r rank, at *step) {
+	n := at.node
+	if r = r.given(at); r <= n.rank {
+		return
+	}
+	if !id.IsColumn() {
+		n.rank = r
+	} else if r > s.columnRanks[id] {
+		s.columnRanks[id], n.Columns = r, append(n.Columns, id)
+	} else {
+		return
+	}
+	if s.next = append(s.next, mark{id, r, at}); len(s.Scope) > 0 {
+		n.marks = append(n.marks, mark{id, r, at})
+	}
+}
+
+// links returns the flows that leave nodes, sorted.
+func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (links []link, err error) {
+	if len(from) == 0 {
+		return nil, nil
+	}
+	q.FromDeleted = true
+	var intoHubs map[graph.ID][]graph.ID
+	gaps, err := s.view.Flows(ctx, from, q, func(flows []view.Flow) error {
+		for i := range flows {
+			if f := &flows[i]; !f.To.IsHub() {
+				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds})
+			} else if intoHubs == nil {
+				intoHubs = map[graph.ID][]graph.ID{f.To: {f.From}}
+			} else {
+				intoHubs[f.To] = append(intoHubs[f.To], f.From)
+			}
+		}
+		return nil
+	})
+	if s.result.Gaps = append(s.result.Gaps, gaps...); err == nil && intoHubs != nil {
+		var hubs []graph.ID
+		for hub := range intoHubs {
+			hubs = append(hubs, hub)
+		}
+		var beyond []link
+		beyond, err = s.links(ctx, sortedSet(hubs), q)
+		for _, l := range beyond {
+			for _, l.from = range intoHubs[l.from] {
+				links = append(links, l)
+			}
+		}
+	}
+	slices.SortFunc(links, func(a, b link) int {
+		if a.to != b.to {
+			return a.to.Compare(b.to)
+		}
+		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds))
+	})
+	return slices.Compact(links), cmp.Or(err, ctx.Err())
+}
+
+// index returns the IDs of marks, and the step of the gravest mark of each.
+func index(marks []mark) (ids []graph.ID, steps map[graph.ID]*step) {
+	steps = make(map[graph.ID]*step, len(marks))
+	for _, m := range marks { // a later mark of a node outranks an earlier one
+		if steps[m.id] == nil {
+			ids = append(ids, m.id)
+		}
+		steps[m.id] = m.step
+	}
+	return ids, steps
+}
+
+// followRows follows the flows of data stores of which any row may change.
+func (s *search) followRows(ctx context.Context, marks []mark) error {
+	ids, steps := index(marks)
+	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.TableLayer, Kinds: s.Kinds})
+	if err != nil {
+		return err
+	}
+	return s.follow(ctx, links, steps, "")
+}
+
+// followColumns follows the flows of columns, and those that leave their data stores without naming a column.
+func (s *search) followColumns(ctx context.Context, marks []mark) error {
+	ids, steps := index(marks)
+	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.ColumnLayer, Kinds: s.Kinds})
+	if err != nil {
+		return err
+	}
+	if err := s.follow(ctx, links, steps, ""); err != nil {
+		return err
+	}
+	var stores []mark
+	for _, m := range marks {
+		if n := m.step.node; n.coarse < m.rank {
+			n.coarse, stores = m.rank, append(stores, mark{n.ID, m.rank, m.step})
+		}
+	}
+	ids, steps = index(stores)
+	for _, q := range []view.FlowQuery{{Layer: graph.ColumnLayer}, {Layer: graph.TableLayer, CoarseOnly: true}} {
+		q.Kinds = s.Kinds
+		if links, err = s.links(ctx, ids, q); err != nil {
+			return err
+		}
+		if err := s.follow(ctx, links, steps, unknownColumns); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+const unknownColumns = "it is not known which columns it reads"
+
+// follow marks the ends of links as changed, unless the scope excludes them.
+func (s *search) follow(ctx context.Context, links []link, steps map[graph.ID]*step, doubt string) error {
+	if err := s.loadScoped(ctx, links); err != nil {
+		return err
+	}
+	for _, l := range links {
+		prev := steps[l.from]
+		if prev == nil {
+			continue
+		}
+		next := step{prev: prev, task: l.task, cause: Rows, doubt: doubt}
+		if l.to.IsColumn() {
+			next.cause = Values
+		} else if prev.prev != nil && (prev.cause <= InputBreaks || prev.cause == Stale) {
+			next.cause = Stale
+		}
+		var carried []Condition
+		if len(prev.node.scope) > 0 {
+			v, err := s.judge(ctx, Flow{prev.node.ID, l.to.Base(), l.task}, prev.node.scope)
+			if err != nil {
+				return err
+			}
+			if v.excluded != "" {
+				continue
+			}
+			carried, next.doubt = v.carried, cmp.Or(doubt, v.doubt)
+		} else if len(s.verdicts) > 0 {
+			delete(s.verdicts, Flow{prev.node.ID, l.to.Base(), l.task})
+		}
+		if reached := s.reach(l.to.Base(), Changes, next); reached != nil {
+			s.narrow(reached.node, carried)
+			s.mark(l.to, changed, reached)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+package affected
+
+import (
+	"slices"
+	"strings"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
+)
+
+// A family is a group of types that allow the same operations.
+type family uint8
+
+const (
+	unknownFamily family = iota
+	number
+	text
+	date
+)
+
+func familyOf(typ string) family {
+	name, _, _ := strings.Cut(strings.ToLower(strings.TrimSpace(typ)), "(")
+	name, _, _ = strings.Cut(name, " ")
+	switch strings.TrimRight(name, "0123456789") {
+	case "int", "uint", "integer", "bigint", "smallint", "tinyint", "hugeint", "long", "decimal", "numeric", "number", "float", "double", "real":
+		return number
+	case "varchar", "nvarchar", "char", "character", "text", "string":
+		return text
+	case "date", "datetime", "timestamp", "timestamptz", "timestamp_ntz", "timestamp_tz":
+		return date
+	}
+	return unknownFamily
+}
+
+// allowed has the families that the first operand of an operator or a function can have. Both operands count for arithmetic.
+var allowed = map[string][]family{
+	"+": {number, date}, "-": {number, date}, "*": {number}, "/": {number}, "%": {number},
+	"SUM": {number}, "AVG": {number, date}, "ROUND": {number}, "ABS": {number}, "FLOOR": {number}, "CEIL": {number},
+	"LIKE": {text}, "ILIKE": {text}, "UPPER": {text}, "LOWER": {text}, "TRIM": {text}, "LENGTH": {text}, "SUBSTR": {text},
+	"SUBSTRING": {text}, "EXTRACT": {date}, "YEAR": {date}, "MONTH": {date},
+}
+
+// strictDialects do not convert between numbers, texts and dates by themselves.
+var strictDialects = []string{"postgres", "duckdb", "trino", "presto", "athena", "bigquery", "clickhouse"}
+
+// inspectTypes returns what it does to a script if columns get another type. was is the column of the root, and may be nil.
+func inspectTypes(code *script.Script, altered []alteration, was *graph.Field, typ string) (f finding) {
+	c, now := &catalog{code: code}, familyOf(typ)
+	compatible := now != unknownFamily && was != nil && familyOf(was.Type) == now
+	for _, a := range altered {
+		store := a.step.node.ID
+		if at := misuse(code, lastPart(a.column), now); at != nil && !compatible {
+			doubt := ""
+			if !slices.Contains(strictDialects, code.Dialect) {
+				doubt = "the database may convert the values by itself"
+			} else if slices.ContainsFunc(code.Inputs, func(t *sql.Table) bool {
+				return code.Node(t) != store && slices.ContainsFunc(t.Columns, func(name string) bool { return within(name, a.column) })
+			}) {
+				doubt = "the name may be that of another table's column"
+			}
+			if doubt == "" || c.uses(code.Analysis, store, a.column) {
+				return fails(a, WrongType, "cannot use %t#"+a.column+" as "+typ+" in "+excerpt(code.Text, *at), doubt)
+			}
+		}
+		for i, write := range code.Flows {
+			for _, out := range write.Outputs {
+				if !c.has(out.Sources, store, a.column) || code.Written[i].IsZero() {
+					continue
+				}
+				if f.step.prev == nil {
+					f.step.prev = a.step
+				}
+				if script.Creates(write) && !slices.ContainsFunc(out.Sources, func(x sql.Source) bool { return x.Kinds != sql.Identity }) {
+					f.passed = append(f.passed, outputColumn{code.Written[i], out.Name})
+				}
+			}
+		}
+	}
+	return f
+}
+
+// misuse returns the first place at which a script applies an operation to a column that a family does not allow, or nil.
+func misuse(code *script.Script, column string, now family) (at *syntax.Span) {
+	if now == unknownFamily {
+		return nil
+	}
+	check := func(operation string, operands []syntax.Expr) {
+		if len(operation) > 1 {
+			operands = operands[:min(1, len(operands))]
+		}
+		if families, ok := allowed[operation]; !ok || slices.Contains(families, now) {
+			return
+		}
+		for _, e := range operands {
+			if ref, ok := e.(*syntax.Ref); ok && at == nil && strings.EqualFold(ref.Parts[len(ref.Parts)-1].Text, column) {
+				at = &ref.Span
+			}
+		}
+	}
+	for _, statement := range code.Script.Statements {
+		syntax.Inspect(statement, func(n syntax.Node) bool {
+			switch x := n.(type) {
+			case *syntax.Op:
+				check(x.Op, x.Args)
+			case *syntax.Call:
+				check(x.Func, x.Args)
+			}
+			return at == nil
+		})
+	}
+	return at
+}

@@ -1,0 +1,220 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+)
+
+const affectedQuery = `query ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $limit: Int!) {
+  answer: impact(of: $of, change: $change, to: $to, dependencies: $dependencies, scope: $scope, limit: $limit) {
+    root { id name ... on Column { dataStore { id } } }
+    affected { node { ...named } effect cause reason doubt process { namespace name } columns { path } path owners priority usage { reads users } }
+    owners { owner breaks changes nodes } excluded { from { ...named } to { ...named } reason } ` + cutFields + `
+  }
+}` + namedFragment
+
+const (
+	cutFields     = "complete truncated { reason } gaps { region reason }"
+	namedFragment = "\nfragment named on Node { id region namespace name ... on DataStore { kind } ... on Process { kind } }"
+)
+
+// selectOnly are the dependencies by which values get into a column.
+var selectOnly = []string{"IDENTITY", "TRANSFORMATION", "AGGREGATION", "CONDITIONAL", "WINDOW"}
+
+// A namedNode has the fields of namedFragment.
+type namedNode struct{ ID, Namespace, Name, Kind string }
+
+func (n namedNode) String() string { return n.Namespace + " " + n.Name }
+
+// A cutAnswer has the cutFields.
+type cutAnswer struct {
+	Truncated *struct{ Reason string }
+	Gaps      []struct{ Region, Reason string }
+}
+
+// printMissing prints what an answer lacks.
+func (a *cutAnswer) printMissing(w *lineWriter) {
+	for _, gap := range a.Gaps {
+		w.line("incomplete: region %s did not answer: %s", gap.Region, gap.Reason)
+	}
+	if a.Truncated != nil && a.Truncated.Reason == "LIMIT" {
+		w.line("incomplete: there is more than --limit allows")
+	} else if a.Truncated != nil {
+		w.line("incomplete: the server ran out of time")
+	}
+}
+
+// regionalRef returns the NodeRef for NAMESPACE NAME[#COLUMN].
+func regionalRef(region, namespace, name string) map[string]any {
+	of := map[string]any{"namespace": namespace, "name": name, "region": region}
+	if name, column, ok := strings.Cut(name, "#"); ok {
+		of["name"], of["column"] = name, column
+	}
+	return of
+}
+
+var conditionPattern = regexp.MustCompile(`^\s*([^=<>!\s]+)\s*=\s*(\S.*?)\s*$`)
+
+// parseCondition returns the RowCondition for country=JP,US or dt=2026-03-01..2026-03-07.
+func parseCondition(text string) (map[string]any, error) {
+	m := conditionPattern.FindStringSubmatch(text)
+	if m == nil {
+		return nil, errors.New("use COLUMN=VALUE[,VALUE ...] or COLUMN=FROM..TO")
+	}
+	unquote := func(s string) string { return strings.Trim(strings.TrimSpace(s), "'") }
+	if from, to, ok := strings.Cut(m[2], ".."); ok {
+		return map[string]any{"column": m[1], "from": unquote(from), "to": unquote(to)}, nil
+	}
+	values := strings.Split(m[2], ",")
+	for i, v := range values {
+		values[i] = unquote(v)
+	}
+	return map[string]any{"column": m[1], "values": values}, nil
+}
+
+func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := clientFlags(f)
+		drop := f.Bool("drop", false, "the column is dropped, or the table or task retired; by default its data change")
+		rename := f.String("rename", "", "the column or table gets this `name`")
+		retype := f.String("retype", "", "the column gets this `type`")
+		var scope []map[string]any
+		f.Func("where", "only rows with this `condition` change: country=JP,US or dt=2026-03-01..2026-03-07; can be repeated", func(s string) error {
+			c, err := parseCondition(s)
+			scope = append(scope, c)
+			return err
+		})
+		direct := f.Bool("select-only", false, "follow changed data only into selected values, not through filters, joins and sorting")
+		limit := f.Int("limit", 1000, "maximum number of `nodes`, nearest first")
+		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			if len(args) != 2 {
+				return errUsage
+			}
+			of := regionalRef(*region, args[0], args[1])
+			v := map[string]any{"of": of, "change": "DATA", "scope": scope, "limit": *limit}
+			switch {
+			case *drop && *rename+*retype != "" || *rename != "" && *retype != "":
+				return errors.New("use only one of --drop, --rename and --retype")
+			case *drop:
+				v["change"] = "DROP"
+			case *retype != "":
+				v["change"], v["to"] = "RETYPE", *retype
+			case *rename != "":
+				if v["change"] = "RENAME"; of["column"] != nil {
+					v["to"] = *rename
+				}
+			}
+			if *direct {
+				v["dependencies"] = selectOnly
+			}
+			return printAnswer(ctx, connect(), out, *asJSON, affectedQuery, v, &affectedReport{})
+		}
+	}
+}
+
+type affectedReport struct {
+	cutAnswer
+	Root struct {
+		ID, Name  string
+		DataStore struct{ ID string }
+	}
+	Affected []affectedEntry
+	Owners   []struct {
+		Owner           string
+		Breaks, Changes int
+		Nodes           []string
+	}
+	Excluded []struct {
+		From, To namedNode
+		Reason   string
+	}
+}
+
+type affectedEntry struct {
+	Node                            namedNode
+	Effect, Reason, Doubt, Priority string
+	Process                         *reportedName
+	Columns                         []struct{ Path string }
+	Path                            []string
+	Usage                           *struct{ Reads, Users int }
+}
+
+func (r *affectedReport) print(out io.Writer) error {
+	w := &lineWriter{w: out}
+	entries, names := map[string]*affectedEntry{}, map[string]string{cmp.Or(r.Root.DataStore.ID, r.Root.ID): r.Root.Name}
+	breaks, doubts := 0, 0
+	for i := range r.Affected {
+		e := &r.Affected[i]
+		if entries[e.Node.ID], names[e.Node.ID] = e, e.Node.Name; e.Effect == "BREAKS" {
+			breaks++
+		}
+		if e.Doubt != "" {
+			doubts++
+		}
+	}
+	w.line("breaks: %d, changes: %d, in doubt: %d", breaks, len(r.Affected)-breaks, doubts)
+	for _, o := range r.Owners {
+		w.line("")
+		w.line("%s (breaks: %d, changes: %d)", cmp.Or(o.Owner, "no owner"), o.Breaks, o.Changes)
+		for _, id := range o.Nodes {
+			if e := entries[id]; e != nil {
+				e.print(w, names)
+			}
+		}
+	}
+	if len(r.Excluded) > 0 {
+		w.line("")
+		w.line("left out by --where")
+	}
+	for _, x := range r.Excluded {
+		w.line("  %s → %s: %s", x.From.Name, x.To.Name, x.Reason)
+	}
+	r.printMissing(w)
+	return w.err
+}
+
+// print prints an entry. names has those of the nodes on its path, by ID.
+func (e *affectedEntry) print(w *lineWriter, names map[string]string) {
+	facts := []string{strings.ToLower(e.Node.Kind)}
+	if e.Priority != "" {
+		facts = append(facts, e.Priority)
+	}
+	if e.Usage != nil {
+		facts = append(facts, fmt.Sprintf("reads in 30 days: %d, users: %d", e.Usage.Reads, e.Usage.Users))
+	}
+	w.line("  %-7s  %s (%s)", e.Effect, e.Node, strings.Join(facts, ", "))
+	detail := func(label string, parts []string, separator string) {
+		if text := strings.Join(parts, separator); text != "" {
+			w.line("           %s%s", label, text)
+		}
+	}
+	detail("", []string{e.Reason}, "")
+	detail("in doubt: ", []string{e.Doubt}, "")
+	var columns, path []string
+	for _, c := range e.Columns {
+		columns = append(columns, c.Path)
+	}
+	detail("columns: ", columns, ", ")
+	if e.Process != nil {
+		detail("task: ", []string{e.Process.String()}, "")
+	}
+	for _, id := range e.Path {
+		path = append(path, cmp.Or(names[id], id))
+	}
+	// A long path keeps its ends. The reasons of the nodes between them lead back step by step.
+	const ends = 3
+	if len(path) > 2*ends+1 {
+		path = append(append(path[:ends:ends], "…"), path[len(path)-ends:]...)
+	}
+	if len(path) > 2 {
+		detail("path: ", path, " → ")
+	}
+}

@@ -1,0 +1,319 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+
+	"golang.org/x/sync/errgroup"
+
+	"headwater/analysis/affected"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+	"headwater/ingest/usage"
+)
+
+const (
+	// maxConditions is how many conditions a scope can have, and maxValues how many values each.
+	maxConditions, maxValues = 20, 1000
+	// Usage is looked up for the first maxUsages affected nodes, usageRequests at a time, over the last usageDays.
+	maxUsages, usageRequests, usageDays = 200, 8, 30
+)
+
+// An impact implements the GraphQL type Impact.
+type impact struct {
+	Root      node
+	Excluded  []*excludedFlow
+	Complete  bool
+	Truncated *Truncation
+	Gaps      []view.Gap
+
+	result                    *affected.Result
+	asOf                      string
+	nodes, processes, columns *nodeList
+	usages                    []*AffectedUsage // of the first entries
+}
+
+// An excludedFlow implements the GraphQL type ExcludedFlow.
+type excludedFlow struct {
+	From, To node
+	Reason   string
+}
+
+// An affectedOwner implements the GraphQL type AffectedOwner.
+type affectedOwner struct {
+	Owner           *string
+	Breaks, Changes int
+	Nodes           []NodeID
+}
+
+// Impact implements the GraphQL field Query.impact. Its response is never cached (see trackReads): usage and priorities change
+// without a new revision.
+func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds,
+	scope []*RowCondition, asOf *string, limit int) (*impact, error) {
+	if err := q.checkBounds(0, limit); err != nil {
+		return nil, err
+	}
+	o := affected.Options{Change: change, To: deref(to), Limit: limit, SQL: q.options.SQL}
+	for _, c := range scope {
+		if len(scope) > maxConditions || len(c.Values) > maxValues {
+			return nil, badInput("scope: can have %d conditions with %d values each", maxConditions, maxValues)
+		}
+		o.Scope = append(o.Scope, affected.Condition{Column: c.Column, Values: c.Values, From: deref(c.From), To: deref(c.To)})
+	}
+	var err error
+	if o.Kinds, err = parseKinds(dependencies, nil); err != nil {
+		return nil, err
+	}
+	at, err := parseAt(asOf, nil, of)
+	if err != nil {
+		return nil, err
+	}
+	s := sessionOf(ctx)
+	v, err := s.view(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	s.prefetch(v, of, &walk.LineageQuery{Depth: walk.Unlimited, Limit: limit}, 0)
+	root, gaps, err := s.findNode(ctx, v, "of", of, 0)
+	if err != nil {
+		return nil, err
+	}
+	o.Roots = []view.Node{*root}
+	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
+	defer cancel()
+	result, err := affected.Analyze(analysisCtx, v.View, o)
+	if err != nil {
+		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
+	}
+	m := &impact{result: result, asOf: v.asOf, Truncated: s.truncation(result.Cut)}
+	more, err := m.loadDetails(ctx, s, v, root.ID)
+	if err != nil {
+		return nil, fmt.Errorf("details of the impact of %s: %w", root.Name, err)
+	}
+	m.Gaps = s.allGaps(v.gaps, gaps, result.Gaps, more)
+	m.Complete = m.Truncated == nil && len(m.Gaps) == 0
+	return m, nil
+}
+
+// truncation returns the Truncation of an answer that cannot be continued, or nil if the reason is empty.
+func (s *session) truncation(reason string) *Truncation {
+	if reason == "" {
+		return nil
+	}
+	if reason != walk.CutLimit {
+		s.noteIncomplete(reason)
+	}
+	return &Truncation{Reason: reason}
+}
+
+// A listLoader loads the node lists of an answer. It collects their gaps, and does nothing after an error.
+type listLoader struct {
+	session *session
+	view    *sharedView
+	gaps    []view.Gap
+	err     error
+}
+
+func (l *listLoader) load(ctx context.Context, sel selection, ids []graph.ID) (list *nodeList) {
+	if l.err == nil {
+		var gaps []view.Gap
+		list, gaps, l.err = newNodeList(ctx, l.session, l.view, sel, ids)
+		l.gaps = append(l.gaps, gaps...)
+	}
+	return list
+}
+
+// loadDetails loads what is selected of the affected nodes.
+func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, root graph.ID) ([]view.Gap, error) {
+	ctx, cancel := s.readContext(ctx)
+	defer cancel()
+	sel := selected(ctx)
+	each, excluded := sel.at("affected"), sel.at("excluded")
+	withProcesses, withColumns := each.has("process"), each.has("columns")
+	var ids, processes, columns []graph.ID
+	for _, e := range m.result.Entries {
+		if ids = append(ids, e.ID); withProcesses && !e.Task().IsZero() {
+			processes = append(processes, e.Task())
+		}
+		if withColumns {
+			columns = append(columns, e.Columns...)
+		}
+	}
+	ends := []graph.ID{root}
+	for _, x := range m.result.Excluded {
+		ends = append(ends, x.From, x.To)
+	}
+	l := listLoader{session: s, view: v}
+	m.nodes, m.columns = l.load(ctx, each.at("node"), ids), l.load(ctx, each.at("columns"), columns)
+	m.processes = l.load(ctx, each.at("process"), sortedSet(processes))
+	others := l.load(ctx, sel.at("root").union(excluded.at("from")).union(excluded.at("to")), sortedSet(ends))
+	if l.err != nil {
+		return nil, l.err
+	}
+	m.Root, m.Excluded = others.typed(root), []*excludedFlow{}
+	for _, x := range m.result.Excluded {
+		m.Excluded = append(m.Excluded, &excludedFlow{others.typed(x.From), others.typed(x.To), x.Reason})
+	}
+	if each.has("priority") {
+		core, gaps, err := corePriorities(ctx, v, m.result)
+		if err != nil {
+			return nil, err
+		}
+		m.result.Prioritize(core)
+		l.gaps = append(l.gaps, gaps...)
+	}
+	if each.has("usage") && s.options.Usage != nil {
+		gaps, err := m.loadUsage(ctx, s, v, ids[:min(len(ids), maxUsages)])
+		return append(l.gaps, gaps...), err
+	}
+	return l.gaps, nil
+}
+
+// loadUsage asks the regions how often the first entries are read.
+func (m *impact) loadUsage(ctx context.Context, s *session, v *sharedView, ids []graph.ID) ([]view.Gap, error) {
+	names := make(map[graph.ID][]graph.Name, len(ids))
+	unnamed, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
+		if n.ID.Kind() == graph.DataStoreKind {
+			names[n.ID] = append([]graph.Name{n.Name}, n.Aliases...)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	m.usages = make([]*AffectedUsage, len(ids))
+	gaps := make([][]view.Gap, len(ids))
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(usageRequests)
+	for i, id := range ids {
+		g.Go(func() error {
+			question, err := lastDays(usage.Counts, usageDays)
+			if question.Names = names[id]; err != nil || question.Names == nil {
+				return err
+			}
+			var answer usage.Answer
+			if answer, gaps[i], err = s.options.Usage(ctx, question); err != nil || len(answer.Days) == 0 {
+				return err
+			}
+			var all usage.Count
+			for _, day := range answer.Days {
+				all.Add(day)
+			}
+			m.usages[i] = &AffectedUsage{Reads: all.Reads, Users: all.Users()}
+			return nil
+		})
+	}
+	err = g.Wait()
+	return append(unnamed, slices.Concat(gaps...)...), err
+}
+
+// Affected implements the GraphQL field Impact.affected.
+func (m *impact) Affected() []affectedNode { return collect(m.affected()) }
+
+// affected yields the affected nodes. Each is valid until the next one.
+func (m *impact) affected() iter.Seq[*affectedNode] {
+	return func(yield func(*affectedNode) bool) {
+		n := &affectedNode{impact: m}
+		for n.index, n.Entry = range m.result.Entries {
+			if !yield(n) {
+				return
+			}
+		}
+	}
+}
+
+// Owners implements the GraphQL field Impact.owners.
+func (m *impact) Owners() []*affectedOwner {
+	owners := []*affectedOwner{}
+	for _, g := range m.result.ByOwner() {
+		o := &affectedOwner{Owner: optional(g.Owner), Breaks: g.Breaks, Changes: g.Changes}
+		for _, e := range g.Entries {
+			o.Nodes = append(o.Nodes, NodeID{e.ID, m.asOf})
+		}
+		owners = append(owners, o)
+	}
+	return owners
+}
+
+func nodeIDs(ids []graph.ID, asOf string) []NodeID {
+	list := make([]NodeID, len(ids))
+	for i, id := range ids {
+		list[i] = NodeID{id, asOf}
+	}
+	return list
+}
+
+// An affectedNode implements the GraphQL type Affected.
+type affectedNode struct {
+	*affected.Entry
+	impact *impact
+	index  int
+}
+
+// Node implements the GraphQL field Affected.node.
+func (n *affectedNode) Node() node { return n.impact.nodes.typed(n.ID) }
+
+// node builds the node in b, where it is valid until the next call.
+func (n *affectedNode) node(b *nodeBuffer) node {
+	return b.typed.set(n.impact.nodes.get(n.ID, &b.node))
+}
+
+// Effect implements the GraphQL field Affected.effect.
+func (n *affectedNode) Effect() ImpactEffect { return ImpactEffect(n.Entry.Effect.String()) }
+
+// Cause implements the GraphQL field Affected.cause.
+func (n *affectedNode) Cause() ImpactCause { return ImpactCause(n.Entry.Cause().String()) }
+
+func (w *jsonWriter) effect(e ImpactEffect) { w.string(string(e)) }
+func (w *jsonWriter) cause(c ImpactCause)   { w.string(string(c)) }
+
+// Doubt implements the GraphQL field Affected.doubt.
+func (n *affectedNode) Doubt() *string { return optional(n.Entry.Doubt()) }
+
+// Process implements the GraphQL field Affected.process.
+func (n *affectedNode) Process() *process {
+	if n.Task().IsZero() {
+		return nil
+	}
+	return &process{n.impact.processes.get(n.Task(), nil)}
+}
+
+// Columns implements the GraphQL field Affected.columns.
+func (n *affectedNode) Columns() []*column {
+	columns := make([]*column, len(n.Entry.Columns))
+	for i, id := range n.Entry.Columns {
+		columns[i] = &column{n.impact.columns.get(id, nil)}
+	}
+	return columns
+}
+
+// Path implements the GraphQL field Affected.path.
+func (n *affectedNode) Path() []NodeID { return nodeIDs(n.Entry.Path(), n.impact.asOf) }
+
+// Inputs implements the GraphQL field Affected.inputs.
+func (n *affectedNode) Inputs() []NodeID {
+	return nodeIDs(n.impact.result.InputsOf(n.Entry), n.impact.asOf)
+}
+
+// Owners implements the GraphQL field Affected.owners.
+func (n *affectedNode) Owners() []string { return append([]string{}, n.Entry.Owners...) }
+
+// Priority implements the GraphQL field Affected.priority.
+func (n *affectedNode) Priority() *string {
+	if n.Entry.Priority == affected.NoPriority {
+		return nil
+	}
+	return new("P" + strconv.Itoa(n.Entry.Priority))
+}
+
+// Usage implements the GraphQL field Affected.usage.
+func (n *affectedNode) Usage() *AffectedUsage {
+	if n.index >= len(n.impact.usages) {
+		return nil
+	}
+	return n.impact.usages[n.index]
+}
