@@ -14,6 +14,7 @@ import {showPlatform, useView} from './view'
 const Platform = lazy(() => import('./platform').then(m => ({default: m.Platform})))
 const Sources = lazy(() => import('./sources').then(m => ({default: m.Sources})))
 const Lineage = lazy(() => import('./lineage/lineage').then(m => ({default: m.Lineage})))
+const Affected = lazy(() => import('./lineage/affected').then(m => ({default: m.Affected})))
 const LineageTable = lazy(() => import('./lineage/table').then(m => ({default: m.LineageTable})))
 
 function Page() {
@@ -34,7 +35,7 @@ function Page() {
         </select>
         <button onClick={toggleTheme} aria-label={t('theme')} title={t('theme')}><SunMoon size={16} aria-hidden="true" /></button>
       </header>
-      <Suspense fallback={<Loading />}>{!view.of ? <Platform /> : view.table ? <LineageTable /> : <Lineage />}</Suspense>
+      <Suspense fallback={<Loading />}>{!view.of ? <Platform /> : view.table === 'down' ? <Affected /> : view.table ? <LineageTable /> : <Lineage />}</Suspense>
     </>
   )
 }

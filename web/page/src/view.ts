@@ -35,11 +35,17 @@ export interface View {
   unimportant: boolean
   /** Which side is shown as a table instead of the picture. */
   table: '' | 'up' | 'down'
+  /** The change whose impact the table shows: its kind, the conditions of its rows, and the new type of a column. */
+  change: string
+  rows: string
+  newType: string
+  /** Whether that change is followed only into selected values. */
+  selectOnly: boolean
 }
 
 const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
-  unimportant: false,
+  unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false,
 }
 
 function parse(search: string): View {

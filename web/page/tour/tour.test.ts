@@ -165,6 +165,11 @@ test('who is affected, by owner', async () => {
   await page.getByRole('radio', {name: 'Who is affected'}).click()
   await page.getByRole('table').filter({hasText: 'team:customers'}).first().waitFor()
   await checkAccessibility('table')
+  await page.getByText('What must run again').click()
+  await page.getByRole('columnheader', {name: 'Wave'}).waitFor()
+  await checkAccessibility('backfill')
+  await page.getByLabel('What if').selectOption('DROP')
+  await page.getByRole('row').filter({hasText: 'which is gone'}).first().waitFor()
 }, patience)
 
 test('what is copied can be run', async () => {

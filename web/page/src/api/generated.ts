@@ -111,6 +111,24 @@ export type GroupBy =
   /** The tags. Only for lineage. */
   | 'TAG';
 
+/** What is done to a node. */
+export type ImpactChange =
+  /** The values of a column or the rows of a data store change. For a process: all that it writes. */
+  | 'DATA'
+  /** A column is dropped, or a data store or a process is retired. */
+  | 'DROP'
+  /** A column or a data store is renamed. */
+  | 'RENAME'
+  /** A column gets another type. */
+  | 'RETYPE';
+
+/** What a change does to a node. */
+export type ImpactEffect =
+  /** Its task fails, or it cannot be read. */
+  | 'BREAKS'
+  /** Its task still runs, but its data or its columns differ. */
+  | 'CHANGES';
+
 /** The type of a node. */
 export type NodeKind =
   /** A column of a data store. */
@@ -143,6 +161,18 @@ export type NodeRef = {
   region?: string | null | undefined;
 };
 
+/** A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range. */
+export type RowCondition = {
+  /** A column of the data store that changes. */
+  column: string;
+  /** Its lowest value: a number, or a day such as 2026-03-01. */
+  from?: string | null | undefined;
+  /** Its highest value. */
+  to?: string | null | undefined;
+  /** The values that the column can have. */
+  values?: Array<string> | null | undefined;
+};
+
 export type InputsQueryVariables = Exact<{
   of: NodeRef;
   granularity: Granularity;
@@ -161,6 +191,48 @@ export type DeclareMutationVariables = Exact<{
 
 
 export type DeclareMutation = { declare: { position: string } };
+
+export type AffectedQueryVariables = Exact<{
+  of: NodeRef;
+  change: ImpactChange;
+  to?: string | null | undefined;
+  dependencies?: Array<DependencyKind> | DependencyKind | null | undefined;
+  scope?: Array<RowCondition> | RowCondition | null | undefined;
+  asOf?: string | null | undefined;
+}>;
+
+
+export type AffectedQuery = { impact: { complete: boolean, root:
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+    , affected: Array<{ effect: ImpactEffect, reason: string, doubt: string | null, distance: number, priority: string | null, node:
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      , columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
+        | { name: string }
+        | { name: string }
+        | { name: string }
+      , to:
+        | { name: string }
+        | { name: string }
+        | { name: string }
+       }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type BackfillQueryVariables = Exact<{
+  of: NodeRef;
+  from?: string | null | undefined;
+  to?: string | null | undefined;
+  dependencies?: Array<DependencyKind> | DependencyKind | null | undefined;
+}>;
+
+
+export type BackfillQuery = { backfill: { complete: boolean, steps: Array<{ wave: number, sequential: boolean, reason: string, unknownWindow: boolean, doubt: string | null, task:
+        | { id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+      , runs: { from: string | null, to: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> };
 
@@ -284,16 +356,15 @@ export type SqlOfColumnQueryVariables = Exact<{
 
 export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string } }>, gaps: Array<{ region: string, reason: string }> } };
 
-export type ImpactQueryVariables = Exact<{
+export type UpstreamQueryVariables = Exact<{
   of: NodeRef;
-  direction: Direction;
   granularity: Granularity;
   asOf?: string | null | undefined;
   unimportant: boolean;
 }>;
 
 
-export type ImpactQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, root:
+export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, root:
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
@@ -465,6 +536,117 @@ export const DeclareDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<DeclareMutation, DeclareMutationVariables>;
+export const AffectedDocument = new TypedDocumentString(`
+    query Affected($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $asOf: DateTime) {
+  impact(
+    of: $of
+    change: $change
+    to: $to
+    dependencies: $dependencies
+    scope: $scope
+    asOf: $asOf
+    limit: 10000
+  ) {
+    root {
+      ...NodeSummary
+    }
+    affected {
+      node {
+        ...NodeSummary
+      }
+      effect
+      reason
+      doubt
+      distance
+      priority
+      columns {
+        path
+      }
+      usage {
+        reads
+      }
+    }
+    owners {
+      owner
+      breaks
+      changes
+      nodes
+    }
+    excluded {
+      from {
+        name
+      }
+      to {
+        name
+      }
+      reason
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  tags {
+    name
+    value
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    type
+  }
+}`) as unknown as TypedDocumentString<AffectedQuery, AffectedQueryVariables>;
+export const BackfillDocument = new TypedDocumentString(`
+    query Backfill($of: NodeRef!, $from: String, $to: String, $dependencies: [DependencyKind!]) {
+  backfill(of: [$of], from: $from, to: $to, dependencies: $dependencies) {
+    steps {
+      wave
+      task {
+        id
+        name
+      }
+      runs {
+        from
+        to
+      }
+      sequential
+      reason
+      unknownWindow
+      doubt
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<BackfillQuery, BackfillQueryVariables>;
 export const SearchDocument = new TypedDocumentString(`
     query Search($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
   search(
@@ -1022,11 +1204,11 @@ export const SqlOfColumnDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<SqlOfColumnQuery, SqlOfColumnQueryVariables>;
-export const ImpactDocument = new TypedDocumentString(`
-    query Impact($of: NodeRef!, $direction: Direction!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!) {
+export const UpstreamDocument = new TypedDocumentString(`
+    query Upstream($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!) {
   lineage(
     of: $of
-    direction: $direction
+    direction: UPSTREAM
     granularity: $granularity
     depth: 1000
     limit: 10000
@@ -1086,7 +1268,7 @@ export const ImpactDocument = new TypedDocumentString(`
     path
     type
   }
-}`) as unknown as TypedDocumentString<ImpactQuery, ImpactQueryVariables>;
+}`) as unknown as TypedDocumentString<UpstreamQuery, UpstreamQueryVariables>;
 export const PathsDocument = new TypedDocumentString(`
     query Paths($from: NodeRef!, $to: NodeRef!, $asOf: DateTime) {
   paths(from: $from, to: $to, asOf: $asOf, maxDepth: 100, first: 20) {

@@ -1,7 +1,7 @@
 import {Download} from 'lucide-react'
 import {useMemo} from 'react'
 import {useApi} from '../api/client'
-import {ImpactDocument} from '../api/generated'
+import {UpstreamDocument} from '../api/generated'
 import {t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged} from '../state'
@@ -13,12 +13,12 @@ import {isColumn, kindOf, nameOf} from './graph'
 import {toCsv} from './text'
 import {Toolbar} from './toolbar'
 
-/** Lists everything on one side of a node, by owner: who has to be told, or where data come from. */
+/** Lists where the data of a node come from, by owner. */
 export function LineageTable() {
   const view = useView()
   const of = view.selected || view.of
-  const result = useApi(ImpactDocument, {
-    of: {id: of}, direction: view.table === 'up' ? 'UPSTREAM' : 'DOWNSTREAM', granularity: isColumn(of) ? 'COLUMN' : 'DATASTORE', asOf: view.at || null,
+  const result = useApi(UpstreamDocument, {
+    of: {id: of}, granularity: isColumn(of) ? 'COLUMN' : 'DATASTORE', asOf: view.at || null,
     unimportant: view.unimportant,
   })
   const {data, error, refetch} = result
@@ -46,7 +46,7 @@ export function LineageTable() {
   return (
     <main className="list">
       <Toolbar notes={notes} />
-      <h1>{view.table === 'up' ? t('sources') : t('impact')} {lineage && <span className="quiet">{nameOf(lineage.root)}</span>}</h1>
+      <h1>{t('sources')} {lineage && <span className="quiet">{nameOf(lineage.root)}</span>}</h1>
       <Notes notes={[...notes, ...filterNotes]} />
       {!lineage ? <Loading /> : owners.length === 0 ? <p className="empty">{t('noFlows')}</p> : <>
         <button className="action" onClick={csv}><Download size={14} aria-hidden="true" /> {t('download')}</button>
