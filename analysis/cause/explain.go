@@ -9,7 +9,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
+	"sync"
 	"time"
+	"unicode"
 
 	"headwater/analysis/change"
 	"headwater/analysis/health"
@@ -37,6 +40,8 @@ type Finding struct {
 	change *change.Change
 	// node is the index in the graph.
 	node int
+	// sources has what the column of a failed test depends on.
+	sources columnSet
 }
 
 // withholds reports whether the finding is about data that is missing, rather than wrong.
@@ -83,15 +88,18 @@ func (e *explainer) add(f *Finding) {
 	}
 }
 
-// loadHistories loads the runs that tell how far findings have spread.
-func (e *explainer) loadHistories(ctx context.Context, source health.Source) (err error) {
+// load loads the runs and the lineage that tell how far findings have spread.
+func (e *explainer) load(ctx context.Context, s Sources) (err error) {
+	if err := e.loadTested(ctx, s.View); err != nil {
+		return err
+	}
 	var frontier []int
 	from := e.at
 	for node, findings := range e.findings {
 		frontier = append(frontier, node)
 		for _, f := range findings {
-			if f.Since.Before(from) {
-				from = f.Since
+			if f.Expected.Before(from) {
+				from = f.Expected
 			}
 		}
 	}
@@ -102,57 +110,8 @@ func (e *explainer) loadHistories(ctx context.Context, source health.Source) (er
 		}
 	}
 	// The day before shows which processes report runs at all.
-	e.histories, e.gaps, err = source.Histories(ctx, processes, from.Add(-patience), e.at)
+	e.histories, e.gaps, err = s.Runs.Histories(ctx, processes, from.Add(-patience), e.at)
 	return err
-}
-
-// spread returns the nodes downstream of some, each with the one before it. It enters only those that pass, unless that is nil.
-func (e *explainer) spread(from []int, pass func(node int) bool) map[int]int {
-	previous := make(map[int]int, len(from))
-	for _, node := range from {
-		previous[node] = -1
-	}
-	for queue := slices.Clone(from); len(queue) > 0; queue = queue[1:] {
-		for _, next := range e.Outputs[queue[0]] {
-			if _, seen := previous[next]; !seen && (pass == nil || pass(next)) {
-				previous[next], queue = queue[0], append(queue, next)
-			}
-		}
-	}
-	return previous
-}
-
-// completed reports whether a process has completed a run that started between two times. known is false if it reports no runs,
-// or streams, or the node is a data store.
-func (e *explainer) completed(node int, from, before time.Time) (completed, known bool) {
-	h := e.histories[e.IDs[node]]
-	if h == nil {
-		return false, false
-	}
-	for _, r := range h.Runs {
-		known = known || !r.Streaming
-		completed = completed || r.State == graph.Completed && r.End <= e.at.UnixNano() && r.Start >= from.UnixNano() && r.Start < before.UnixNano()
-	}
-	return completed, known
-}
-
-// end returns when a finding was over, or else the time of the analysis.
-func (e *explainer) end(f *Finding) time.Time { return cmp.Or(f.Until, e.at) }
-
-// blocked returns the nodes that can be waiting for a finding: no process on the way has completed a run while it lasted.
-func (e *explainer) blocked(f *Finding) map[int]int {
-	return e.spread([]int{f.node}, func(node int) bool {
-		completed, _ := e.completed(node, f.Since, e.end(f))
-		return !completed
-	})
-}
-
-// reached returns the nodes that have got data from while a finding lasted: each process on the way has run since.
-func (e *explainer) reached(f *Finding) map[int]int {
-	return e.spread([]int{f.node}, func(node int) bool {
-		completed, known := e.completed(node, f.Since.Add(-slack), e.at)
-		return completed || !known
-	})
 }
 
 // groups returns the causes with their consequences. A finding is the consequence of the first cause that explains it, those
@@ -188,46 +147,71 @@ func compareFindings(a, b *Finding) int {
 
 // explainedBy returns the findings among those of some nodes that one explains, and marks them.
 func (e *explainer) explainedBy(cause *Finding, nodes map[int]int, explained map[*Finding]bool) (found []*Finding) {
-	var blocked, reached map[int]int
-	has := func(set *map[int]int, compute func(*Finding) map[int]int, node int) bool {
-		if *set == nil {
-			*set = compute(cause)
-		}
-		_, ok := (*set)[node]
-		return ok
-	}
-	for node, findings := range e.findings {
-		if _, downstream := nodes[node]; !downstream {
-			continue
-		}
-		for _, f := range findings {
-			if explained[f] {
-				continue
-			}
-			follows := f.Since.After(cause.Since.Add(-slack)) && f.Since.Sub(cause.Since) < patience
-			var ok bool
-			switch {
-			case f.change != nil: // somebody has made it, unless the SQL of its writer brings a schema along
-				ok = follows && cause.Kind == health.Kind(change.SQL) && f.change.Kind == change.Schema && slices.Contains(e.Inputs[node], cause.node)
-			case f.Kind.IsLate():
-				// What is downstream may well be due earlier than the cause.
-				stops := cause.withholds() || cause.Kind == health.FailedTest && !cause.Warning && follows
-				ok = stops && f.During(cause.Since, e.end(cause)) && has(&blocked, e.blocked, node)
-			case node == cause.node:
-				ok = follows && (cause.change != nil || cause.During(f.Since, f.Since))
-			case cause.Warning || !follows:
-			default:
-				// A process fails over what it reads, and a data store shows what its writer has brought.
-				carried := func(input int) bool { return has(&reached, e.reached, input) }
-				ok = slices.ContainsFunc(e.Inputs[node], carried) && (f.Kind != health.FailedRun || cause.change != nil || cause.During(f.Since, f.Since)) &&
-					(f.Kind == health.FailedRun || cause.Until.IsZero() || f.Since.Before(cause.Until.Add(patience)))
-			}
-			if ok {
+	blocked := sync.OnceValue(func() map[int]int { return e.blocked(cause) })
+	reached := sync.OnceValue(func() map[int]span { return e.reached(cause) })
+	for node := range nodes {
+		for _, f := range e.findings[node] {
+			if !explained[f] && e.explains(cause, f, blocked, reached) {
 				explained[f], found = true, append(found, f)
 			}
 		}
 	}
 	return found
+}
+
+// explains reports whether a finding follows from one upstream of it or at its own node. In doubt it does not: a cause that is
+// taken for a consequence is hidden, while the reverse only costs a second suspect.
+func (e *explainer) explains(cause, f *Finding, blocked func() map[int]int, reached func() map[int]span) bool {
+	follows := f.Since.After(cause.Since.Add(-slack)) && f.Since.Sub(cause.Since) < patience
+	switch {
+	case f.change != nil: // somebody has made it, unless the SQL of its writer brings a schema along
+		return follows && cause.Kind == health.Kind(change.SQL) && f.change.Kind == change.Schema && e.isOwn(cause, f.node)
+	case f.Kind.IsLate() && cause.withholds(): // what is downstream may well be due earlier than its cause
+		return f.During(cause.Since, e.end(cause)) && has(blocked(), f.node)
+	case cause.Warning:
+		return false
+	case f.Kind.IsLate():
+		return cause.Kind == health.FailedTest && follows && e.stopsAt(cause, f)
+	case f.Kind == health.FailedRun:
+		return e.explainsFailure(cause, f)
+	case f.Since.Sub(cause.Since) > patience, f.Kind == health.RowDrop && cause.columns() != nil, !e.concerns(f.sources, cause):
+		return false
+	case f.node == cause.node:
+		return follows && cause.Kind != health.FailedTest && cause.During(f.Since, f.Since)
+	}
+	bad, ok := reached()[f.node]
+	return ok && bad.has(f.Since.Add(slack))
+}
+
+// stopsAt reports whether a scheduler has held back a process for a failed test of its input, and for nothing else.
+func (e *explainer) stopsAt(test, f *Finding) bool {
+	return f.Run == "" && test.During(f.Since, f.Since) && slices.Contains(e.Inputs[f.node], test.node) &&
+		!slices.ContainsFunc(e.Inputs[f.node], func(input int) bool {
+			return slices.ContainsFunc(append([]int{input}, e.Inputs[input]...), func(node int) bool {
+				return slices.ContainsFunc(e.findings[node], func(o *Finding) bool { return o.withholds() && o.Until.IsZero() })
+			})
+		})
+}
+
+// explainsFailure reports whether a run has failed over its own new SQL, or over an input that is missing, has another schema, or
+// has a finding about a column that the error names.
+func (e *explainer) explainsFailure(cause, f *Finding) bool {
+	if f.node == cause.node {
+		return cause.change != nil && f.Since.After(cause.Since) && f.Since.Sub(cause.Since) < patience
+	}
+	named := func(column string) bool {
+		return slices.ContainsFunc(strings.FieldsFunc(f.Evidence, isNotInName), func(word string) bool { return strings.EqualFold(word, column) })
+	}
+	return slices.ContainsFunc(e.Inputs[f.node], func(input int) bool { return e.isOwn(cause, input) }) &&
+		(span{cause.Expected, cause.Until}).has(f.Since) && f.Since.Sub(cause.Since) < patience &&
+		(cause.withholds() || cause.Kind == health.Kind(change.Schema) || slices.ContainsFunc(cause.columns(), named))
+}
+
+func isNotInName(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+
+func has[T any](nodes map[int]T, node int) bool {
+	_, ok := nodes[node]
+	return ok
 }
 
 // path returns the nodes from the cause to one downstream of it, or nil. Deleted ones are left out.

@@ -14,7 +14,6 @@ import (
 	"headwater/analysis/upstream"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/graph/walk"
 )
 
 // A Symptom is what is wrong with the root.
@@ -62,14 +61,12 @@ type Answer struct {
 // Find returns the suspects upstream of a node. For a column, these are on the way of the columns that it depends on.
 func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 	r := ranker{Query: q}
-	o := upstream.Options{Limit: q.Limit}
-	if q.Root.IsColumn() {
-		if err := r.loadColumns(ctx, s.View, &a); err != nil {
+	if q.Root.IsColumn() && q.Symptom != Late { // a column is late with its data store
+		if r.columns, err = loadColumns(ctx, s.View, q.Root, q.Limit); err != nil {
 			return a, err
 		}
-		o.Keep = func(id graph.ID) bool { return r.stores[id] }
 	}
-	g, err := upstream.Load(ctx, s.View, []graph.ID{q.Root.Base()}, o)
+	g, err := upstream.Load(ctx, s.View, []graph.ID{q.Root.Base()}, upstream.Options{Limit: q.Limit, Keep: r.columns.stores()})
 	if err != nil {
 		return a, err
 	}
@@ -83,7 +80,7 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 	if err != nil {
 		return a, err
 	}
-	if err := r.loadHistories(ctx, s.Runs); err != nil {
+	if err := r.load(ctx, s); err != nil {
 		return a, err
 	}
 	groups, err := r.groups(ctx, []int{0})
@@ -95,7 +92,7 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 	slices.SortFunc(a.Suspects, func(x, y Suspect) int {
 		return cmp.Or(cmp.Compare(y.Score, x.Score), compareFindings(x.Finding, y.Finding))
 	})
-	a.Examined, a.Cut, a.Gaps = len(nodes), a.Cut || g.Cut, slices.Concat(a.Gaps, g.Gaps, gaps, changeGaps, r.gaps)
+	a.Examined, a.Cut, a.Gaps = len(nodes), g.Cut, slices.Concat(g.Gaps, gaps, changeGaps, r.gaps)
 	return a, err
 }
 
@@ -103,23 +100,8 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 type ranker struct {
 	Query
 	*explainer
-	// For a column, stores has the data stores upstream. columns has the columns, and the data stores of which any may count.
-	stores, columns map[graph.ID]bool
-}
-
-func (r *ranker) loadColumns(ctx context.Context, v view.View, a *Answer) error {
-	lineage, err := walk.Lineage(ctx, v, walk.LineageQuery{
-		Root: r.Root, Direction: graph.Upstream, Granularity: graph.Columns, Depth: math.MaxInt32, Limit: r.Limit, NodesOnly: true,
-	})
-	if err != nil {
-		return err
-	}
-	r.stores, r.columns = map[graph.ID]bool{}, map[graph.ID]bool{}
-	for _, n := range lineage.Nodes {
-		r.stores[n.ID.Base()], r.columns[n.ID] = true, true
-	}
-	a.Cut, a.Gaps = lineage.Truncated != nil, lineage.Gaps
-	return nil
+	// columns is nil unless the root is one.
+	columns columnSet
 }
 
 // addChanges adds the changes that can have altered the root.
@@ -147,27 +129,12 @@ func (r *ranker) addChanges(ctx context.Context, s Sources, nodes []*view.Node) 
 	for i := range changes {
 		c := &changes[i]
 		evidence := c.Evidence + ", since " + health.Clock(c.Time, time.UTC)
-		// A column that is gone is in no lineage, so a change of a schema always counts.
-		if node, _ := r.Index(c.Node); c.Harms() && (c.Rows || c.Kind == change.Schema || r.concerns(node, c.Columns...)) {
-			r.add(&Finding{Problem: health.Problem{Node: c.Node, Kind: health.Kind(c.Kind), Since: c.Time, Evidence: evidence}, change: c})
+		f := &Finding{Problem: health.Problem{Node: c.Node, Kind: health.Kind(c.Kind), Since: c.Time, Expected: c.Time, Evidence: evidence}, change: c}
+		if c.Harms() {
+			r.add(f)
 		}
 	}
 	return append(gaps, more...), err
-}
-
-// concerns reports whether the root may depend on one of some columns of a data store, or of what a process writes.
-func (r *ranker) concerns(node int, columns ...string) bool {
-	if r.columns == nil {
-		return true
-	}
-	stores := []int{node}
-	if r.IDs[node].Kind() == graph.ProcessKind {
-		stores = r.Outputs[node]
-	}
-	return slices.ContainsFunc(stores, func(i int) bool {
-		store := r.IDs[i]
-		return r.columns[store] || slices.ContainsFunc(columns, func(c string) bool { return r.columns[store.Column(c)] })
-	})
 }
 
 // weights are the scores of the kinds before anything else is known. Failures are certain faults, and changes are mostly intended.
@@ -176,7 +143,7 @@ var weights = map[health.Kind]float64{
 	health.Kind(change.SQL): 0.45, health.Kind(change.Schema): 0.45,
 }
 
-// rank scores a cause. It returns false if that is over and has left nothing behind.
+// rank scores a cause. It returns false if that is over and has left nothing behind, or is SQL for other columns.
 func (r *ranker) rank(g *group) (s Suspect, ok bool) {
 	f := g.cause
 	s = Suspect{Finding: f, Consequences: g.consequences, Score: weights[f.Kind], Path: r.path(g, 0)}
@@ -191,52 +158,30 @@ func (r *ranker) rank(g *group) (s Suspect, ok bool) {
 		}
 	}
 	open := slices.DeleteFunc(slices.Clone(g.consequences), func(c *Finding) bool { return !c.Until.IsZero() })
-	_, waits := r.blocked(f)[0]
-	_, reached := r.reached(f)[0]
-	if !f.Until.IsZero() {
-		stale, left := r.leftBehind(g)
-		if !left && len(open) == 0 {
-			return s, false
-		}
-		lower(true, 0.8, "it has been over since "+health.Clock(f.Until, time.UTC))
-		if left {
-			s.Why = append(s.Why, stale.Name+" ran meanwhile, and not since")
-		}
+	affected, reached := r.reached(f)[0]
+	waits, reached := has(r.blocked(f), 0), reached && affected.has(r.At)
+	// A column that is gone is in no lineage any more, but the runs that fail over it show that it counts.
+	stops := f.withholds() || slices.ContainsFunc(open, (*Finding).withholds)
+	concerned := r.concerns(r.columns, f) || stops
+	if !concerned && f.Kind == health.Kind(change.SQL) {
+		return s, false
 	}
+	if !f.Until.IsZero() && !reached && len(open) == 0 {
+		return s, false
+	}
+	lower(!f.Until.IsZero(), 0.8, "it has been over since "+health.Clock(f.Until, time.UTC)+", but what ran meanwhile has not run again")
 	raise(len(open) > 0, min(0.1*float64(len(open)), 0.4), fmt.Sprintf("it explains %d of the other findings", len(open)))
 	raise(slices.ContainsFunc(append(open, f), func(c *Finding) bool { return c.change == nil && r.isOwn(c, 0) }), 0.5,
 		"the node itself, or its writer, shows it")
-	raise(r.columns != nil && f.change != nil && r.concerns(f.node, f.change.Columns...), 0.3, "the column depends on what has changed")
-
-	stops := f.withholds() || slices.ContainsFunc(open, (*Finding).withholds)
+	raise(r.columns != nil && f.columns() != nil && r.concerns(r.columns, f), 0.3, "the column depends on one that it is about")
 	lower(f.Warning, 0.5, "the test only warns")
-	lower(f.Column != "" && !r.concerns(f.node, f.Column), 0.4, "the column does not depend on the one that was tested")
-	lower(f.change != nil && !f.change.Rows && len(open) == 0 && !r.concerns(f.node, f.change.Columns...), 0.5, "the column is not known to depend on what has changed")
+	lower(!concerned, 0.4, "the column is not known to depend on one that it is about")
 	lower(f.Since.Before(r.Since) && !slices.ContainsFunc(open, func(c *Finding) bool { return c.Since.After(r.Since) }), 0.4,
 		"it has lasted for "+health.Duration(r.At.Sub(f.Since)))
 	lower(!stops && !reached, 0.4, "its data has not arrived here yet")
 	lower(r.Symptom == Late && !stops, 0.3, "it delays nothing")
 	lower(r.Symptom == Late && stops && !waits && !r.shows(g, 0), 0.5, "the processes behind it have run nevertheless")
-	lower(r.Symptom == Wrong && f.withholds() && !reached, 0.5, "the processes behind it have not run without its data")
+	lower(r.Symptom == Wrong && f.withholds() && !reached && !r.shows(g, 0), 0.5, "the processes behind it have not run without its data")
 	s.Score = math.Round(s.Score*100) / 100
 	return s, true
-}
-
-// leftBehind returns a process that has read while a cause lasted, and has not run since.
-func (r *ranker) leftBehind(g *group) (graph.Name, bool) {
-	f := g.cause
-	for queue, seen := []int{f.node}, map[int]bool{}; len(queue) > 0; queue = queue[1:] {
-		for _, next := range r.Outputs[queue[0]] {
-			during, known := r.completed(next, f.Since, f.Until)
-			after, _ := r.completed(next, f.Until, r.At)
-			if during && !after && r.Nodes[next] != nil {
-				return r.Nodes[next].Name, true
-			}
-			// Behind a process that has taken the fault over and was repaired, others may still have it.
-			if !seen[next] && (!known || during) {
-				seen[next], queue = true, append(queue, next)
-			}
-		}
-	}
-	return graph.Name{}, false
 }

@@ -54,7 +54,7 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 		return r, err
 	}
 	e := newExplainer(g, problems, w.Through)
-	if err := e.loadHistories(ctx, s.Runs); err != nil {
+	if err := e.load(ctx, s); err != nil {
 		return r, err
 	}
 	var roots []int

@@ -23,8 +23,9 @@ const (
 	Learnt    Basis = "LEARNT"
 )
 
-// A Period is the time in which one run is expected: it starts at Begin or later, and completes by Due.
-type Period struct{ Begin, Due time.Time }
+// A Period is the time in which one run is expected: it starts at Begin or later, and completes by Due. From Usual
+// on, readers count on it.
+type Period struct{ Begin, Usual, Due time.Time }
 
 // An Expectation says when the runs of a process, or the writes of a data store, are due.
 type Expectation struct {
@@ -129,11 +130,11 @@ func byDeadline(deadline, schedule *Schedule, done []delivery) *Expectation {
 			if start.IsZero() || due.IsZero() {
 				return Period{}
 			}
-			return Period{start.Add(-clockSlack), due}
+			return Period{start.Add(-clockSlack), start, due}
 		}
 		for due := deadline.tickAfter(t); !due.early.IsZero(); due = deadline.tickAfter(due.late) {
 			if begin := due.late.Add(-Window(due.early.Sub(deadline.Previous(due.early.Add(-1))), usual)); begin.After(t) {
-				return Period{begin, due.late}
+				return Period{begin, later(begin, due.late.Add(-usual)), due.late}
 			}
 		}
 		return Period{}
@@ -184,7 +185,7 @@ func bySchedule(s *Schedule, done []delivery) *Expectation {
 		if k.early.IsZero() || due.IsZero() {
 			return Period{}
 		}
-		return Period{k.early.Add(-clockSlack), due}
+		return Period{k.early.Add(-clockSlack), k.early.Add(usual / 2), due}
 	}
 	return e
 }

@@ -58,7 +58,7 @@ func learn(done []delivery, zone *time.Location) *Expectation {
 			slot++
 		}
 		usual := time.Duration(slot)*interval + phase
-		return Period{instant(usual - interval/2), instant(usual + margin).Truncate(time.Minute)}
+		return Period{instant(usual - interval/2), instant(usual - margin/2), instant(usual + margin).Truncate(time.Minute)}
 	}
 	return e
 }

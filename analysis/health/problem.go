@@ -37,6 +37,8 @@ type Problem struct {
 	// Since is when it began. Until is when it was over, or zero. Since may be in the future: that is when the node will be late
 	// unless something arrives.
 	Since, Until time.Time
+	// Expected is from when on a reader may have missed what is late, or what a failed run did not bring. It is at most Since.
+	Expected time.Time
 	// Evidence is a sentence for people, without the node as its subject: "failed at Mar 1 02:10 UTC: out of memory".
 	Evidence string
 	// Run is the ID of the run that shows it, if any.
@@ -60,11 +62,15 @@ func Problems(node graph.ID, h *runs.History) []Problem {
 	failed := failedRuns(h, zone)
 	// A run that is missing because it failed is no second problem.
 	late := slices.DeleteFunc(lateness(node, h), func(late Problem) bool {
-		return slices.ContainsFunc(failed, func(p Problem) bool { return p.During(late.Since, late.Since) })
+		i := slices.IndexFunc(failed, func(p Problem) bool { return p.During(late.Since, late.Since) })
+		if i >= 0 && late.Expected.Before(failed[i].Since) {
+			failed[i].Expected = late.Expected
+		}
+		return i >= 0
 	})
 	all := slices.Concat(failed, late, failedTests(h, zone), rowDrops(h, zone))
 	for i := range all {
-		all[i].Node = node
+		all[i].Node, all[i].Expected = node, cmp.Or(all[i].Expected, all[i].Since)
 	}
 	slices.SortStableFunc(all, func(a, b Problem) int { return a.Since.Compare(b.Since) })
 	return all
@@ -116,7 +122,7 @@ func lateness(node graph.ID, h *runs.History) (all []Problem) {
 		for i++; i < len(done) && e.mark(done[i]).Before(period.Begin); {
 			i++
 		}
-		p := Problem{Since: period.Due}
+		p := Problem{Since: period.Due, Expected: period.Usual}
 		if i < len(done) {
 			p.Until = done[i].end
 		}
