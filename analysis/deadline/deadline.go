@@ -53,6 +53,9 @@ type Prediction struct {
 	State State
 	// Reason is a sentence for people, without the core as its subject: "will miss 06:00 by 25m, because load failed".
 	Reason string
+	// Outlook and Delay are the halves of Reason if a deadline is at risk or missed: "will miss 06:00 by 25m", and what is said of
+	// Blame, such as "failed at 02:10".
+	Outlook, Delay string
 	// Due is the time of the deadline, and zero if the core has none. Zone is its time zone.
 	Due  time.Time
 	Zone *time.Location
@@ -281,6 +284,7 @@ func (p *Prediction) judge(last []*Task, now time.Time) {
 	switch late := p.Finish.After(p.Due); {
 	case p.Done && late:
 		p.State, p.Reason = Missed, fmt.Sprintf("missed %s by %s", due, margin)
+		p.Outlook = p.Reason
 		return
 	case p.Done:
 		p.State, p.Reason = Safe, fmt.Sprintf("was ready %s before %s", margin, due)
@@ -302,7 +306,8 @@ func (p *Prediction) judge(last []*Task, now time.Time) {
 		p.Blame = p.Tasks[stale]
 	}
 	p.Hops = distance(last, p.Blame)
-	p.Reason += ", because " + p.Blame.Node.Name.Name + hops(p.Hops) + " " + p.delay(p.Blame, now)
+	p.Outlook, p.Delay = p.Reason, p.delay(p.Blame, now)
+	p.Reason += ", because " + p.Blame.Node.Name.Name + hops(p.Hops) + " " + p.Delay
 }
 
 func (p *Prediction) clock(t time.Time) string { return t.In(p.Zone).Format("15:04 MST") }
