@@ -67,12 +67,30 @@ func Find(ctx context.Context, reader view.Reader, now view.View, nodes []*view.
 	}
 	defer func() { err = errors.Join(err, then.Close()) }()
 	var changes []Change
+	var bare []graph.ID
 	gaps, err := then.Nodes(ctx, ids, 0, func(was view.Node) error {
-		if n := updated[was.ID]; n != nil && was.Updated != 0 && was.Deleted == 0 {
+		switch n := updated[was.ID]; {
+		case n == nil || was.Deleted != 0:
+		case was.Updated == 0:
+			bare = append(bare, was.ID)
+		default:
 			changes = append(changes, compareFacts(&was, n)...)
 		}
 		return nil
 	})
+	// A node without facts did exist if it was read or written.
+	for _, dir := range []graph.Direction{graph.Upstream, graph.Downstream} {
+		if err != nil || len(bare) == 0 {
+			break
+		}
+		var uses map[graph.ID][]graph.ID
+		var more []view.Gap
+		uses, more, err = view.Uses(ctx, then, bare, dir)
+		for id := range uses {
+			changes = append(changes, compareFacts(&view.Node{}, updated[id])...)
+		}
+		gaps, bare = append(gaps, more...), slices.DeleteFunc(bare, func(id graph.ID) bool { return uses[id] != nil })
+	}
 	for i := 0; i < len(changes) && err == nil; i++ {
 		err = date(ctx, reader, &changes[i], updated[changes[i].Node], since)
 	}
