@@ -102,3 +102,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses events because of load or disk space. Producers have to repeat them."
           runbook: docs/operators.md#a-region-is-failing
+      - alert: HeadwaterNotificationsWait
+        expr: max by (receiver) (headwater_notify_pending) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages wait for the receiver {{ $labels.receiver }}; `headwater notify receivers` shows why."
+          runbook: docs/notifications.md#delivery
+      - alert: HeadwaterNotificationRulesFail
+        expr: increase(headwater_notify_evaluations_failed_total[10m]) > 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot evaluate the rules for notifications; its log says why."
+          runbook: docs/operators.md#monitoring

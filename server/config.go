@@ -95,6 +95,7 @@ type RegionConfig struct {
 	RunsConfig    `yaml:",inline"`
 	KafkaConfig   `yaml:",inline"`
 	FeedConfig    `yaml:",inline"`
+	NotifyConfig  `yaml:",inline"`
 	ForwardConfig `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
@@ -118,6 +119,7 @@ func DefaultRegionConfig() RegionConfig {
 		MinFree: 1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
 		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
+		NotifyConfig: defaultNotifyConfig(),
 	}
 }
 
@@ -161,7 +163,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), c.NotifyConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -212,6 +214,7 @@ func (c *RegionConfig) settings() []setting {
 		set = append(set, c.ClusterConfig.settings()...)
 	} else {
 		set = append(set, c.FeedConfig.setting())
+		set = append(set, c.NotifyConfig.settings()...)
 	}
 	return set
 }

@@ -19,6 +19,7 @@ import (
 	"headwater/gateway/cache"
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
+	"headwater/gateway/notify"
 	"headwater/ingest/derive"
 	"headwater/member"
 	"headwater/region/rpc"
@@ -40,6 +41,7 @@ type Gateway struct {
 	metrics  *metrics
 	// publisher is nil unless the change feed is published to Kafka.
 	publisher *feed.Publisher
+	notifier  *notify.Notifier
 	// serving ends when the gateway stops, and subscriptions with it.
 	serving     context.Context
 	stopServing context.CancelFunc
@@ -125,9 +127,13 @@ func (s *Gateway) close() error {
 
 func (s *Gateway) routes() (http.Handler, error) {
 	s.metrics = newGatewayMetrics(s.Gateway, s.cache)
+	if err := s.openNotifier(); err != nil {
+		return nil, err
+	}
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
+		Notifier: s.notifier,
+		Delete:   s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +170,7 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 	g, gctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return s.Gateway.Run(gctx) })
 	g.Go(func() error { return s.publishFeed(gctx) })
+	g.Go(func() error { return s.sendNotifications(gctx) })
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

@@ -31,6 +31,7 @@ type GatewayConfig struct {
 
 	KafkaConfig   `yaml:",inline"`
 	FeedConfig    `yaml:",inline"`
+	NotifyConfig  `yaml:",inline"`
 	AccessConfig  `yaml:",inline"`
 	ClusterConfig `yaml:",inline"`
 }
@@ -38,11 +39,13 @@ type GatewayConfig struct {
 // DefaultGatewayConfig returns the default settings.
 func DefaultGatewayConfig() GatewayConfig {
 	return GatewayConfig{Listen: "127.0.0.1:8080", Data: "headwater-gateway", Name: "g1", Raft: "127.0.0.1:8090",
-		Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, Patience: Duration(3 * time.Second), LogLevel: "info", KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}}
+		Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, Patience: Duration(3 * time.Second), LogLevel: "info", KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic},
+		NotifyConfig: defaultNotifyConfig()}
 }
 
 func (c *GatewayConfig) settings() []setting {
 	access := append(c.AccessConfig.settings(), c.ClusterConfig.settings()...)
+	access = append(access, c.NotifyConfig.settings()...)
 	kafka := append(c.streamSettings(), c.connectionSettings()...)
 	return append(append(append(kafka, c.TLS.settings()...), access...), []setting{
 		{"listen", "`address` to listen on", (*Text)(&c.Listen)},
@@ -77,7 +80,7 @@ func (c *GatewayConfig) check() error {
 	case c.Patience <= 0:
 		return fmt.Errorf("patience: must be positive, not %s", c.Patience.String())
 	}
-	return cmp.Or(c.TLS.check(), c.KafkaConfig.check(), c.FeedConfig.check(false))
+	return cmp.Or(c.TLS.check(), c.KafkaConfig.check(), c.FeedConfig.check(false), c.NotifyConfig.check(false))
 }
 
 // Peers are gateways, written NAME=RAFT=URL and separated by commas. None is set for "-".

@@ -26,8 +26,13 @@ func (s *Region) routes() (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
+	notifier, err := s.openNotifier(catalog)
+	if err != nil {
+		return nil, err
+	}
 	graphql, err := api.New(api.Options{
-		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
+		Notifier: notifier,
+		Reader:   s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err

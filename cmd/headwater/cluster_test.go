@@ -108,8 +108,8 @@ type members struct {
 	slowest time.Duration
 }
 
-// startMembers starts a cluster and adds the region to its catalog.
-func startMembers(t *testing.T, dir string) *members {
+// startMembers starts a cluster and adds the region to its catalog. The gateways get some more flags.
+func startMembers(t *testing.T, dir string, flags ...string) *members {
 	t.Helper()
 	addresses, err := demo.FreeAddresses(7)
 	if err != nil {
@@ -123,8 +123,8 @@ func startMembers(t *testing.T, dir string) *members {
 		args: fmt.Sprintf("region --region eu --listen %s --data %s --min-free 0 --cache 8MiB", addresses[6], filepath.Join(dir, "eu"))}}
 	for i := range 3 {
 		name := fmt.Sprint("g", i+1)
-		c.gateways = append(c.gateways, &member{name: name, url: "http://" + addresses[2*i+1], args: fmt.Sprintf("gateway --name %s --raft %s --listen %s --first %s --data %s",
-			name, addresses[2*i], addresses[2*i+1], strings.Join(first, ","), filepath.Join(dir, name))})
+		c.gateways = append(c.gateways, &member{name: name, url: "http://" + addresses[2*i+1], args: fmt.Sprintf("gateway --name %s --raft %s --listen %s --first %s --data %s %s",
+			name, addresses[2*i], addresses[2*i+1], strings.Join(first, ","), filepath.Join(dir, name), strings.Join(flags, " "))})
 	}
 	for _, m := range append(slices.Clone(c.gateways), c.region) {
 		m.start(t)

@@ -120,9 +120,10 @@ var layout = map[string][]string{
 	"gateway/cache":      {"graph", "graph/view"},
 	"gateway/catalog":    {"graph", "ingest/naming", "member"},
 	"gateway/export":     {"gateway/feed", "graph"},
+	"gateway/notify":     {"analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view"},
 	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/view", "region/bus", "region/cdc"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
+	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 

@@ -47,6 +47,7 @@ func commands(out, log io.Writer) []command {
 		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
 		{"declare", "FILE.csv", "declare or remove flows, owners and descriptions", declareCommand(plain)},
+		{"notify", "VERB [ARGUMENT ...]", "set rules for notifications, try them on the last days, and announce planned changes", notifyCommand(plain)},
 		{"delete", "NAMESPACE NAME", "mark a data store or process as deleted", deleteCommand(plain)},
 		{"temporary", "check [PATTERN ...] | prune", "count the stored tables that rules for temporary tables match, or remove them", temporaryCommand(plain)},
 		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},

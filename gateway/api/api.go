@@ -14,6 +14,7 @@
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
 //	usage.go                                        what query logs show
 //	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
+//	notifications.go                                rules for notifications, their receivers and messages
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names
 //	connection.go, page.go                          lists with pages
@@ -44,6 +45,7 @@ import (
 
 	"headwater/analysis/health"
 	"headwater/gateway/cache"
+	"headwater/gateway/notify"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -77,6 +79,8 @@ type Options struct {
 	Runs health.Source
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.
 	Catalog Catalog
+	// Notifier has the receivers of notifications and their messages. If it is nil, no rules for them can be set.
+	Notifier *notify.Notifier
 	// Namespaces returns the namespaces that each region reports. If it is nil, Catalog.suspects is empty.
 	Namespaces func() map[string][]string
 	// Who returns the person who makes a request with this context, for the audit trail, or an error if they may not

@@ -83,6 +83,7 @@ func setComplexity(c *ComplexityRoot) {
 	c.Process.Reads, c.Process.Writes = list, list
 	c.Catalog.Aliases, c.Catalog.GlobalTables, c.Catalog.Audit = paged, paged, paged
 	c.GlobalTable.Members = paged
+	setNotificationComplexity(c)
 }
 
 // call adds callComplexity.

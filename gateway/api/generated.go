@@ -85,6 +85,14 @@ type ComplexityRoot struct {
 		Node   func(childComplexity int) int
 	}
 
+	Announcement struct {
+		At   func(childComplexity int) int
+		Due  func(childComplexity int) int
+		Of   func(childComplexity int) int
+		Text func(childComplexity int) int
+		Who  func(childComplexity int) int
+	}
+
 	AuditConnection struct {
 		Edges    func(childComplexity int) int
 		Nodes    func(childComplexity int) int
@@ -509,6 +517,7 @@ type ComplexityRoot struct {
 
 	Mutation struct {
 		AcceptRegion             func(childComplexity int, name string, why string, clientMutationID *string) int
+		AnnounceChange           func(childComplexity int, of NodeRef, text string, due *string, clientMutationID *string) int
 		ChangeGlobalTableMembers func(childComplexity int, name string, add []*catalog.Name, remove []*catalog.Name, clientMutationID *string) int
 		Declare                  func(childComplexity int, changes []*DeclarationInput, create bool) int
 		DeclareGlobalTable       func(childComplexity int, name string, kind catalog.TableKind, members []*catalog.Name, clientMutationID *string) int
@@ -522,6 +531,7 @@ type ComplexityRoot struct {
 		RemoveNamespaceRule      func(childComplexity int, namespace string, clientMutationID *string) int
 		RemoveNamingRule         func(childComplexity int, region string, namespace string, prefix string, clientMutationID *string) int
 		RemoveNotice             func(childComplexity int, name string, clientMutationID *string) int
+		RemoveNotificationRule   func(childComplexity int, name string, clientMutationID *string) int
 		RemoveRegion             func(childComplexity int, name string, clientMutationID *string) int
 		SetAlias                 func(childComplexity int, from catalog.Name, to catalog.Name, why string, clientMutationID *string) int
 		SetDeadline              func(childComplexity int, name string, of NodeRef, at *string, timeZone string, priority string, why string, clientMutationID *string) int
@@ -529,6 +539,7 @@ type ComplexityRoot struct {
 		SetNamespaceRule         func(childComplexity int, namespace string, region string, apart bool, was string, why string, clientMutationID *string) int
 		SetNamingRule            func(childComplexity int, region string, namespace string, prefix string, toRegion string, toNamespace string, toPrefix string, why string, clientMutationID *string) int
 		SetNotice                func(childComplexity int, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) int
+		SetNotificationRule      func(childComplexity int, name *string, rule NotificationRuleInput, clientMutationID *string) int
 		SetRegion                func(childComplexity int, name string, addresses []string, note string, clientMutationID *string) int
 		SignDeadline             func(childComplexity int, name string, owner string) int
 	}
@@ -576,6 +587,57 @@ type ComplexityRoot struct {
 	NodeHealth struct {
 		ID       func(childComplexity int) int
 		Problems func(childComplexity int) int
+	}
+
+	Notification struct {
+		Event    func(childComplexity int) int
+		Incident func(childComplexity int) int
+		Key      func(childComplexity int) int
+		Lines    func(childComplexity int) int
+		Link     func(childComplexity int) int
+		Node     func(childComplexity int) int
+		Receiver func(childComplexity int) int
+		Rules    func(childComplexity int) int
+		Status   func(childComplexity int) int
+		Time     func(childComplexity int) int
+		Title    func(childComplexity int) int
+	}
+
+	NotificationDelivery struct {
+		Attempts func(childComplexity int) int
+		Error    func(childComplexity int) int
+		Message  func(childComplexity int) int
+		QueuedAt func(childComplexity int) int
+		State    func(childComplexity int) int
+	}
+
+	NotificationDryRun struct {
+		Complete   func(childComplexity int) int
+		From       func(childComplexity int) int
+		Gaps       func(childComplexity int) int
+		Messages   func(childComplexity int) int
+		TotalCount func(childComplexity int) int
+	}
+
+	NotificationReceiver struct {
+		Kind        func(childComplexity int) int
+		LastError   func(childComplexity int) int
+		LastFailure func(childComplexity int) int
+		LastSuccess func(childComplexity int) int
+		Name        func(childComplexity int) int
+		Pending     func(childComplexity int) int
+	}
+
+	NotificationRule struct {
+		Events   func(childComplexity int) int
+		Match    func(childComplexity int) int
+		Name     func(childComplexity int) int
+		Of       func(childComplexity int) int
+		Owner    func(childComplexity int) int
+		Receiver func(childComplexity int) int
+		Since    func(childComplexity int) int
+		Upstream func(childComplexity int) int
+		Who      func(childComplexity int) int
 	}
 
 	Operator struct {
@@ -681,6 +743,7 @@ type ComplexityRoot struct {
 	Query struct {
 		AliasConflicts        func(childComplexity int, first *int, after *string) int
 		AnalyzeSQL            func(childComplexity int, sql string, dialect string, namespace *string, catalog *string, database *string) int
+		Announcements         func(childComplexity int, of *NodeRef) int
 		Backfill              func(childComplexity int, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int) int
 		Catalog               func(childComplexity int) int
 		Deadlines             func(childComplexity int, name *string, through *NodeRef, at *string, first int, limit int) int
@@ -690,6 +753,10 @@ type ComplexityRoot struct {
 		LineageCheck          func(childComplexity int, days int) int
 		MaterializedViewUsage func(childComplexity int, days int) int
 		Node                  func(childComplexity int, of NodeRef) int
+		NotificationDryRun    func(childComplexity int, name *string, rule *NotificationRuleInput, days int, first int) int
+		NotificationReceivers func(childComplexity int) int
+		NotificationRules     func(childComplexity int, of *NodeRef) int
+		Notifications         func(childComplexity int, receiver *string, first int) int
 		Overview              func(childComplexity int, by GroupBy, open []string, limit int) int
 		Paths                 func(childComplexity int, from NodeRef, to NodeRef, granularity graph.Granularity, dependencies []graph.Kinds, asOf *string, maxDepth int, first int) int
 		Reads                 func(childComplexity int, user *string, of *NodeRef, tag *string, from *string, to *string, first int, after *string) int
@@ -1241,6 +1308,37 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.AliasConflictEdge.Node(childComplexity), true
+
+	case "Announcement.at":
+		if e.ComplexityRoot.Announcement.At == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Announcement.At(childComplexity), true
+	case "Announcement.due":
+		if e.ComplexityRoot.Announcement.Due == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Announcement.Due(childComplexity), true
+	case "Announcement.of":
+		if e.ComplexityRoot.Announcement.Of == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Announcement.Of(childComplexity), true
+	case "Announcement.text":
+		if e.ComplexityRoot.Announcement.Text == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Announcement.Text(childComplexity), true
+	case "Announcement.who":
+		if e.ComplexityRoot.Announcement.Who == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Announcement.Who(childComplexity), true
 
 	case "AuditConnection.edges":
 		if e.ComplexityRoot.AuditConnection.Edges == nil {
@@ -2963,6 +3061,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.AcceptRegion(childComplexity, args["name"].(string), args["why"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.announceChange":
+		if e.ComplexityRoot.Mutation.AnnounceChange == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_announceChange_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.AnnounceChange(childComplexity, args["of"].(NodeRef), args["text"].(string), args["due"].(*string), args["clientMutationId"].(*string)), true
 	case "Mutation.changeGlobalTableMembers":
 		if e.ComplexityRoot.Mutation.ChangeGlobalTableMembers == nil {
 			break
@@ -3106,6 +3215,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.RemoveNotice(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.removeNotificationRule":
+		if e.ComplexityRoot.Mutation.RemoveNotificationRule == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_removeNotificationRule_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.RemoveNotificationRule(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.removeRegion":
 		if e.ComplexityRoot.Mutation.RemoveRegion == nil {
 			break
@@ -3183,6 +3303,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetNotice(childComplexity, args["name"].(string), args["match"].(catalog.Pattern), args["text"].(string), args["owner"].(string), args["until"].(*string), args["clientMutationId"].(*string)), true
+	case "Mutation.setNotificationRule":
+		if e.ComplexityRoot.Mutation.SetNotificationRule == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setNotificationRule_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetNotificationRule(childComplexity, args["name"].(*string), args["rule"].(NotificationRuleInput), args["clientMutationId"].(*string)), true
 	case "Mutation.setRegion":
 		if e.ComplexityRoot.Mutation.SetRegion == nil {
 			break
@@ -3373,6 +3504,227 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.NodeHealth.Problems(childComplexity), true
+
+	case "Notification.event":
+		if e.ComplexityRoot.Notification.Event == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Event(childComplexity), true
+	case "Notification.incident":
+		if e.ComplexityRoot.Notification.Incident == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Incident(childComplexity), true
+	case "Notification.key":
+		if e.ComplexityRoot.Notification.Key == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Key(childComplexity), true
+	case "Notification.lines":
+		if e.ComplexityRoot.Notification.Lines == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Lines(childComplexity), true
+	case "Notification.link":
+		if e.ComplexityRoot.Notification.Link == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Link(childComplexity), true
+	case "Notification.node":
+		if e.ComplexityRoot.Notification.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Node(childComplexity), true
+	case "Notification.receiver":
+		if e.ComplexityRoot.Notification.Receiver == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Receiver(childComplexity), true
+	case "Notification.rules":
+		if e.ComplexityRoot.Notification.Rules == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Rules(childComplexity), true
+	case "Notification.status":
+		if e.ComplexityRoot.Notification.Status == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Status(childComplexity), true
+	case "Notification.time":
+		if e.ComplexityRoot.Notification.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Time(childComplexity), true
+	case "Notification.title":
+		if e.ComplexityRoot.Notification.Title == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Notification.Title(childComplexity), true
+
+	case "NotificationDelivery.attempts":
+		if e.ComplexityRoot.NotificationDelivery.Attempts == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDelivery.Attempts(childComplexity), true
+	case "NotificationDelivery.error":
+		if e.ComplexityRoot.NotificationDelivery.Error == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDelivery.Error(childComplexity), true
+	case "NotificationDelivery.message":
+		if e.ComplexityRoot.NotificationDelivery.Message == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDelivery.Message(childComplexity), true
+	case "NotificationDelivery.queuedAt":
+		if e.ComplexityRoot.NotificationDelivery.QueuedAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDelivery.QueuedAt(childComplexity), true
+	case "NotificationDelivery.state":
+		if e.ComplexityRoot.NotificationDelivery.State == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDelivery.State(childComplexity), true
+
+	case "NotificationDryRun.complete":
+		if e.ComplexityRoot.NotificationDryRun.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDryRun.Complete(childComplexity), true
+	case "NotificationDryRun.from":
+		if e.ComplexityRoot.NotificationDryRun.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDryRun.From(childComplexity), true
+	case "NotificationDryRun.gaps":
+		if e.ComplexityRoot.NotificationDryRun.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDryRun.Gaps(childComplexity), true
+	case "NotificationDryRun.messages":
+		if e.ComplexityRoot.NotificationDryRun.Messages == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDryRun.Messages(childComplexity), true
+	case "NotificationDryRun.totalCount":
+		if e.ComplexityRoot.NotificationDryRun.TotalCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationDryRun.TotalCount(childComplexity), true
+
+	case "NotificationReceiver.kind":
+		if e.ComplexityRoot.NotificationReceiver.Kind == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.Kind(childComplexity), true
+	case "NotificationReceiver.lastError":
+		if e.ComplexityRoot.NotificationReceiver.LastError == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.LastError(childComplexity), true
+	case "NotificationReceiver.lastFailure":
+		if e.ComplexityRoot.NotificationReceiver.LastFailure == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.LastFailure(childComplexity), true
+	case "NotificationReceiver.lastSuccess":
+		if e.ComplexityRoot.NotificationReceiver.LastSuccess == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.LastSuccess(childComplexity), true
+	case "NotificationReceiver.name":
+		if e.ComplexityRoot.NotificationReceiver.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.Name(childComplexity), true
+	case "NotificationReceiver.pending":
+		if e.ComplexityRoot.NotificationReceiver.Pending == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationReceiver.Pending(childComplexity), true
+
+	case "NotificationRule.events":
+		if e.ComplexityRoot.NotificationRule.Events == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Events(childComplexity), true
+	case "NotificationRule.match":
+		if e.ComplexityRoot.NotificationRule.Match == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Match(childComplexity), true
+	case "NotificationRule.name":
+		if e.ComplexityRoot.NotificationRule.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Name(childComplexity), true
+	case "NotificationRule.of":
+		if e.ComplexityRoot.NotificationRule.Of == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Of(childComplexity), true
+	case "NotificationRule.owner":
+		if e.ComplexityRoot.NotificationRule.Owner == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Owner(childComplexity), true
+	case "NotificationRule.receiver":
+		if e.ComplexityRoot.NotificationRule.Receiver == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Receiver(childComplexity), true
+	case "NotificationRule.since":
+		if e.ComplexityRoot.NotificationRule.Since == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Since(childComplexity), true
+	case "NotificationRule.upstream":
+		if e.ComplexityRoot.NotificationRule.Upstream == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Upstream(childComplexity), true
+	case "NotificationRule.who":
+		if e.ComplexityRoot.NotificationRule.Who == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NotificationRule.Who(childComplexity), true
 
 	case "Operator.kind":
 		if e.ComplexityRoot.Operator.Kind == nil {
@@ -3792,6 +4144,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.AnalyzeSQL(childComplexity, args["sql"].(string), args["dialect"].(string), args["namespace"].(*string), args["catalog"].(*string), args["database"].(*string)), true
+	case "Query.announcements":
+		if e.ComplexityRoot.Query.Announcements == nil {
+			break
+		}
+
+		args, err := ec.field_Query_announcements_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Announcements(childComplexity, args["of"].(*NodeRef)), true
 	case "Query.backfill":
 		if e.ComplexityRoot.Query.Backfill == nil {
 			break
@@ -3887,6 +4250,45 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Node(childComplexity, args["of"].(NodeRef)), true
+	case "Query.notificationDryRun":
+		if e.ComplexityRoot.Query.NotificationDryRun == nil {
+			break
+		}
+
+		args, err := ec.field_Query_notificationDryRun_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.NotificationDryRun(childComplexity, args["name"].(*string), args["rule"].(*NotificationRuleInput), args["days"].(int), args["first"].(int)), true
+	case "Query.notificationReceivers":
+		if e.ComplexityRoot.Query.NotificationReceivers == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Query.NotificationReceivers(childComplexity), true
+	case "Query.notificationRules":
+		if e.ComplexityRoot.Query.NotificationRules == nil {
+			break
+		}
+
+		args, err := ec.field_Query_notificationRules_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.NotificationRules(childComplexity, args["of"].(*NodeRef)), true
+	case "Query.notifications":
+		if e.ComplexityRoot.Query.Notifications == nil {
+			break
+		}
+
+		args, err := ec.field_Query_notifications_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Notifications(childComplexity, args["receiver"].(*string), args["first"].(int)), true
 	case "Query.overview":
 		if e.ComplexityRoot.Query.Overview == nil {
 			break
@@ -5250,6 +5652,7 @@ func (e *executableSchema) Exec(ctx context.Context) graphql.ResponseHandler {
 			graphql.NewInputUnmarshaler("LineageFilter", ec.unmarshalInputLineageFilter),
 			graphql.NewInputUnmarshaler("NodePattern", ec.unmarshalInputNodePattern),
 			graphql.NewInputUnmarshaler("NodeRef", ec.unmarshalInputNodeRef),
+			graphql.NewInputUnmarshaler("NotificationRuleInput", ec.unmarshalInputNotificationRuleInput),
 			graphql.NewInputUnmarshaler("RegionalName", ec.unmarshalInputRegionalName),
 			graphql.NewInputUnmarshaler("RowCondition", ec.unmarshalInputRowCondition),
 		)
@@ -7200,6 +7603,39 @@ type Query {
   the data can be. ` + "`" + `headwater serve` + "`" + ` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
   """
   catalog: Catalog!
+  "Returns the rules for notifications, sorted by name. A region behind gateways returns an UNAVAILABLE error."
+  notificationRules(
+    "Only the rules that were made for exactly this node, under any of its names. Default: all rules."
+    of: NodeRef
+  ): [NotificationRule!]!
+  "Returns the receivers in the server's configuration, sorted by name. Their URLs and secrets are never shown."
+  notificationReceivers: [NotificationReceiver!]!
+  "Returns the messages that wait, and the last 200 that were sent or given up, the newest first."
+  notifications(
+    "Only the messages for this receiver. Default: all."
+    receiver: String
+    "The maximum number of messages, from 1 to 1000."
+    first: Int! = 50
+  ): [NotificationDelivery!]!
+  """
+  Returns what a rule would have sent if it had been made some days ago. It uses today's lineage, and sends nothing. Set
+  either ` + "`" + `name` + "`" + ` or ` + "`" + `rule` + "`" + `.
+  """
+  notificationDryRun(
+    "The name of a saved rule."
+    name: String
+    "A rule that is not saved. Its receiver need not exist."
+    rule: NotificationRuleInput
+    "The number of days, from 1 to 31."
+    days: Int! = 7
+    "The maximum number of messages, from 1 to 1000."
+    first: Int! = 100
+  ): NotificationDryRun!
+  "Returns the last 1000 planned changes that were announced, the newest first."
+  announcements(
+    "Only those about this node. Default: all."
+    of: NodeRef
+  ): [Announcement!]!
 }
 
 """
@@ -7424,6 +7860,36 @@ type Mutation {
   removeNotice(
     "The name of the notice."
     name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Adds or replaces a rule for notifications. It ignores what began before this change."
+  setNotificationRule(
+    """
+    The name of the rule. It has the same form as the name of a region. For a rule of one node the default is made of
+    the node and the receiver, so that watching a node again replaces the rule.
+    """
+    name: String
+    "The rule."
+    rule: NotificationRuleInput!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Removes a rule for notifications."
+  removeNotificationRule(
+    "The name of the rule."
+    name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Announces a planned change to the rules with the event PLANNED_CHANGE that select the node or anything downstream."
+  announceChange(
+    "The data store or process that will change."
+    of: NodeRef!
+    "What will change, in at most 2000 bytes."
+    text: String!
+    "When the change is planned."
+    due: DateTime
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange!
@@ -8141,6 +8607,186 @@ input NodePattern {
   "The name of a tag. Empty: nodes with any tags, or none."
   tag: String! = ""
 }
+
+"What a rule for notifications can ask for."
+enum NotificationEvent {
+  "A run has failed."
+  FAILED_RUN
+  "A run was not complete when it was due."
+  MISSING_RUN
+  "A partition or another write had not arrived when it was due."
+  LATE_PARTITION
+  "A quality test has failed."
+  FAILED_TEST
+  "A run has written far fewer rows than usual."
+  ROW_DROP
+  "A deadline is at risk, or was missed."
+  DEADLINE_AT_RISK
+  "A column was added or removed, or has another type."
+  SCHEMA_CHANGE
+  "A tag was added or removed."
+  TAG_CHANGE
+  "The description of a node or of one of its columns has changed."
+  DESCRIPTION_CHANGE
+  "A process has other SQL."
+  SQL_CHANGE
+  "An editor has announced a change of the node or of anything upstream, whether the rule includes that or not."
+  PLANNED_CHANGE
+}
+
+"A rule for notifications. Set either ` + "`" + `of` + "`" + `, or ` + "`" + `match` + "`" + ` and ` + "`" + `owner` + "`" + `, of which one is enough."
+input NotificationRuleInput {
+  "One data store or process. The processes that write a data store count as a part of it."
+  of: NodeRef
+  "The data stores and processes that match. A data store has the tags of its columns."
+  match: NodePattern
+  "The data stores and processes of this owner."
+  owner: String
+  "Whether the events of everything upstream count too."
+  upstream: Boolean! = false
+  "The events. Default: all."
+  events: [NotificationEvent!]
+  "The name of a receiver; see ` + "`" + `Query.notificationReceivers` + "`" + `."
+  receiver: String!
+}
+
+"A rule that sends events of nodes to a receiver."
+type NotificationRule {
+  "The name of the rule."
+  name: String!
+  "The node, or null if the rule selects nodes by ` + "`" + `match` + "`" + ` and ` + "`" + `owner` + "`" + `."
+  of: ReportedName
+  "The pattern, or null if there is none."
+  match: CatalogPattern
+  "The owner of the nodes, or null for any."
+  owner: String
+  "Whether the events of everything upstream count too."
+  upstream: Boolean!
+  "The events."
+  events: [NotificationEvent!]!
+  "The name of the receiver."
+  receiver: String!
+  "Who changed the rule last."
+  who: String!
+  "When that was. The rule ignores what began earlier."
+  since: DateTime!
+}
+
+"The protocol of a receiver."
+enum NotificationReceiverKind {
+  "An incoming webhook of Slack."
+  SLACK
+  "A custom bot of Lark or Feishu."
+  LARK
+  "A webhook with a signature."
+  WEBHOOK
+  "Prometheus' Alertmanager."
+  ALERTMANAGER
+}
+
+"A receiver of notifications."
+type NotificationReceiver {
+  "The name by which rules refer to it."
+  name: String!
+  "Its protocol."
+  kind: NotificationReceiverKind!
+  "The number of messages that wait."
+  pending: Int!
+  "When it last accepted a message, or null if it never has."
+  lastSuccess: DateTime
+  "When a request last failed, or null if none has."
+  lastFailure: DateTime
+  "Why that request failed."
+  lastError: String
+}
+
+"What a message is about."
+enum NotificationStatus {
+  "An incident has begun, or has begun to endanger a deadline."
+  FIRING
+  "The incident is over."
+  RESOLVED
+  "Something was changed, or will be."
+  CHANGED
+}
+
+"A message for one receiver. Its texts are plain, without markup."
+type Notification {
+  "Identifies the message, and stays the same if it is repeated."
+  key: String!
+  "The same for all messages of one incident."
+  incident: String!
+  "What the message is about."
+  status: NotificationStatus!
+  "The event of the cause."
+  event: NotificationEvent!
+  "The node of the cause. Names are cut after 200 bytes."
+  node: ReportedName!
+  "When that happened which the message reports."
+  time: DateTime!
+  "The headline."
+  title: String!
+  "The evidence for the cause, and the first consequences."
+  lines: [String!]!
+  "The URL of the picture of the cause."
+  link: String!
+  "The name of the receiver."
+  receiver: String!
+  "The names of the first 20 rules that ask for it."
+  rules: [String!]!
+}
+
+"How far the delivery of a message is."
+enum NotificationDeliveryState {
+  "It waits, or is being sent."
+  PENDING
+  "The receiver has accepted it."
+  SENT
+  "The receiver has rejected it, or has not accepted it within 24 hours."
+  FAILED
+}
+
+"A message with the state of its delivery."
+type NotificationDelivery {
+  "The message."
+  message: Notification!
+  "How far its delivery is."
+  state: NotificationDeliveryState!
+  "When it was made."
+  queuedAt: DateTime!
+  "How often sending it was begun."
+  attempts: Int!
+  "Why the last attempt failed, or null."
+  error: String
+}
+
+"What a rule would have sent."
+type NotificationDryRun {
+  "When the time begins that was examined."
+  from: DateTime!
+  "The last messages, the oldest first."
+  messages: [Notification!]!
+  "The number of all messages."
+  totalCount: Int!
+  "Whether all regions have answered, and the rule covers no more nodes than are examined."
+  complete: Boolean!
+  "The regions that have not answered."
+  gaps: [Gap!]!
+}
+
+"A planned change that an editor has announced."
+type Announcement {
+  "The node that will change."
+  of: ReportedName!
+  "What will change."
+  text: String!
+  "When the change is planned, or null."
+  due: DateTime
+  "Who has announced it."
+  who: String!
+  "When that was."
+  at: DateTime!
+}
 `, BuiltIn: false},
 }
 var parsedSchema = gqlparser.MustLoadSchema(sources...)
@@ -8235,6 +8881,22 @@ func (ec *executionContext) childFields_AliasConflictEdge(ctx context.Context, f
 		return ec.fieldContext_AliasConflictEdge_node(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type AliasConflictEdge", field.Name)
+}
+
+func (ec *executionContext) childFields_Announcement(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "of":
+		return ec.fieldContext_Announcement_of(ctx, field)
+	case "text":
+		return ec.fieldContext_Announcement_text(ctx, field)
+	case "due":
+		return ec.fieldContext_Announcement_due(ctx, field)
+	case "who":
+		return ec.fieldContext_Announcement_who(ctx, field)
+	case "at":
+		return ec.fieldContext_Announcement_at(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Announcement", field.Name)
 }
 
 func (ec *executionContext) childFields_AuditConnection(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -9169,6 +9831,108 @@ func (ec *executionContext) childFields_NodeHealth(ctx context.Context, field gr
 		return ec.fieldContext_NodeHealth_problems(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type NodeHealth", field.Name)
+}
+
+func (ec *executionContext) childFields_Notification(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "key":
+		return ec.fieldContext_Notification_key(ctx, field)
+	case "incident":
+		return ec.fieldContext_Notification_incident(ctx, field)
+	case "status":
+		return ec.fieldContext_Notification_status(ctx, field)
+	case "event":
+		return ec.fieldContext_Notification_event(ctx, field)
+	case "node":
+		return ec.fieldContext_Notification_node(ctx, field)
+	case "time":
+		return ec.fieldContext_Notification_time(ctx, field)
+	case "title":
+		return ec.fieldContext_Notification_title(ctx, field)
+	case "lines":
+		return ec.fieldContext_Notification_lines(ctx, field)
+	case "link":
+		return ec.fieldContext_Notification_link(ctx, field)
+	case "receiver":
+		return ec.fieldContext_Notification_receiver(ctx, field)
+	case "rules":
+		return ec.fieldContext_Notification_rules(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Notification", field.Name)
+}
+
+func (ec *executionContext) childFields_NotificationDelivery(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "message":
+		return ec.fieldContext_NotificationDelivery_message(ctx, field)
+	case "state":
+		return ec.fieldContext_NotificationDelivery_state(ctx, field)
+	case "queuedAt":
+		return ec.fieldContext_NotificationDelivery_queuedAt(ctx, field)
+	case "attempts":
+		return ec.fieldContext_NotificationDelivery_attempts(ctx, field)
+	case "error":
+		return ec.fieldContext_NotificationDelivery_error(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NotificationDelivery", field.Name)
+}
+
+func (ec *executionContext) childFields_NotificationDryRun(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "from":
+		return ec.fieldContext_NotificationDryRun_from(ctx, field)
+	case "messages":
+		return ec.fieldContext_NotificationDryRun_messages(ctx, field)
+	case "totalCount":
+		return ec.fieldContext_NotificationDryRun_totalCount(ctx, field)
+	case "complete":
+		return ec.fieldContext_NotificationDryRun_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_NotificationDryRun_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NotificationDryRun", field.Name)
+}
+
+func (ec *executionContext) childFields_NotificationReceiver(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_NotificationReceiver_name(ctx, field)
+	case "kind":
+		return ec.fieldContext_NotificationReceiver_kind(ctx, field)
+	case "pending":
+		return ec.fieldContext_NotificationReceiver_pending(ctx, field)
+	case "lastSuccess":
+		return ec.fieldContext_NotificationReceiver_lastSuccess(ctx, field)
+	case "lastFailure":
+		return ec.fieldContext_NotificationReceiver_lastFailure(ctx, field)
+	case "lastError":
+		return ec.fieldContext_NotificationReceiver_lastError(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NotificationReceiver", field.Name)
+}
+
+func (ec *executionContext) childFields_NotificationRule(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_NotificationRule_name(ctx, field)
+	case "of":
+		return ec.fieldContext_NotificationRule_of(ctx, field)
+	case "match":
+		return ec.fieldContext_NotificationRule_match(ctx, field)
+	case "owner":
+		return ec.fieldContext_NotificationRule_owner(ctx, field)
+	case "upstream":
+		return ec.fieldContext_NotificationRule_upstream(ctx, field)
+	case "events":
+		return ec.fieldContext_NotificationRule_events(ctx, field)
+	case "receiver":
+		return ec.fieldContext_NotificationRule_receiver(ctx, field)
+	case "who":
+		return ec.fieldContext_NotificationRule_who(ctx, field)
+	case "since":
+		return ec.fieldContext_NotificationRule_since(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NotificationRule", field.Name)
 }
 
 func (ec *executionContext) childFields_Operator(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -10329,6 +11093,44 @@ func (ec *executionContext) field_Mutation_acceptRegion_args(ctx context.Context
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_announceChange_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "text",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["text"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "due",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["due"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg3
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_changeGlobalTableMembers_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -10634,6 +11436,28 @@ func (ec *executionContext) field_Mutation_removeNamingRule_args(ctx context.Con
 }
 
 func (ec *executionContext) field_Mutation_removeNotice_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_removeNotificationRule_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
 	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
@@ -11001,6 +11825,36 @@ func (ec *executionContext) field_Mutation_setNotice_args(ctx context.Context, r
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_setNotificationRule_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "rule",
+		func(ctx context.Context, v any) (NotificationRuleInput, error) {
+			return ec.unmarshalNNotificationRuleInput2headwaterᚋgatewayᚋapiᚐNotificationRuleInput(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["rule"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg2
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_setRegion_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -11140,6 +11994,20 @@ func (ec *executionContext) field_Query_analyzeSql_args(ctx context.Context, raw
 		return nil, err
 	}
 	args["database"] = arg4
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_announcements_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
 	return args, nil
 }
 
@@ -11476,6 +12344,80 @@ func (ec *executionContext) field_Query_node_args(ctx context.Context, rawArgs m
 		return nil, err
 	}
 	args["of"] = arg0
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_notificationDryRun_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "rule",
+		func(ctx context.Context, v any) (*NotificationRuleInput, error) {
+			return ec.unmarshalONotificationRuleInput2ᚖheadwaterᚋgatewayᚋapiᚐNotificationRuleInput(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["rule"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "days",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["days"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg3
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_notificationRules_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_notifications_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "receiver",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["receiver"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg1
 	return args, nil
 }
 
@@ -12721,6 +13663,130 @@ func (ec *executionContext) fieldContext_AliasConflictEdge_node(_ context.Contex
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _Announcement_of(ctx context.Context, field graphql.CollectedField, obj *Announcement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Announcement_of(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Of, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Announcement_of(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Announcement",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Announcement_text(ctx context.Context, field graphql.CollectedField, obj *Announcement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Announcement_text(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Text, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Announcement_text(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Announcement", field, false, false, "String")
+}
+
+func (ec *executionContext) _Announcement_due(ctx context.Context, field graphql.CollectedField, obj *Announcement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Announcement_due(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Due, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Announcement_due(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Announcement", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Announcement_who(ctx context.Context, field graphql.CollectedField, obj *Announcement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Announcement_who(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Who, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Announcement_who(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Announcement", field, false, false, "String")
+}
+
+func (ec *executionContext) _Announcement_at(ctx context.Context, field graphql.CollectedField, obj *Announcement) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Announcement_at(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.At, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Announcement_at(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Announcement", field, false, false, "DateTime")
 }
 
 func (ec *executionContext) _AuditConnection_nodes(ctx context.Context, field graphql.CollectedField, obj *connection[*auditEntry]) (ret graphql.Marshaler) {
@@ -20790,6 +21856,138 @@ func (ec *executionContext) fieldContext_Mutation_removeNotice(ctx context.Conte
 	return fc, nil
 }
 
+func (ec *executionContext) _Mutation_setNotificationRule(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setNotificationRule(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetNotificationRule(ctx, fc.Args["name"].(*string), fc.Args["rule"].(NotificationRuleInput), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setNotificationRule(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setNotificationRule_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_removeNotificationRule(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_removeNotificationRule(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).RemoveNotificationRule(ctx, fc.Args["name"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_removeNotificationRule(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_removeNotificationRule_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_announceChange(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_announceChange(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).AnnounceChange(ctx, fc.Args["of"].(NodeRef), fc.Args["text"].(string), fc.Args["due"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_announceChange(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_announceChange_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Mutation_joinGateway(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -21630,6 +22828,888 @@ func (ec *executionContext) fieldContext_NodeHealth_problems(_ context.Context, 
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _Notification_key(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_key(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Key, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_key(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_incident(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_incident(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Incident, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_incident(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_status(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_status(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Status, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NotificationStatus) graphql.Marshaler {
+			return ec.marshalNNotificationStatus2headwaterᚋgatewayᚋapiᚐNotificationStatus(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_status(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "NotificationStatus")
+}
+
+func (ec *executionContext) _Notification_event(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_event(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Event, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NotificationEvent) graphql.Marshaler {
+			return ec.marshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_event(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "NotificationEvent")
+}
+
+func (ec *executionContext) _Notification_node(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Notification",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Notification_time(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Notification_title(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_title(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Title, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_title(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_lines(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_lines(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Lines, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_lines(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_link(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_link(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Link, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_link(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_receiver(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_receiver(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Receiver, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_receiver(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _Notification_rules(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Notification_rules(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rules, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Notification_rules(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Notification", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationDelivery_message(ctx context.Context, field graphql.CollectedField, obj *NotificationDelivery) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDelivery_message(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Message, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Notification) graphql.Marshaler {
+			return ec.marshalNNotification2ᚖheadwaterᚋgatewayᚋapiᚐNotification(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDelivery_message(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationDelivery",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Notification(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationDelivery_state(ctx context.Context, field graphql.CollectedField, obj *NotificationDelivery) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDelivery_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NotificationDeliveryState) graphql.Marshaler {
+			return ec.marshalNNotificationDeliveryState2headwaterᚋgatewayᚋapiᚐNotificationDeliveryState(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDelivery_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDelivery", field, false, false, "NotificationDeliveryState")
+}
+
+func (ec *executionContext) _NotificationDelivery_queuedAt(ctx context.Context, field graphql.CollectedField, obj *NotificationDelivery) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDelivery_queuedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.QueuedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDelivery_queuedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDelivery", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _NotificationDelivery_attempts(ctx context.Context, field graphql.CollectedField, obj *NotificationDelivery) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDelivery_attempts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Attempts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDelivery_attempts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDelivery", field, false, false, "Int")
+}
+
+func (ec *executionContext) _NotificationDelivery_error(ctx context.Context, field graphql.CollectedField, obj *NotificationDelivery) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDelivery_error(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Error, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDelivery_error(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDelivery", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationDryRun_from(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDryRun", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _NotificationDryRun_messages(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_messages(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Messages, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Notification) graphql.Marshaler {
+			return ec.marshalNNotification2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_messages(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Notification(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationDryRun_totalCount(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_totalCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TotalCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDryRun", field, false, false, "Int")
+}
+
+func (ec *executionContext) _NotificationDryRun_complete(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDryRun", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _NotificationDryRun_gaps(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationReceiver_name(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationReceiver_kind(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NotificationReceiverKind) graphql.Marshaler {
+			return ec.marshalNNotificationReceiverKind2headwaterᚋgatewayᚋapiᚐNotificationReceiverKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "NotificationReceiverKind")
+}
+
+func (ec *executionContext) _NotificationReceiver_pending(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_pending(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Pending, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_pending(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "Int")
+}
+
+func (ec *executionContext) _NotificationReceiver_lastSuccess(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_lastSuccess(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastSuccess, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_lastSuccess(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _NotificationReceiver_lastFailure(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_lastFailure(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastFailure, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_lastFailure(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _NotificationReceiver_lastError(ctx context.Context, field graphql.CollectedField, obj *NotificationReceiver) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationReceiver_lastError(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastError, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationReceiver_lastError(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationReceiver", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationRule_name(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationRule_of(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_of(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Of, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalOReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_of(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationRule",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationRule_match(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_match(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Match, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *catalog.Pattern) graphql.Marshaler {
+			return ec.marshalOCatalogPattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_match(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationRule",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogPattern(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationRule_owner(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_owner(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owner, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_owner(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationRule_upstream(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_upstream(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Upstream, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_upstream(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _NotificationRule_events(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_events(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Events, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NotificationEvent) graphql.Marshaler {
+			return ec.marshalNNotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_events(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "NotificationEvent")
+}
+
+func (ec *executionContext) _NotificationRule_receiver(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_receiver(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Receiver, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_receiver(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationRule_who(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_who(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Who, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_who(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _NotificationRule_since(ctx context.Context, field graphql.CollectedField, obj *NotificationRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationRule_since(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Since, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationRule_since(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationRule", field, false, false, "DateTime")
 }
 
 func (ec *executionContext) _Operator_kind(ctx context.Context, field graphql.CollectedField, obj *Operator) (ret graphql.Marshaler) {
@@ -24251,6 +26331,214 @@ func (ec *executionContext) fieldContext_Query_catalog(_ context.Context, field 
 		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 			return ec.childFields_Catalog(ctx, field)
 		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_notificationRules(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_notificationRules(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).NotificationRules(ctx, fc.Args["of"].(*NodeRef))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NotificationRule) graphql.Marshaler {
+			return ec.marshalNNotificationRule2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationRuleᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_notificationRules(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NotificationRule(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_notificationRules_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_notificationReceivers(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_notificationReceivers(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return ec.Resolvers.Query().(*query).NotificationReceivers(ctx)
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NotificationReceiver) graphql.Marshaler {
+			return ec.marshalNNotificationReceiver2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationReceiverᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_notificationReceivers(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NotificationReceiver(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_notifications(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_notifications(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Notifications(ctx, fc.Args["receiver"].(*string), fc.Args["first"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NotificationDelivery) graphql.Marshaler {
+			return ec.marshalNNotificationDelivery2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationDeliveryᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_notifications(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NotificationDelivery(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_notifications_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_notificationDryRun(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_notificationDryRun(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).NotificationDryRun(ctx, fc.Args["name"].(*string), fc.Args["rule"].(*NotificationRuleInput), fc.Args["days"].(int), fc.Args["first"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *NotificationDryRun) graphql.Marshaler {
+			return ec.marshalNNotificationDryRun2ᚖheadwaterᚋgatewayᚋapiᚐNotificationDryRun(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_notificationDryRun(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NotificationDryRun(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_notificationDryRun_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_announcements(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_announcements(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Announcements(ctx, fc.Args["of"].(*NodeRef))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Announcement) graphql.Marshaler {
+			return ec.marshalNAnnouncement2ᚕᚖheadwaterᚋgatewayᚋapiᚐAnnouncementᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_announcements(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Announcement(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_announcements_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
 	}
 	return fc, nil
 }
@@ -30923,6 +33211,87 @@ func UnmarshalNodeRef(ctx context.Context, raw any) (NodeRef, error) {
 	return out, err
 }
 
+func (ec *executionContext) unmarshalInputNotificationRuleInput(ctx context.Context, obj any) (NotificationRuleInput, error) {
+	var it NotificationRuleInput
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	if _, present := asMap["upstream"]; !present {
+		asMap["upstream"] = false
+	}
+
+	fieldsInOrder := [...]string{"of", "match", "owner", "upstream", "events", "receiver"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "of":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("of"))
+			data, err := ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Of = data
+		case "match":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("match"))
+			data, err := ec.unmarshalONodePattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Match = data
+		case "owner":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("owner"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Owner = data
+		case "upstream":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("upstream"))
+			data, err := ec.unmarshalNBoolean2bool(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Upstream = data
+		case "events":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("events"))
+			data, err := ec.unmarshalONotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Events = data
+		case "receiver":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("receiver"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Receiver = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalNotificationRuleInput unmarshals raw into the NotificationRuleInput input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalNotificationRuleInput(ctx context.Context, raw any) (NotificationRuleInput, error) {
+	var out NotificationRuleInput
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "NotificationRuleInput", raw, &out)
+	return out, err
+}
+
 func (ec *executionContext) unmarshalInputRegionalName(ctx context.Context, obj any) (catalog.Name, error) {
 	var it catalog.Name
 	if obj == nil {
@@ -31362,6 +33731,59 @@ func (ec *executionContext) _AliasConflictEdge(ctx context.Context, sel ast.Sele
 			}
 		case "node":
 			out.Values[i] = ec._AliasConflictEdge_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var announcementImplementors = []string{"Announcement"}
+
+func (ec *executionContext) _Announcement(ctx context.Context, sel ast.SelectionSet, obj *Announcement) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, announcementImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Announcement")
+		case "of":
+			out.Values[i] = ec._Announcement_of(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "text":
+			out.Values[i] = ec._Announcement_text(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "due":
+			out.Values[i] = ec._Announcement_due(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "who":
+			out.Values[i] = ec._Announcement_who(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "at":
+			out.Values[i] = ec._Announcement_at(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -34313,6 +36735,27 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "setNotificationRule":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setNotificationRule(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "removeNotificationRule":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_removeNotificationRule(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "announceChange":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_announceChange(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "joinGateway":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_joinGateway(ctx, field)
@@ -34641,6 +37084,326 @@ func (ec *executionContext) _NodeHealth(ctx context.Context, sel ast.SelectionSe
 			}
 		case "problems":
 			out.Values[i] = ec._NodeHealth_problems(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var notificationImplementors = []string{"Notification"}
+
+func (ec *executionContext) _Notification(ctx context.Context, sel ast.SelectionSet, obj *Notification) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, notificationImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Notification")
+		case "key":
+			out.Values[i] = ec._Notification_key(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "incident":
+			out.Values[i] = ec._Notification_incident(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "status":
+			out.Values[i] = ec._Notification_status(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "event":
+			out.Values[i] = ec._Notification_event(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "node":
+			out.Values[i] = ec._Notification_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "time":
+			out.Values[i] = ec._Notification_time(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "title":
+			out.Values[i] = ec._Notification_title(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "lines":
+			out.Values[i] = ec._Notification_lines(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "link":
+			out.Values[i] = ec._Notification_link(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "receiver":
+			out.Values[i] = ec._Notification_receiver(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rules":
+			out.Values[i] = ec._Notification_rules(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var notificationDeliveryImplementors = []string{"NotificationDelivery"}
+
+func (ec *executionContext) _NotificationDelivery(ctx context.Context, sel ast.SelectionSet, obj *NotificationDelivery) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, notificationDeliveryImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NotificationDelivery")
+		case "message":
+			out.Values[i] = ec._NotificationDelivery_message(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._NotificationDelivery_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "queuedAt":
+			out.Values[i] = ec._NotificationDelivery_queuedAt(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "attempts":
+			out.Values[i] = ec._NotificationDelivery_attempts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "error":
+			out.Values[i] = ec._NotificationDelivery_error(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var notificationDryRunImplementors = []string{"NotificationDryRun"}
+
+func (ec *executionContext) _NotificationDryRun(ctx context.Context, sel ast.SelectionSet, obj *NotificationDryRun) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, notificationDryRunImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NotificationDryRun")
+		case "from":
+			out.Values[i] = ec._NotificationDryRun_from(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "messages":
+			out.Values[i] = ec._NotificationDryRun_messages(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "totalCount":
+			out.Values[i] = ec._NotificationDryRun_totalCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._NotificationDryRun_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._NotificationDryRun_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var notificationReceiverImplementors = []string{"NotificationReceiver"}
+
+func (ec *executionContext) _NotificationReceiver(ctx context.Context, sel ast.SelectionSet, obj *NotificationReceiver) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, notificationReceiverImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NotificationReceiver")
+		case "name":
+			out.Values[i] = ec._NotificationReceiver_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kind":
+			out.Values[i] = ec._NotificationReceiver_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "pending":
+			out.Values[i] = ec._NotificationReceiver_pending(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "lastSuccess":
+			out.Values[i] = ec._NotificationReceiver_lastSuccess(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "lastFailure":
+			out.Values[i] = ec._NotificationReceiver_lastFailure(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "lastError":
+			out.Values[i] = ec._NotificationReceiver_lastError(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var notificationRuleImplementors = []string{"NotificationRule"}
+
+func (ec *executionContext) _NotificationRule(ctx context.Context, sel ast.SelectionSet, obj *NotificationRule) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, notificationRuleImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NotificationRule")
+		case "name":
+			out.Values[i] = ec._NotificationRule_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "of":
+			out.Values[i] = ec._NotificationRule_of(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "match":
+			out.Values[i] = ec._NotificationRule_match(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "owner":
+			out.Values[i] = ec._NotificationRule_owner(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "upstream":
+			out.Values[i] = ec._NotificationRule_upstream(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "events":
+			out.Values[i] = ec._NotificationRule_events(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "receiver":
+			out.Values[i] = ec._NotificationRule_receiver(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "who":
+			out.Values[i] = ec._NotificationRule_who(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "since":
+			out.Values[i] = ec._NotificationRule_since(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -35472,6 +38235,36 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_catalog(ctx, field)
+				})
+		case "notificationRules":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_notificationRules(ctx, field)
+				})
+		case "notificationReceivers":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_notificationReceivers(ctx, field)
+				})
+		case "notifications":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_notifications(ctx, field)
+				})
+		case "notificationDryRun":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_notificationDryRun(ctx, field)
+				})
+		case "announcements":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_announcements(ctx, field)
 				})
 		case "__type":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
@@ -38031,6 +40824,30 @@ func (ec *executionContext) marshalNAliasConflictEdge2ᚕheadwaterᚋgatewayᚋa
 	return ret
 }
 
+func (ec *executionContext) marshalNAnnouncement2ᚕᚖheadwaterᚋgatewayᚋapiᚐAnnouncementᚄ(ctx context.Context, sel ast.SelectionSet, v []*Announcement) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNAnnouncement2ᚖheadwaterᚋgatewayᚋapiᚐAnnouncement(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNAnnouncement2ᚖheadwaterᚋgatewayᚋapiᚐAnnouncement(ctx context.Context, sel ast.SelectionSet, v *Announcement) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Announcement!")
+		return graphql.Null
+	}
+	return ec._Announcement(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalNAuditConnection2ᚖheadwaterᚋgatewayᚋapiᚐconnection(ctx context.Context, sel ast.SelectionSet, v *connection[*auditEntry]) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "AuditConnection!")
@@ -39665,6 +42482,185 @@ func (ec *executionContext) unmarshalNNodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNod
 	return &res, graphql.ErrorOnPath(ctx, err)
 }
 
+func (ec *executionContext) marshalNNotification2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationᚄ(ctx context.Context, sel ast.SelectionSet, v []*Notification) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotification2ᚖheadwaterᚋgatewayᚋapiᚐNotification(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNotification2ᚖheadwaterᚋgatewayᚋapiᚐNotification(ctx context.Context, sel ast.SelectionSet, v *Notification) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Notification!")
+		return graphql.Null
+	}
+	return ec._Notification(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNNotificationDelivery2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationDeliveryᚄ(ctx context.Context, sel ast.SelectionSet, v []*NotificationDelivery) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotificationDelivery2ᚖheadwaterᚋgatewayᚋapiᚐNotificationDelivery(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNotificationDelivery2ᚖheadwaterᚋgatewayᚋapiᚐNotificationDelivery(ctx context.Context, sel ast.SelectionSet, v *NotificationDelivery) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NotificationDelivery!")
+		return graphql.Null
+	}
+	return ec._NotificationDelivery(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNNotificationDeliveryState2headwaterᚋgatewayᚋapiᚐNotificationDeliveryState(ctx context.Context, v any) (NotificationDeliveryState, error) {
+	var res NotificationDeliveryState
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNotificationDeliveryState2headwaterᚋgatewayᚋapiᚐNotificationDeliveryState(ctx context.Context, sel ast.SelectionSet, v NotificationDeliveryState) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) marshalNNotificationDryRun2ᚖheadwaterᚋgatewayᚋapiᚐNotificationDryRun(ctx context.Context, sel ast.SelectionSet, v *NotificationDryRun) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NotificationDryRun!")
+		return graphql.Null
+	}
+	return ec._NotificationDryRun(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx context.Context, v any) (NotificationEvent, error) {
+	var res NotificationEvent
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx context.Context, sel ast.SelectionSet, v NotificationEvent) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNNotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx context.Context, v any) ([]NotificationEvent, error) {
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]NotificationEvent, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalNNotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx context.Context, sel ast.SelectionSet, v []NotificationEvent) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNotificationReceiver2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationReceiverᚄ(ctx context.Context, sel ast.SelectionSet, v []*NotificationReceiver) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotificationReceiver2ᚖheadwaterᚋgatewayᚋapiᚐNotificationReceiver(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNotificationReceiver2ᚖheadwaterᚋgatewayᚋapiᚐNotificationReceiver(ctx context.Context, sel ast.SelectionSet, v *NotificationReceiver) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NotificationReceiver!")
+		return graphql.Null
+	}
+	return ec._NotificationReceiver(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNNotificationReceiverKind2headwaterᚋgatewayᚋapiᚐNotificationReceiverKind(ctx context.Context, v any) (NotificationReceiverKind, error) {
+	var res NotificationReceiverKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNotificationReceiverKind2headwaterᚋgatewayᚋapiᚐNotificationReceiverKind(ctx context.Context, sel ast.SelectionSet, v NotificationReceiverKind) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) marshalNNotificationRule2ᚕᚖheadwaterᚋgatewayᚋapiᚐNotificationRuleᚄ(ctx context.Context, sel ast.SelectionSet, v []*NotificationRule) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotificationRule2ᚖheadwaterᚋgatewayᚋapiᚐNotificationRule(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNotificationRule2ᚖheadwaterᚋgatewayᚋapiᚐNotificationRule(ctx context.Context, sel ast.SelectionSet, v *NotificationRule) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NotificationRule!")
+		return graphql.Null
+	}
+	return ec._NotificationRule(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNNotificationRuleInput2headwaterᚋgatewayᚋapiᚐNotificationRuleInput(ctx context.Context, v any) (NotificationRuleInput, error) {
+	res, err := ec.unmarshalInputNotificationRuleInput(ctx, v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) unmarshalNNotificationStatus2headwaterᚋgatewayᚋapiᚐNotificationStatus(ctx context.Context, v any) (NotificationStatus, error) {
+	var res NotificationStatus
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNotificationStatus2headwaterᚋgatewayᚋapiᚐNotificationStatus(ctx context.Context, sel ast.SelectionSet, v NotificationStatus) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) marshalNOperator2ᚕᚖheadwaterᚋgatewayᚋapiᚐOperatorᚄ(ctx context.Context, sel ast.SelectionSet, v []*Operator) graphql.Marshaler {
 	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
 		fc := graphql.GetFieldContext(ctx)
@@ -40829,6 +43825,13 @@ func (ec *executionContext) marshalOCatalogFilter2ᚖheadwaterᚋgatewayᚋapi�
 	return ec._CatalogFilter(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalOCatalogPattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx context.Context, sel ast.SelectionSet, v *catalog.Pattern) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._CatalogPattern(ctx, sel, v)
+}
+
 func (ec *executionContext) marshalOChainTask2ᚖheadwaterᚋgatewayᚋapiᚐChainTask(ctx context.Context, sel ast.SelectionSet, v *ChainTask) graphql.Marshaler {
 	if v == nil {
 		return graphql.Null
@@ -41080,6 +44083,14 @@ func (ec *executionContext) marshalONodeKind2ᚖheadwaterᚋgatewayᚋapiᚐNode
 	return v
 }
 
+func (ec *executionContext) unmarshalONodePattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx context.Context, v any) (*catalog.Pattern, error) {
+	if v == nil {
+		return nil, nil
+	}
+	res, err := ec.unmarshalInputNodePattern(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
 func (ec *executionContext) unmarshalONodeRef2ᚕᚖheadwaterᚋgatewayᚋapiᚐNodeRefᚄ(ctx context.Context, v any) ([]*NodeRef, error) {
 	if v == nil {
 		return nil, nil
@@ -41102,6 +44113,50 @@ func (ec *executionContext) unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNod
 		return nil, nil
 	}
 	res, err := ec.unmarshalInputNodeRef(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) unmarshalONotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx context.Context, v any) ([]NotificationEvent, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]NotificationEvent, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalONotificationEvent2ᚕheadwaterᚋgatewayᚋapiᚐNotificationEventᚄ(ctx context.Context, sel ast.SelectionSet, v []NotificationEvent) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNotificationEvent2headwaterᚋgatewayᚋapiᚐNotificationEvent(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) unmarshalONotificationRuleInput2ᚖheadwaterᚋgatewayᚋapiᚐNotificationRuleInput(ctx context.Context, v any) (*NotificationRuleInput, error) {
+	if v == nil {
+		return nil, nil
+	}
+	res, err := ec.unmarshalInputNotificationRuleInput(ctx, v)
 	return &res, graphql.ErrorOnPath(ctx, err)
 }
 

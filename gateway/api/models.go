@@ -7,6 +7,7 @@ import (
 	"io"
 	"strconv"
 
+	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -26,6 +27,20 @@ type AliasConflict struct {
 	Name *ReportedName `json:"name"`
 	// The nodes that the name is reported to be an alias of, at least two.
 	Targets []*ReportedName `json:"targets"`
+}
+
+// A planned change that an editor has announced.
+type Announcement struct {
+	// The node that will change.
+	Of *ReportedName `json:"of"`
+	// What will change.
+	Text string `json:"text"`
+	// When the change is planned, or null.
+	Due *string `json:"due"`
+	// Who has announced it.
+	Who string `json:"who"`
+	// When that was.
+	At string `json:"at"`
 }
 
 // Selects the tasks of a backfill. A task must match each list that is given.
@@ -410,6 +425,114 @@ type NodeRef struct {
 	Column *string `json:"column"`
 	// Default: COLUMN if `column` is set, otherwise DATASTORE or PROCESS, whichever exists.
 	Kind *NodeKind `json:"kind"`
+}
+
+// A message for one receiver. Its texts are plain, without markup.
+type Notification struct {
+	// Identifies the message, and stays the same if it is repeated.
+	Key string `json:"key"`
+	// The same for all messages of one incident.
+	Incident string `json:"incident"`
+	// What the message is about.
+	Status NotificationStatus `json:"status"`
+	// The event of the cause.
+	Event NotificationEvent `json:"event"`
+	// The node of the cause. Names are cut after 200 bytes.
+	Node *ReportedName `json:"node"`
+	// When that happened which the message reports.
+	Time string `json:"time"`
+	// The headline.
+	Title string `json:"title"`
+	// The evidence for the cause, and the first consequences.
+	Lines []string `json:"lines"`
+	// The URL of the picture of the cause.
+	Link string `json:"link"`
+	// The name of the receiver.
+	Receiver string `json:"receiver"`
+	// The names of the first 20 rules that ask for it.
+	Rules []string `json:"rules"`
+}
+
+// A message with the state of its delivery.
+type NotificationDelivery struct {
+	// The message.
+	Message *Notification `json:"message"`
+	// How far its delivery is.
+	State NotificationDeliveryState `json:"state"`
+	// When it was made.
+	QueuedAt string `json:"queuedAt"`
+	// How often sending it was begun.
+	Attempts int `json:"attempts"`
+	// Why the last attempt failed, or null.
+	Error *string `json:"error"`
+}
+
+// What a rule would have sent.
+type NotificationDryRun struct {
+	// When the time begins that was examined.
+	From string `json:"from"`
+	// The last messages, the oldest first.
+	Messages []*Notification `json:"messages"`
+	// The number of all messages.
+	TotalCount int `json:"totalCount"`
+	// Whether all regions have answered, and the rule covers no more nodes than are examined.
+	Complete bool `json:"complete"`
+	// The regions that have not answered.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A receiver of notifications.
+type NotificationReceiver struct {
+	// The name by which rules refer to it.
+	Name string `json:"name"`
+	// Its protocol.
+	Kind NotificationReceiverKind `json:"kind"`
+	// The number of messages that wait.
+	Pending int `json:"pending"`
+	// When it last accepted a message, or null if it never has.
+	LastSuccess *string `json:"lastSuccess"`
+	// When a request last failed, or null if none has.
+	LastFailure *string `json:"lastFailure"`
+	// Why that request failed.
+	LastError *string `json:"lastError"`
+}
+
+// A rule that sends events of nodes to a receiver.
+type NotificationRule struct {
+	// The name of the rule.
+	Name string `json:"name"`
+	// The node, or null if the rule selects nodes by `match` and `owner`.
+	Of *ReportedName `json:"of"`
+	// The pattern, or null if there is none.
+	Match *catalog.Pattern `json:"match"`
+	// The owner of the nodes, or null for any.
+	Owner *string `json:"owner"`
+	// Whether the events of everything upstream count too.
+	Upstream bool `json:"upstream"`
+	// The events.
+	Events []NotificationEvent `json:"events"`
+	// The name of the receiver.
+	Receiver string `json:"receiver"`
+	// Who changed the rule last.
+	Who string `json:"who"`
+	// When that was. The rule ignores what began earlier.
+	Since string `json:"since"`
+}
+
+// A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough.
+type NotificationRuleInput struct {
+	// One data store or process. The processes that write a data store count as a part of it.
+	Of *NodeRef `json:"of"`
+	// The data stores and processes that match. A data store has the tags of its columns.
+	Match *catalog.Pattern `json:"match"`
+	// The data stores and processes of this owner.
+	Owner *string `json:"owner"`
+	// Whether the events of everything upstream count too.
+	Upstream bool `json:"upstream"`
+	// The events. Default: all.
+	Events []NotificationEvent `json:"events"`
+	// The name of a receiver; see `Query.notificationReceivers`.
+	Receiver string `json:"receiver"`
 }
 
 // An operator that a flow passes.
@@ -1522,6 +1645,221 @@ func (e *NodeKind) UnmarshalGQL(v any) error {
 }
 
 func (e NodeKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// How far the delivery of a message is.
+type NotificationDeliveryState string
+
+const (
+	// It waits, or is being sent.
+	NotificationDeliveryStatePending NotificationDeliveryState = "PENDING"
+	// The receiver has accepted it.
+	NotificationDeliveryStateSent NotificationDeliveryState = "SENT"
+	// The receiver has rejected it, or has not accepted it within 24 hours.
+	NotificationDeliveryStateFailed NotificationDeliveryState = "FAILED"
+)
+
+var AllNotificationDeliveryState = []NotificationDeliveryState{
+	NotificationDeliveryStatePending,
+	NotificationDeliveryStateSent,
+	NotificationDeliveryStateFailed,
+}
+
+func (e NotificationDeliveryState) IsValid() bool {
+	switch e {
+	case NotificationDeliveryStatePending, NotificationDeliveryStateSent, NotificationDeliveryStateFailed:
+		return true
+	}
+	return false
+}
+
+func (e NotificationDeliveryState) String() string {
+	return string(e)
+}
+
+func (e *NotificationDeliveryState) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NotificationDeliveryState(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NotificationDeliveryState", str)
+	}
+	return nil
+}
+
+func (e NotificationDeliveryState) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What a rule for notifications can ask for.
+type NotificationEvent string
+
+const (
+	// A run has failed.
+	NotificationEventFailedRun NotificationEvent = "FAILED_RUN"
+	// A run was not complete when it was due.
+	NotificationEventMissingRun NotificationEvent = "MISSING_RUN"
+	// A partition or another write had not arrived when it was due.
+	NotificationEventLatePartition NotificationEvent = "LATE_PARTITION"
+	// A quality test has failed.
+	NotificationEventFailedTest NotificationEvent = "FAILED_TEST"
+	// A run has written far fewer rows than usual.
+	NotificationEventRowDrop NotificationEvent = "ROW_DROP"
+	// A deadline is at risk, or was missed.
+	NotificationEventDeadlineAtRisk NotificationEvent = "DEADLINE_AT_RISK"
+	// A column was added or removed, or has another type.
+	NotificationEventSchemaChange NotificationEvent = "SCHEMA_CHANGE"
+	// A tag was added or removed.
+	NotificationEventTagChange NotificationEvent = "TAG_CHANGE"
+	// The description of a node or of one of its columns has changed.
+	NotificationEventDescriptionChange NotificationEvent = "DESCRIPTION_CHANGE"
+	// A process has other SQL.
+	NotificationEventSQLChange NotificationEvent = "SQL_CHANGE"
+	// An editor has announced a change of the node or of anything upstream, whether the rule includes that or not.
+	NotificationEventPlannedChange NotificationEvent = "PLANNED_CHANGE"
+)
+
+var AllNotificationEvent = []NotificationEvent{
+	NotificationEventFailedRun,
+	NotificationEventMissingRun,
+	NotificationEventLatePartition,
+	NotificationEventFailedTest,
+	NotificationEventRowDrop,
+	NotificationEventDeadlineAtRisk,
+	NotificationEventSchemaChange,
+	NotificationEventTagChange,
+	NotificationEventDescriptionChange,
+	NotificationEventSQLChange,
+	NotificationEventPlannedChange,
+}
+
+func (e NotificationEvent) IsValid() bool {
+	switch e {
+	case NotificationEventFailedRun, NotificationEventMissingRun, NotificationEventLatePartition, NotificationEventFailedTest, NotificationEventRowDrop, NotificationEventDeadlineAtRisk, NotificationEventSchemaChange, NotificationEventTagChange, NotificationEventDescriptionChange, NotificationEventSQLChange, NotificationEventPlannedChange:
+		return true
+	}
+	return false
+}
+
+func (e NotificationEvent) String() string {
+	return string(e)
+}
+
+func (e *NotificationEvent) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NotificationEvent(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NotificationEvent", str)
+	}
+	return nil
+}
+
+func (e NotificationEvent) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// The protocol of a receiver.
+type NotificationReceiverKind string
+
+const (
+	// An incoming webhook of Slack.
+	NotificationReceiverKindSLACk NotificationReceiverKind = "SLACK"
+	// A custom bot of Lark or Feishu.
+	NotificationReceiverKindLark NotificationReceiverKind = "LARK"
+	// A webhook with a signature.
+	NotificationReceiverKindWebhook NotificationReceiverKind = "WEBHOOK"
+	// Prometheus' Alertmanager.
+	NotificationReceiverKindAlertmanager NotificationReceiverKind = "ALERTMANAGER"
+)
+
+var AllNotificationReceiverKind = []NotificationReceiverKind{
+	NotificationReceiverKindSLACk,
+	NotificationReceiverKindLark,
+	NotificationReceiverKindWebhook,
+	NotificationReceiverKindAlertmanager,
+}
+
+func (e NotificationReceiverKind) IsValid() bool {
+	switch e {
+	case NotificationReceiverKindSLACk, NotificationReceiverKindLark, NotificationReceiverKindWebhook, NotificationReceiverKindAlertmanager:
+		return true
+	}
+	return false
+}
+
+func (e NotificationReceiverKind) String() string {
+	return string(e)
+}
+
+func (e *NotificationReceiverKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NotificationReceiverKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NotificationReceiverKind", str)
+	}
+	return nil
+}
+
+func (e NotificationReceiverKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What a message is about.
+type NotificationStatus string
+
+const (
+	// An incident has begun, or has begun to endanger a deadline.
+	NotificationStatusFiring NotificationStatus = "FIRING"
+	// The incident is over.
+	NotificationStatusResolved NotificationStatus = "RESOLVED"
+	// Something was changed, or will be.
+	NotificationStatusChanged NotificationStatus = "CHANGED"
+)
+
+var AllNotificationStatus = []NotificationStatus{
+	NotificationStatusFiring,
+	NotificationStatusResolved,
+	NotificationStatusChanged,
+}
+
+func (e NotificationStatus) IsValid() bool {
+	switch e {
+	case NotificationStatusFiring, NotificationStatusResolved, NotificationStatusChanged:
+		return true
+	}
+	return false
+}
+
+func (e NotificationStatus) String() string {
+	return string(e)
+}
+
+func (e *NotificationStatus) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NotificationStatus(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NotificationStatus", str)
+	}
+	return nil
+}
+
+func (e NotificationStatus) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

@@ -1,0 +1,372 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/gateway/catalog"
+)
+
+const notifyHelp = `
+Verbs:
+  rules [NAMESPACE NAME]            list the rules, or those of one node
+  set RULE [NAMESPACE NAME]         add or replace a rule: for one node, or by --namespace, --name, --tag and --owner
+  remove RULE                       remove a rule
+  dry-run RULE | [NAMESPACE NAME]   show what a saved rule, or one given as for set, would have sent
+  announce NAMESPACE NAME TEXT      tell everybody downstream about a planned change
+  announcements [NAMESPACE NAME]    list planned changes
+  receivers                         list the receivers in the server's configuration
+  messages                          list the last messages
+
+Example:
+  headwater notify set revenue postgres://db shop.mart.revenue --upstream --to on-call
+`
+
+// A notifyCall is a command line of headwater notify.
+type notifyCall struct {
+	client
+	out io.Writer
+	// The flags.
+	to, events, owner, region, kind, due string
+	match                                catalog.Pattern
+	upstream, asJSON                     bool
+	days, limit                          int
+	// given has the names of the flags that were set.
+	given []string
+}
+
+// ruleFlags describe a rule.
+const ruleFlags = "to events upstream namespace name tag owner region kind"
+
+// notifyVerbs has for each verb the numbers of arguments and the flags that it takes, beside those of all clients.
+var notifyVerbs = map[string]struct {
+	arguments []int
+	flags     string
+	run       func(*notifyCall, context.Context, []string) error
+}{
+	"rules":         {[]int{0, 2}, "region kind", (*notifyCall).rules},
+	"set":           {[]int{1, 3}, ruleFlags, (*notifyCall).set},
+	"remove":        {[]int{1}, "", (*notifyCall).remove},
+	"dry-run":       {[]int{0, 1, 2}, ruleFlags + " days limit", (*notifyCall).dryRun},
+	"announce":      {[]int{3}, "due region kind", (*notifyCall).announce},
+	"announcements": {[]int{0, 2}, "region kind", (*notifyCall).announcements},
+	"receivers":     {[]int{0}, "", (*notifyCall).receivers},
+	"messages":      {[]int{0}, "to limit", (*notifyCall).messages},
+}
+
+func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		c := &notifyCall{out: out}
+		connect := clientFlags(f)
+		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		f.BoolVar(&c.asJSON, "json", false, "print JSON")
+		var common []string
+		f.VisitAll(func(x *flag.Flag) { common = append(common, x.Name) })
+		f.StringVar(&c.to, "to", "", "`name` of the receiver")
+		f.StringVar(&c.events, "events", "", "`events` of the rule, separated by commas (default: all): "+eventList(catalog.Events(), ", "))
+		f.BoolVar(&c.upstream, "upstream", false, "include the events of everything upstream")
+		f.StringVar(&c.match.Namespace, "namespace", "", "select nodes by a `pattern` for their namespace, in which * matches anything")
+		f.StringVar(&c.match.Name, "name", "", "select nodes by a `pattern` for their name")
+		f.StringVar(&c.match.Tag, "tag", "", "select the nodes with this `tag`")
+		f.StringVar(&c.owner, "owner", "", "select the nodes of this `owner`")
+		f.StringVar(&c.region, "region", "", "`region` of the node, if several have one with this name")
+		f.StringVar(&c.kind, "kind", "", "DATASTORE or PROCESS, if the name is ambiguous (`kind`)")
+		f.StringVar(&c.due, "due", "", "`time` of the planned change, like 2026-03-01 or 2026-03-01T06:00:00Z")
+		f.IntVar(&c.days, "days", 7, "`number` of days of the dry run")
+		f.IntVar(&c.limit, "limit", 50, "maximum `number` of messages")
+		usage := f.Usage
+		f.Usage = func() {
+			usage()
+			fmt.Fprint(f.Output(), notifyHelp)
+		}
+		return func(ctx context.Context, args []string) error {
+			if len(args) == 0 {
+				return errUsage
+			}
+			verb := notifyVerbs[args[0]]
+			if !slices.Contains(verb.arguments, len(args)-1) {
+				return errUsage
+			}
+			f.Visit(func(x *flag.Flag) { c.given = append(c.given, x.Name) })
+			for _, name := range c.given {
+				if !slices.Contains(append(strings.Fields(verb.flags), common...), name) {
+					return fmt.Errorf("%s does not take --%s", args[0], name)
+				}
+			}
+			c.client = connect()
+			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
+			return verb.run(c, ctx, args[1:])
+		}
+	}
+}
+
+// eventList returns events as the command line has them: failed-run.
+func eventList(events []catalog.Event, separator string) string {
+	names := make([]string, len(events))
+	for i, e := range events {
+		names[i] = strings.ReplaceAll(strings.ToLower(string(e)), "_", "-")
+	}
+	return strings.Join(names, separator)
+}
+
+// node returns the NodeRef of a namespace and a name, or nil without arguments.
+func (c *notifyCall) node(args []string) map[string]any {
+	if len(args) < 2 {
+		return nil
+	}
+	of := map[string]any{"namespace": args[0], "name": args[1]}
+	if c.region != "" {
+		of["region"] = c.region
+	}
+	if c.kind != "" {
+		of["kind"] = strings.ToUpper(c.kind)
+	}
+	return of
+}
+
+// rule returns the NotificationRuleInput of the flags and of a node in the arguments.
+func (c *notifyCall) rule(args []string) (map[string]any, error) {
+	rule := map[string]any{"of": c.node(args), "match": c.match, "owner": c.owner, "upstream": c.upstream, "receiver": c.to}
+	if !slices.Contains(c.given, "events") {
+		return rule, nil
+	}
+	var events []catalog.Event
+	for name := range strings.SplitSeq(c.events, ",") {
+		e := catalog.Event(strings.ReplaceAll(strings.ToUpper(strings.TrimSpace(name)), "-", "_"))
+		if !slices.Contains(catalog.Events(), e) {
+			return nil, fmt.Errorf("--events: %q is none of %s", name, eventList(catalog.Events(), ", "))
+		}
+		events = append(events, e)
+	}
+	rule["events"] = events
+	return rule, nil
+}
+
+// showAnswer sends a query whose only field has the alias answer, and prints that as JSON or with print.
+func showAnswer[T any](ctx context.Context, c *notifyCall, query string, variables map[string]any, print func(T)) error {
+	var data struct{ Answer json.RawMessage }
+	if err := c.graphql(ctx, query, variables, &data); err != nil {
+		return err
+	}
+	if c.asJSON {
+		e := json.NewEncoder(c.out)
+		e.SetIndent("", "  ")
+		e.SetEscapeHTML(false)
+		return e.Encode(data.Answer)
+	}
+	var answer T
+	if err := json.Unmarshal(data.Answer, &answer); err != nil {
+		return err
+	}
+	print(answer)
+	return nil
+}
+
+// line prints one line, whatever the values contain.
+func (c *notifyCall) line(format string, values ...any) {
+	fmt.Fprintln(c.out, escapeControls(fmt.Sprintf(format, values...)))
+}
+
+// change sends a mutation, and prints done if it has changed anything.
+func (c *notifyCall) change(ctx context.Context, parameters, field string, variables map[string]any, done string) error {
+	query := fmt.Sprintf("mutation(%s) { answer: %s { version changed } }", parameters, field)
+	return showAnswer(ctx, c, query, variables, func(a struct{ Changed bool }) {
+		if !a.Changed {
+			done = "unchanged"
+		}
+		c.line("%s", done)
+	})
+}
+
+func (c *notifyCall) set(ctx context.Context, args []string) error {
+	rule, err := c.rule(args[1:])
+	if err != nil {
+		return err
+	}
+	if c.to == "" {
+		return errors.New("--to: name a receiver; `headwater notify receivers` lists them")
+	}
+	return c.change(ctx, "$name: String, $rule: NotificationRuleInput!", "setNotificationRule(name: $name, rule: $rule)",
+		map[string]any{"name": args[0], "rule": rule}, "set the rule "+args[0])
+}
+
+func (c *notifyCall) remove(ctx context.Context, args []string) error {
+	return c.change(ctx, "$name: String!", "removeNotificationRule(name: $name)", map[string]any{"name": args[0]}, "removed the rule "+args[0])
+}
+
+func (c *notifyCall) announce(ctx context.Context, args []string) error {
+	variables := map[string]any{"of": c.node(args), "text": args[2]}
+	if _, err := time.Parse(time.DateOnly, c.due); err == nil {
+		variables["due"] = c.due + "T00:00:00Z"
+	} else if c.due != "" {
+		variables["due"] = c.due
+	}
+	return c.change(ctx, "$of: NodeRef!, $text: String!, $due: DateTime", "announceChange(of: $of, text: $text, due: $due)", variables, "announced")
+}
+
+func (c *notifyCall) rules(ctx context.Context, args []string) error {
+	type rule struct {
+		Name, Owner, Receiver string
+		Of                    *catalog.Name
+		Match                 catalog.Pattern
+		Upstream              bool
+		Events                []catalog.Event
+	}
+	const query = `query($of: NodeRef) { answer: notificationRules(of: $of) {
+		name of { id region namespace name } match { namespace name tag } owner upstream events receiver who since } }`
+	return showAnswer(ctx, c, query, map[string]any{"of": c.node(args)}, func(rules []rule) {
+		if len(rules) == 0 {
+			c.line("no rules")
+		}
+		for _, r := range rules {
+			var selects []string
+			if r.Of != nil {
+				selects = append(selects, r.Of.Graph().String())
+			}
+			for _, part := range [][2]string{{"namespace", r.Match.Namespace}, {"name", r.Match.Name}, {"tag", r.Match.Tag}, {"owner", r.Owner}} {
+				if part[1] != "" {
+					selects = append(selects, part[0]+" "+part[1])
+				}
+			}
+			if r.Upstream {
+				selects = append(selects, "with everything upstream")
+			}
+			events := "all events"
+			if len(r.Events) < len(catalog.Events()) {
+				events = eventList(r.Events, ",")
+			}
+			c.line("%s: %s of %s → %s", r.Name, events, strings.Join(selects, ", "), r.Receiver)
+		}
+	})
+}
+
+func (c *notifyCall) announcements(ctx context.Context, args []string) error {
+	type announcement struct {
+		Of        catalog.Name
+		Text, Who string
+		At, Due   time.Time
+	}
+	const query = `query($of: NodeRef) { answer: announcements(of: $of) { of { id region namespace name } text due who at } }`
+	return showAnswer(ctx, c, query, map[string]any{"of": c.node(args)}, func(list []announcement) {
+		if len(list) == 0 {
+			c.line("no announcements")
+		}
+		for _, a := range list {
+			c.line("%s  %s, by %s", messageTime(a.At), a.Of.Graph(), a.Who)
+			if c.line("    %s", a.Text); !a.Due.IsZero() {
+				c.line("    planned for %s", messageTime(a.Due))
+			}
+		}
+	})
+}
+
+func messageTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
+
+func (c *notifyCall) receivers(ctx context.Context, _ []string) error {
+	type receiver struct {
+		Name, Kind, LastError    string
+		Pending                  int
+		LastSuccess, LastFailure time.Time
+	}
+	const query = `{ answer: notificationReceivers { name kind pending lastSuccess lastFailure lastError } }`
+	return showAnswer(ctx, c, query, nil, func(list []receiver) {
+		if len(list) == 0 {
+			c.line("no receivers; list them under `notify` in the server's configuration")
+		}
+		for _, r := range list {
+			text := fmt.Sprintf("%s (%s): %d pending", r.Name, strings.ToLower(r.Kind), r.Pending)
+			if !r.LastSuccess.IsZero() {
+				text += "; last sent " + messageTime(r.LastSuccess)
+			}
+			if r.LastError != "" {
+				text += "; last failed " + messageTime(r.LastFailure) + ": " + r.LastError
+			}
+			c.line("%s", text)
+		}
+	})
+}
+
+const messageFields = "key incident status event node { id region namespace name } time title lines link receiver rules"
+
+// A printedMessage has the fields of a Notification that are printed as text.
+type printedMessage struct {
+	Title, Link, Receiver string
+	Lines                 []string
+	Time                  time.Time
+}
+
+func (c *notifyCall) print(m printedMessage) {
+	c.line("%s  %s", messageTime(m.Time), m.Title)
+	for _, line := range append(m.Lines, m.Link) {
+		c.line("    %s", line)
+	}
+}
+
+func (c *notifyCall) messages(ctx context.Context, _ []string) error {
+	type delivery struct {
+		Message      printedMessage
+		State, Error string
+	}
+	const query = `query($to: String, $first: Int!) { answer: notifications(receiver: $to, first: $first) {
+		state queuedAt attempts error message { ` + messageFields + ` } } }`
+	variables := map[string]any{"first": c.limit}
+	if c.to != "" {
+		variables["to"] = c.to
+	}
+	return showAnswer(ctx, c, query, variables, func(list []delivery) {
+		if len(list) == 0 {
+			c.line("no messages")
+		}
+		for _, d := range list {
+			c.print(d.Message)
+			c.line("    %s", strings.TrimSuffix(fmt.Sprintf("to %s: %s: %s", d.Message.Receiver, strings.ToLower(d.State), d.Error), ": "))
+		}
+	})
+}
+
+func (c *notifyCall) dryRun(ctx context.Context, args []string) (err error) {
+	type run struct {
+		Messages   []printedMessage
+		TotalCount int
+		Complete   bool
+		Gaps       []struct{ Region, Reason string }
+	}
+	variables := map[string]any{"days": c.days, "first": c.limit}
+	if len(args) == 1 {
+		variables["name"] = args[0]
+		if i := slices.IndexFunc(c.given, func(name string) bool { return slices.Contains(strings.Fields(ruleFlags), name) }); i >= 0 {
+			return fmt.Errorf("the dry run of a saved rule does not take --%s", c.given[i])
+		}
+	} else {
+		c.to = cmp.Or(c.to, "nobody")
+		if variables["rule"], err = c.rule(args); err != nil {
+			return err
+		}
+	}
+	const query = `query($name: String, $rule: NotificationRuleInput, $days: Int!, $first: Int!) {
+		answer: notificationDryRun(name: $name, rule: $rule, days: $days, first: $first) {
+			from totalCount complete gaps { region reason } messages { ` + messageFields + ` } } }`
+	return showAnswer(ctx, c, query, variables, func(r run) {
+		for _, m := range r.Messages {
+			c.print(m)
+		}
+		if c.line("messages in the last %d days: %d", c.days, r.TotalCount); r.TotalCount > len(r.Messages) {
+			c.line("only the last %d are shown; raise --limit", len(r.Messages))
+		}
+		for _, g := range r.Gaps {
+			c.line("incomplete: region %s: %s", g.Region, g.Reason)
+		}
+		if !r.Complete && len(r.Gaps) == 0 {
+			c.line("incomplete: the rule covers more nodes than are examined")
+		}
+	})
+}

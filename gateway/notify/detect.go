@@ -1,0 +1,189 @@
+package notify
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"headwater/analysis/cause"
+	"headwater/analysis/health"
+	"headwater/gateway/catalog"
+	"headwater/gateway/core"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Detector finds what rules ask for in a graph and its history of runs. Only one live query may run at a time, beside any
+// number of others.
+type Detector struct {
+	Reader view.Reader
+	Runs   health.Source
+	// SearchEvery is how long live queries reuse the nodes that a pattern has matched, since a search reads all names.
+	SearchEvery time.Duration
+
+	// cached has what the last live query has used.
+	cached cache
+}
+
+// A cache has what is expensive to compute and rarely changes.
+type cache struct {
+	searches map[selector]*search
+	updates  map[nodeUpdate]*updateChanges
+}
+
+// maxNodes limits the nodes that a rule selects, and those upstream of them.
+const maxNodes = 100_000
+
+// A detection is the state of one query.
+type detection struct {
+	*Detector
+	Query
+	sources cause.Sources
+	found   Findings
+	// earlier is the cache of the last query, and used that of this one.
+	earlier, used cache
+}
+
+// Detect answers a query.
+func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) {
+	v, err := d.Reader.View(ctx, view.At{})
+	if err != nil {
+		return Findings{}, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	cores, err := core.Declared(ctx, v, q.Catalog)
+	if err != nil {
+		return Findings{}, err
+	}
+	e := &detection{
+		Detector: d, Query: q, sources: cause.Sources{View: v, Runs: d.Runs, Declared: core.Declarations(cores)},
+		used: cache{map[selector]*search{}, map[nodeUpdate]*updateChanges{}},
+	}
+	if q.Live {
+		e.earlier = d.cached
+		defer func() { d.cached = e.used }()
+	}
+	deadlines := &deadlineWatch{detection: e}
+	for _, rule := range q.Rules {
+		s, err := e.scopeOf(ctx, rule)
+		for _, find := range []func(context.Context, *scope) error{e.problems, e.changes, e.announcements, deadlines.add} {
+			if err == nil && len(s.roots) > 0 {
+				err = find(ctx, s)
+			}
+		}
+		if err != nil {
+			return Findings{}, fmt.Errorf("rule %q: %w", rule.Name, err)
+		}
+	}
+	if err := deadlines.find(ctx); err != nil {
+		return Findings{}, fmt.Errorf("predict deadlines: %w", err)
+	}
+	return e.found, nil
+}
+
+// note records what is missing from the answer for a rule.
+func (e *detection) note(rule string, cut bool, gaps []view.Gap) {
+	if cut && !slices.Contains(e.found.Cut, rule) {
+		e.found.Cut = append(e.found.Cut, rule)
+	}
+	for _, gap := range gaps {
+		if !slices.ContainsFunc(e.found.Gaps, func(g view.Gap) bool { return g.Region == gap.Region }) {
+			e.found.Gaps = append(e.found.Gaps, gap)
+		}
+	}
+}
+
+// problemSummaries has the events that are problems. They have the names of their kinds.
+var problemSummaries = map[catalog.Event]string{
+	catalog.FailedRun: "failed", catalog.MissingRun: "is late", catalog.LatePartition: "is late",
+	catalog.FailedTest: "failed a test", catalog.RowDrop: "has far fewer rows",
+}
+
+func problemFact(f *cause.Finding) Fact {
+	event := catalog.Event(f.Kind)
+	return Fact{
+		Event: event, Node: f.Name, Detail: f.Test + "\x00" + f.Column, Since: f.Since, Until: f.Until,
+		Summary: problemSummaries[event], Evidence: f.Evidence,
+	}
+}
+
+// findingsOf returns the cause of an incident and its consequences.
+func findingsOf(in cause.Incident) []*cause.Finding {
+	return append([]*cause.Finding{in.Cause}, in.Consequences...)
+}
+
+// problems finds the incidents of a rule.
+func (e *detection) problems(ctx context.Context, s *scope) error {
+	if !slices.ContainsFunc(s.Events, func(event catalog.Event) bool { return problemSummaries[event] != "" }) {
+		return nil
+	}
+	watch := cause.Watch{Roots: s.roots, Upstream: s.Upstream, From: e.From, Through: e.Through, Limit: maxNodes}
+	report, err := cause.Incidents(ctx, e.sources, watch)
+	if e.note(s.Name, report.Cut, report.Gaps); err != nil || len(report.Incidents) == 0 {
+		return err
+	}
+	// All findings are upstream of a root, so the roots and their writers are enough here.
+	own, err := s.load(ctx, false)
+	if err != nil {
+		return err
+	}
+	for _, in := range report.Incidents {
+		f := Finding{Rule: s.Name, Cause: problemFact(in.Cause)}
+		for _, p := range findingsOf(in) {
+			if _, isOwn := own.Index(p.Node); (isOwn || s.Upstream) && s.asksFor(catalog.Event(p.Kind)) {
+				f.Facts = append(f.Facts, problemFact(p))
+			}
+		}
+		if len(f.Facts) > 0 {
+			f.Watched, f.Hops = own.end(in.Paths[0])
+			e.found.List = append(e.found.List, f)
+		}
+	}
+	return nil
+}
+
+// announcements finds the planned changes of a rule's nodes and of everything upstream, whether the rule includes that or not.
+func (e *detection) announcements(ctx context.Context, s *scope) error {
+	if !s.asksFor(catalog.PlannedChange) {
+		return nil
+	}
+	for a := range e.Catalog.Announcements() {
+		at := time.Unix(0, a.At)
+		if at.Before(e.From) || at.After(e.Through) || a.At < s.Since {
+			continue
+		}
+		id, err := e.sources.View.Resolve(ctx, a.Of.Graph().ID())
+		if err != nil {
+			return err
+		}
+		g, err := s.load(ctx, true)
+		if err != nil {
+			return err
+		}
+		node, ok := g.Index(id)
+		if !ok {
+			continue
+		}
+		fact := Fact{
+			Event: catalog.PlannedChange, Node: a.Of.Graph(), Detail: fmt.Sprint(a.Version), Since: at, Until: at,
+			Summary: "will change", Evidence: a.Who + " announces: " + a.Text,
+		}
+		if a.Due != 0 {
+			fact.Summary += " on " + time.Unix(0, a.Due).UTC().Format("2006-01-02 at 15:04 MST")
+		}
+		f := Finding{Rule: s.Name, Cause: fact, Facts: []Fact{fact}}
+		f.Watched, f.Hops = g.nearestRoot(node)
+		e.found.List = append(e.found.List, f)
+	}
+	return nil
+}
+
+// nameOf returns the name of a node, which is zero if that is nil.
+func nameOf(n *view.Node) graph.Name {
+	if n == nil {
+		return graph.Name{}
+	}
+	return n.Name
+}

@@ -1,0 +1,153 @@
+package notify
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"time"
+
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Query asks what some rules find from one time through another.
+type Query struct {
+	Catalog       *catalog.State
+	Rules         []catalog.NotificationRule
+	From, Through time.Time
+	// Predicted is when deadlines were last predicted. The time since then is replayed.
+	Predicted time.Time
+	// Live is set for the evaluations that follow each other, and not for a dry run.
+	Live bool
+}
+
+// Findings answer a Query.
+type Findings struct {
+	List []Finding
+	Gaps []view.Gap
+	// Cut has the names of the rules that cover more nodes than were examined.
+	Cut []string
+}
+
+// A Finding is one cause, with what one rule asks for among it and its consequences.
+type Finding struct {
+	Rule  string
+	Cause Fact
+	// Facts are not empty. They include Cause if the rule asks for that.
+	Facts []Fact
+	// Watched is a node of the rule that the cause reaches, and Hops the number of tasks on the way.
+	Watched graph.Name
+	Hops    int
+}
+
+// A Fact is an event of a node.
+type Fact struct {
+	Event catalog.Event
+	Node  graph.Name
+	// Detail tells apart facts with the same event and node, such as two tests.
+	Detail string
+	// Until is zero while the fact lasts. For a change it equals Since.
+	Since, Until time.Time
+	// Summary is a few words that follow the node's name: "failed". Evidence has the details.
+	Summary, Evidence string
+	// Tentative is set for a fact that keeps an incident open, but is no reason for a message.
+	Tentative bool
+}
+
+// isChange reports whether the event is a moment, which has no message for its end.
+func isChange(e catalog.Event) bool {
+	return slices.Contains([]catalog.Event{catalog.SchemaChange, catalog.TagChange, catalog.DescriptionChange,
+		catalog.SQLChange, catalog.PlannedChange}, e)
+}
+
+// A span is what the ledger keeps of a fact. Times are in nanoseconds since 1970.
+//
+// Two spans are the same fact if they have the same subject and overlap. Beginnings cannot be compared, since they move: old
+// runs expire, and learnt due times change with every run.
+type span struct {
+	Subject string `json:"s"`
+	Since   int64  `json:"b"`
+	Until   int64  `json:"e,omitempty"`
+}
+
+func (f *Fact) span() span {
+	s := span{Subject: digest(f.Event, f.Node.ID(), f.Detail)[:16], Since: f.Since.UnixNano()}
+	if !f.Until.IsZero() {
+		s.Until = f.Until.UnixNano()
+	}
+	return s
+}
+
+func (s span) isOpen() bool { return s.Until == 0 }
+
+func (s span) same(o span) bool {
+	return s.Subject == o.Subject && (s.isOpen() || o.Since <= s.Until) && (o.isOpen() || s.Since <= o.Until)
+}
+
+// digest returns 32 hexadecimal digits that identify some values.
+func digest(parts ...any) string {
+	h := sha256.New()
+	for _, p := range parts {
+		_, _ = fmt.Fprintf(h, "%v\x00", p)
+	}
+	return hex.EncodeToString(h.Sum(nil)[:16])
+}
+
+// A group has the findings of one receiver that have the same cause.
+type group struct {
+	Finding // the first, with the facts of all
+	rules   []string
+	// spans are those of Facts. recent is set for those that began after a rule which asks for them was made.
+	spans  []span
+	recent []bool
+}
+
+// groupFindings merges the findings of a receiver's rules by cause. The groups are sorted by time, and so are their facts.
+func groupFindings(receiver string, rules []catalog.NotificationRule, findings []Finding) []*group {
+	since := map[string]int64{}
+	for _, r := range rules {
+		if r.Receiver == receiver {
+			since[r.Name] = r.Since
+		}
+	}
+	var groups []*group
+	byCause, recent := map[span]*group{}, map[span]bool{}
+	for _, f := range findings {
+		made, ok := since[f.Rule]
+		if !ok {
+			continue
+		}
+		cause := f.Cause.span()
+		cause.Until = 0 // a task can hold up two deadlines for different times
+		g := byCause[cause]
+		if g == nil {
+			g = &group{Finding: f}
+			g.Facts, byCause[cause], groups = nil, g, append(groups, g)
+		}
+		g.rules, g.Facts = append(g.rules, f.Rule), append(g.Facts, f.Facts...)
+		for _, fact := range f.Facts {
+			if s := fact.span(); s.Since >= made && !fact.Tentative {
+				recent[s] = true
+			}
+		}
+	}
+	for _, g := range groups {
+		slices.Sort(g.rules)
+		slices.SortFunc(g.Facts, compareFacts)
+		g.rules = slices.Compact(g.rules)
+		g.Facts = slices.CompactFunc(g.Facts, func(a, b Fact) bool { return compareFacts(a, b) == 0 })
+		for _, fact := range g.Facts {
+			s := fact.span()
+			g.spans, g.recent = append(g.spans, s), append(g.recent, recent[s])
+		}
+	}
+	slices.SortFunc(groups, func(a, b *group) int { return compareFacts(a.Cause, b.Cause) })
+	return groups
+}
+
+func compareFacts(a, b Fact) int {
+	return cmp.Or(a.Since.Compare(b.Since), a.Node.Compare(b.Node), cmp.Compare(a.Event, b.Event), cmp.Compare(a.Detail, b.Detail))
+}

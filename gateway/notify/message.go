@@ -1,0 +1,165 @@
+package notify
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"headwater/gateway/catalog"
+	"headwater/graph"
+)
+
+// A Status says what a message is about.
+type Status string
+
+// The statuses.
+const (
+	Firing   Status = "FIRING"   // an incident has begun, or has begun to endanger a deadline
+	Resolved Status = "RESOLVED" // it is over
+	Changed  Status = "CHANGED"  // something was changed, or will be
+)
+
+// A Message is plain text for one receiver. Its JSON is the body of a webhook.
+type Message struct {
+	// Key identifies the message, and is the same if it is repeated. Incident is the same for the messages of one incident.
+	Key      string `json:"key"`
+	Incident string `json:"incident"`
+	Status   Status `json:"status"`
+	// Event and Node are those of the cause.
+	Event catalog.Event `json:"event"`
+	Node  Node          `json:"node"`
+	// Since is when the incident began, and Time when that happened which the message reports.
+	Since time.Time `json:"since"`
+	Time  time.Time `json:"time"`
+	// Title and each of Lines are one line.
+	Title string   `json:"title"`
+	Lines []string `json:"lines"`
+	// Link opens the picture of the cause.
+	Link     string   `json:"link"`
+	Receiver string   `json:"receiver"`
+	Rules    []string `json:"rules"`
+}
+
+// A Node is the data store or process that a message is about. Long names are shortened.
+type Node struct {
+	ID        string `json:"id"`
+	Region    string `json:"region"`
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+}
+
+// Limits of a message, in bytes and in elements. With them it is within the limits of all receivers.
+const (
+	maxName, maxTitle, maxLine = 200, 500, 2100
+	maxText                    = 4000 // of all lines
+	maxListed                  = 5    // consequences
+	maxShownHops               = 10
+	maxRules                   = 20
+)
+
+// describe returns the first message of an incident.
+func describe(g *group, receiver, incident string, at time.Time) Message {
+	cause := g.Cause.Node
+	m := Message{
+		Key: digest(incident, "begin"), Incident: incident, Status: Firing, Event: g.Cause.Event, Since: at.UTC(), Time: at.UTC(),
+		Node:     Node{cause.ID().String(), oneLine(cause.Region, maxName), oneLine(cause.Namespace, maxName), oneLine(cause.Name, maxName)},
+		Receiver: receiver, Rules: g.rules[:min(len(g.rules), maxRules)],
+	}
+	if isChange(m.Event) {
+		m.Status = Changed
+	}
+	// A deadline matters most, then what has happened to the watched node itself.
+	rank := func(f Fact) int {
+		return slices.Index([]bool{f.Event == catalog.DeadlineAtRisk, f.Node == g.Watched, true}, true)
+	}
+	effects := slices.DeleteFunc(slices.Clone(g.Facts), func(f Fact) bool { return compareFacts(f, g.Cause) == 0 })
+	slices.SortStableFunc(effects, func(a, b Fact) int { return cmp.Compare(rank(a), rank(b)) })
+
+	reached, title := g.Watched, headline(g.Cause)
+	switch {
+	case len(effects) > 0 && effects[0].Node != cause:
+		reached, title = effects[0].Node, headline(effects[0])+", because "+headline(g.Cause)
+		if reached == g.Watched && g.Hops > 0 {
+			title += " " + hops(g.Hops) + " up"
+		}
+	case len(effects) > 0 && rank(effects[0]) == 0:
+		title = headline(effects[0]) + ", because it " + g.Cause.Summary
+	case reached != cause && g.Hops > 0:
+		title += ", " + hops(g.Hops) + " up from " + oneLine(reached.Name, maxName)
+	}
+	m.Title, m.Link = oneLine(title, maxTitle), link(g.Cause, reached, g.Hops)
+
+	size := 0
+	for i, f := range append([]Fact{g.Cause}, effects...) {
+		line := oneLine(fmt.Sprintf("%s (%s): %s", oneLine(f.Node.Name, maxName), oneLine(f.Node.Namespace, maxName), f.Evidence), maxLine)
+		if size += len(line); i > maxListed || size > maxText {
+			m.Lines = append(m.Lines, fmt.Sprintf("and %d more", len(effects)+1-i))
+			break
+		}
+		m.Lines = append(m.Lines, line)
+	}
+	return m
+}
+
+func headline(f Fact) string { return oneLine(f.Node.Name, maxName) + " " + f.Summary }
+
+func hops(n int) string {
+	if n == 1 {
+		return "1 hop"
+	}
+	return fmt.Sprint(n, " hops")
+}
+
+// link returns the address of the picture of a cause, relative to the page. web/page/src/view.ts reads it.
+func link(cause Fact, reached graph.Name, hops int) string {
+	id := cause.Node.ID()
+	v := url.Values{"of": {id.String()}}
+	switch {
+	case cause.Event == catalog.SchemaChange || cause.Event == catalog.SQLChange:
+		v.Set("at", cause.Since.Add(-time.Millisecond).UTC().Format("2006-01-02T15:04:05.000Z"))
+		v.Set("compare", "true")
+	case hops > 0 && id.Kind() == graph.DataStoreKind && reached.Kind == graph.DataStoreKind:
+		v.Set("path", reached.ID().String()) // the page has paths only between data stores
+	case hops > 1:
+		v.Set("down", fmt.Sprint(min(hops, maxShownHops)))
+	}
+	return "?" + v.Encode()
+}
+
+// resolved returns the message that ends the incident which m reported. unwatched is set if only its rules have ended.
+func (m Message) resolved(at time.Time, unwatched bool) Message {
+	m.Key, m.Status, m.Time = digest(m.Incident, "end"), Resolved, later(at, m.Time).UTC()
+	prefix, line := "Over: ", fmt.Sprintf("It lasted %v.", m.Time.Sub(m.Since).Round(time.Second))
+	if unwatched {
+		prefix, line = "No longer watched: ", "Its rule was changed or removed."
+	}
+	m.Title, m.Lines = prefix+m.Title, []string{line}
+	return m
+}
+
+// oneLine returns text of at most limit bytes, with spaces for what could break or reorder a line.
+func oneLine(text string, limit int) string {
+	return shorten(strings.Map(func(r rune) rune {
+		if unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp) {
+			return ' '
+		}
+		return r
+	}, text), limit)
+}
+
+// shorten cuts text to at most limit bytes, between two characters.
+func shorten(text string, limit int) string {
+	if len(text) <= limit {
+		return text
+	}
+	end := limit - len("…")
+	for end > 0 && !utf8.RuneStart(text[end]) {
+		end--
+	}
+	return text[:end] + "…"
+}

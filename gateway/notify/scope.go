@@ -1,0 +1,152 @@
+package notify
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"time"
+
+	"headwater/analysis/cause"
+	"headwater/analysis/health"
+	"headwater/analysis/upstream"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A scope is a rule with the nodes that it selects.
+type scope struct {
+	catalog.NotificationRule
+	detection *detection
+	roots     []graph.ID
+	// graphs has what load has returned, by its argument.
+	graphs map[bool]*watched
+}
+
+func (s *scope) asksFor(e catalog.Event) bool { return slices.Contains(s.Events, e) }
+
+// A selector selects nodes by a search.
+type selector struct {
+	match catalog.Pattern
+	owner string
+}
+
+// A search has the nodes of a selector at some time.
+type search struct {
+	ids  []graph.ID
+	cut  bool
+	gaps []view.Gap
+	time time.Time
+}
+
+func (e *detection) scopeOf(ctx context.Context, rule catalog.NotificationRule) (*scope, error) {
+	s := &scope{NotificationRule: rule, detection: e, graphs: map[bool]*watched{}}
+	if rule.Of != (catalog.Node{}) {
+		id, err := e.sources.View.Resolve(ctx, rule.Of.Graph().ID())
+		s.roots = []graph.ID{id}
+		return s, err
+	}
+	key := selector{rule.Match, rule.Owner}
+	found := e.used.searches[key]
+	if old := e.earlier.searches[key]; found == nil && old != nil && len(old.gaps) == 0 && time.Since(old.time) < e.SearchEvery {
+		found = old
+	}
+	if found == nil {
+		var err error
+		if found, err = key.search(ctx, e.sources.View); err != nil {
+			return nil, err
+		}
+	}
+	e.used.searches[key], s.roots = found, found.ids
+	e.note(rule.Name, found.cut, found.gaps)
+	return s, nil
+}
+
+// searchPage is the number of nodes that one search returns.
+const searchPage = 5000
+
+var word = regexp.MustCompile(`[a-zA-Z0-9_]{3,}`)
+
+// search returns the data stores and processes that match. Tags and owners are compared as a search compares them: case is
+// ignored, and a data store has the tags of its columns.
+func (s selector) search(ctx context.Context, v view.View) (*search, error) {
+	found := &search{time: time.Now()}
+	q := view.SearchQuery{DataStores: true, Processes: true, Tag: s.match.Tag, Owner: s.owner, Limit: searchPage}
+	// Spellings of a name differ at its beginning and in punctuation, so its last word narrows the search.
+	if words := word.FindAllString(s.match.Name, -1); len(words) > 0 {
+		q.Text = words[len(words)-1]
+	}
+	names := catalog.Pattern{Namespace: s.match.Namespace, Name: s.match.Name}
+	for {
+		page, err := v.Search(ctx, q)
+		if err != nil {
+			return nil, err
+		}
+		nodes, gaps, err := health.Load(ctx, v, page.IDs)
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range nodes {
+			if names.Matches(n.Name, nil) {
+				found.ids = append(found.ids, n.ID)
+			}
+		}
+		found.gaps = slices.Concat(found.gaps, page.Gaps, gaps)
+		if q.After, found.cut = page.Next, page.Next != ""; !found.cut || len(found.ids) >= maxNodes {
+			return found, nil
+		}
+	}
+}
+
+// A watched graph has the nodes of a rule, and some of what is upstream.
+type watched struct {
+	*upstream.Graph
+	// next has for each node the one after it on a shortest path to a root. That of a root is itself.
+	next map[int]int
+}
+
+// load returns the roots with everything upstream, or else with the processes that write them.
+func (s *scope) load(ctx context.Context, all bool) (*watched, error) {
+	if w := s.graphs[all]; w != nil {
+		return w, nil
+	}
+	g, err := upstream.Load(ctx, s.detection.sources.View, s.roots, upstream.Options{Limit: maxNodes, WritersOnly: !all})
+	if err != nil {
+		return nil, err
+	}
+	s.detection.note(s.Name, g.Cut, g.Gaps)
+	w := &watched{g, map[int]int{}}
+	var queue []int
+	for _, id := range s.roots {
+		i, _ := g.Index(id)
+		w.next[i], queue = i, append(queue, i)
+	}
+	for ; len(queue) > 0; queue = queue[1:] {
+		for _, input := range g.Inputs[queue[0]] {
+			if _, seen := w.next[input]; !seen {
+				w.next[input], queue = queue[0], append(queue, input)
+			}
+		}
+	}
+	s.graphs[all] = w
+	return w, nil
+}
+
+// nearestRoot returns the name of the root that is nearest to a node, and its distance.
+func (w *watched) nearestRoot(node int) (graph.Name, int) {
+	path := []graph.ID{w.IDs[node]}
+	for ; w.next[node] != node; node = w.next[node] {
+		path = append(path, w.IDs[w.next[node]])
+	}
+	return w.end(path)
+}
+
+// end returns the name of the root at the end of a path, and its distance.
+func (w *watched) end(path []graph.ID) (graph.Name, int) {
+	if len(path) > 0 {
+		if i, ok := w.Index(path[len(path)-1]); ok {
+			return nameOf(w.Nodes[i]), cause.Hops(path)
+		}
+	}
+	return graph.Name{}, 0
+}
