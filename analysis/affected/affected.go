@@ -66,6 +66,8 @@ type Options struct {
 	Limit int
 	// SQL analyzes the scripts of tasks. If it is nil, the stored flows decide alone.
 	SQL *derive.Deriver
+	// TaskOwners gives entries without an owner those of their task, which costs another read for each.
+	TaskOwners bool
 	// Priorities has the core data stores and processes; see Result.Prioritize.
 	Priorities map[graph.ID]int
 }
@@ -110,7 +112,7 @@ type Entry struct {
 	// Columns are those that change or disappear, sorted. They are nil if Whole is set: then any row may change.
 	Columns []graph.ID
 	Whole   bool
-	// Owners are those of the node, or else those of its task.
+	// Owners are those of the node, or else, with Options.TaskOwners, those of its task.
 	Owners []string
 	// Priority is the highest of the core nodes that it is or feeds, or NoPriority.
 	Priority int
@@ -195,7 +197,7 @@ func (s *search) collect(ctx context.Context) error {
 			n.Columns = nil
 		}
 		n.Columns = sortedSet(n.Columns)
-		if r.Entries = append(r.Entries, &n.Entry); len(n.Owners) == 0 && !n.Task().IsZero() {
+		if r.Entries = append(r.Entries, &n.Entry); s.TaskOwners && len(n.Owners) == 0 && !n.Task().IsZero() {
 			ownerless = append(ownerless, &n.Entry)
 		}
 	}
@@ -233,8 +235,11 @@ func (s *search) describe(ctx context.Context, nodes []*state) error {
 	if len(ids) == 0 {
 		return nil
 	}
+	all := make([]view.Node, 0, len(ids))
 	gaps, err := s.view.Nodes(ctx, ids, 0, func(found view.Node) error {
 		if n := s.result.nodes[found.ID]; n != nil {
+			all = append(all, found)
+			n.node = &all[len(all)-1]
 			n.Name, n.Owners, n.kind, n.deleted = found.Name, found.Facts.Owners, found.Facts.Kind, found.Deleted != 0
 		}
 		return nil
@@ -256,9 +261,11 @@ func (s *search) addOwnersOfTasks(ctx context.Context, entries []*Entry) error {
 	for i, e := range entries {
 		tasks[i] = e.Task()
 	}
-	owners := make(map[graph.ID][]string, len(tasks))
-	gaps, err := s.view.Nodes(ctx, tasks, 0, func(n view.Node) error {
-		owners[n.ID] = n.Facts.Owners
+	owners := map[graph.ID][]string{}
+	gaps, err := s.view.Nodes(ctx, sortedSet(tasks), 0, func(n view.Node) error {
+		if len(n.Facts.Owners) > 0 {
+			owners[n.ID] = n.Facts.Owners
+		}
 		return nil
 	})
 	for _, e := range entries {
@@ -274,6 +281,37 @@ func (r *Result) Describe(id graph.ID) (name graph.Name, kind string, deleted bo
 		return n.Name, n.kind, n.deleted
 	}
 	return graph.Name{}, "", false
+}
+
+// Over returns v, which must be the view of the analysis, with the nodes that the result has read already. That saves one
+// of three reads for each node of an answer with names and owners.
+func (r *Result) Over(v view.View) view.View { return describedView{v, r} }
+
+type describedView struct {
+	view.View
+	result *Result
+}
+
+func (v describedView) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error) ([]view.Gap, error) {
+	if want&^view.WantBrief != 0 {
+		return v.View.Nodes(ctx, ids, want, emit)
+	}
+	var others []graph.ID
+	emitted := make(map[*state]bool, len(ids))
+	for _, id := range ids {
+		if n := v.result.nodes[id]; n == nil || n.node == nil {
+			others = append(others, id)
+		} else if !emitted[n] {
+			emitted[n] = true
+			if err := emit(*n.node); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if len(others) == 0 {
+		return nil, nil
+	}
+	return v.View.Nodes(ctx, others, want, emit)
 }
 
 func sortedSet(ids []graph.ID) []graph.ID {

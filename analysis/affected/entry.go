@@ -55,7 +55,14 @@ func (e *Entry) Task() graph.ID {
 }
 
 // Distance returns the length of Path in hops.
-func (e *Entry) Distance() int { return len(e.Path()) - 1 }
+func (e *Entry) Distance() (hops int) {
+	for s := e.step; s.prev != nil; s = s.prev {
+		if !s.node.deleted {
+			hops++
+		}
+	}
+	return hops
+}
 
 // Path returns the nodes from the root's data store or process to this one, without those that are deleted.
 func (e *Entry) Path() []graph.ID {

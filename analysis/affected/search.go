@@ -35,6 +35,7 @@ type state struct {
 	Entry
 	root, described, deleted bool
 	kind                     string
+	node                     *view.Node // nil until it is described
 	// rank is that of the data store as a whole. coarse is the rank with which its flows without columns were followed.
 	rank, coarse rank
 	// scope has the conditions that its changed rows satisfy. marks are all that were made for it, if the search has a scope.

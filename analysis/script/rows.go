@@ -81,22 +81,17 @@ func isPlain(write *sql.Target) bool {
 // the column change, then only written rows with these values, or with NULL, do.
 func (s *Script) Copies(write *sql.Target, store graph.ID, column string) (outputs []string) {
 	appends := write.Mode == "INSERT" || write.Mode == "OVERWRITE"
-	if !appends && !Creates(write) || len(write.Steps) > 0 || len(s.Scans(write, store)) != 1 || !isPlain(write) {
+	if !appends && !Creates(write) || len(write.Steps) > 0 || len(s.Scans(write, store)) != 1 || !isPlain(write) ||
+		sharesQuery(write) {
 		return nil
 	}
-	union, used := false, map[int]bool{}
+	union := false
 	for _, n := range write.Plan {
 		// With these, a row can change others whatever their values.
 		if n.Op == sql.OpWindow || n.Op == sql.OpLimit || n.Op == sql.OpPivot {
 			return nil
 		}
 		union = union || n.Op == sql.OpSetOp
-		for _, in := range n.Inputs {
-			if used[in] { // a named query that is read twice
-				return nil
-			}
-			used[in] = true
-		}
 	}
 	for _, out := range write.Outputs {
 		isColumn := func(x sql.Source) bool { return s.nodes[x.Table] == store && strings.EqualFold(x.Column, column) }
@@ -107,4 +102,22 @@ func (s *Script) Copies(write *sql.Target, store graph.ID, column string) (outpu
 		}
 	}
 	return outputs
+}
+
+// sharesQuery reports whether a statement reads a named query twice. Its plan then has one scan for both uses.
+func sharesQuery(write *sql.Target) bool {
+	var names []string
+	uses := map[string]int{}
+	syntax.Inspect(write.Statement.Tree, func(n syntax.Node) bool {
+		switch x := n.(type) {
+		case *syntax.CTE:
+			names = append(names, strings.ToLower(x.Name.Text))
+		case *syntax.Table:
+			if len(x.Name.Parts) == 1 {
+				uses[strings.ToLower(x.Name.Parts[0].Text)]++
+			}
+		}
+		return true
+	})
+	return slices.ContainsFunc(names, func(name string) bool { return uses[name] > 1 })
 }

@@ -50,15 +50,6 @@ func (a *cutAnswer) printMissing(w *lineWriter) {
 	}
 }
 
-// regionalRef returns the NodeRef for NAMESPACE NAME[#COLUMN].
-func regionalRef(region, namespace, name string) map[string]any {
-	of := map[string]any{"namespace": namespace, "name": name, "region": region}
-	if name, column, ok := strings.Cut(name, "#"); ok {
-		of["name"], of["column"] = name, column
-	}
-	return of
-}
-
 var conditionPattern = regexp.MustCompile(`^\s*([^=<>!\s]+)\s*=\s*(\S.*?)\s*$`)
 
 // parseCondition returns the RowCondition for country=JP,US or dt=2026-03-01..2026-03-07.
@@ -98,7 +89,7 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			if len(args) != 2 {
 				return errUsage
 			}
-			of := regionalRef(*region, args[0], args[1])
+			of := nodeArgument(args[0], args[1], *region)
 			v := map[string]any{"of": of, "change": "DATA", "scope": scope, "limit": *limit}
 			switch {
 			case *drop && *rename+*retype != "" || *rename != "" && *retype != "":

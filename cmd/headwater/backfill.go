@@ -51,15 +51,15 @@ func backfillCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			}
 			var of []map[string]any
 			for _, name := range args[1:] {
-				of = append(of, regionalRef(*region, args[0], name))
+				of = append(of, nodeArgument(args[0], name, *region))
 			}
 			for key, names := range ends {
 				var refs []map[string]any
 				for _, name := range names {
 					if namespace, rest, ok := strings.Cut(name, " "); ok {
-						refs = append(refs, regionalRef("", namespace, rest))
+						refs = append(refs, nodeArgument(namespace, rest, ""))
 					} else {
-						refs = append(refs, regionalRef(*region, args[0], name))
+						refs = append(refs, nodeArgument(args[0], name, *region))
 					}
 				}
 				v[key] = refs

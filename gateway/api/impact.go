@@ -58,6 +58,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, err
 	}
 	o := affected.Options{Change: change, To: deref(to), Limit: limit, SQL: q.options.SQL}
+	o.TaskOwners = selected(ctx).has("owners") || selected(ctx).at("affected").has("owners")
 	for _, c := range scope {
 		if len(scope) > maxConditions || len(c.Values) > maxValues {
 			return nil, badInput("scope: can have %d conditions with %d values each", maxConditions, maxValues)
@@ -90,7 +91,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
 	}
 	m := &impact{result: result, asOf: v.asOf, Truncated: s.truncation(result.Cut)}
-	more, err := m.loadDetails(ctx, s, v, root.ID)
+	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(v.View), asOf: v.asOf}, root.ID)
 	if err != nil {
 		return nil, fmt.Errorf("details of the impact of %s: %w", root.Name, err)
 	}

@@ -1,0 +1,185 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+	"headwater/ingest/derive"
+)
+
+// A model is a view of tasks with SQL, each of which is named after its position: 0, 1 …
+type model struct {
+	view.View
+	deriver  *derive.Deriver
+	nodes    map[graph.ID]view.Node
+	flows    map[graph.Row][]view.Flow
+	versions map[graph.ID][]plan.Version
+	delay    time.Duration // of each read of flows
+}
+
+func tableName(name string) graph.Name {
+	name, column, _ := strings.Cut(name, "#")
+	return graph.Name{Kind: graph.DataStoreKind, Namespace: "db", Name: name, Column: column}
+}
+
+func newModel(t *testing.T, scripts ...string) *model {
+	m := &model{
+		deriver: &derive.Deriver{Naming: derive.Naming{{Tables: []derive.TableRule{{Namespace: "db"}}}}},
+		nodes:   map[graph.ID]view.Node{}, flows: map[graph.Row][]view.Flow{}, versions: map[graph.ID][]plan.Version{},
+	}
+	for i, text := range scripts {
+		name := graph.Name{Kind: graph.ProcessKind, Namespace: "jobs", Name: fmt.Sprint(i)}
+		content := &graph.Content{SQL: text, Dialect: "duckdb"}
+		derived, _ := m.deriver.Content(name, content, func(n graph.Name) ([]string, bool) {
+			columns, _, _ := view.ColumnPaths(t.Context(), m, n)
+			return columns, len(columns) > 0
+		}, nil)
+		record := plan.Record{Subject: name, Origin: graph.DerivedOrigin("task")}
+		m.nodes[name.ID()] = view.Node{ID: name.ID(), Name: name}
+		m.versions[name.ID()] = []plan.Version{{Record: plan.Record{Subject: name, Origin: "task"}, Content: content}, {Record: record, Content: derived}}
+		for _, d := range slices.Concat(derived.Reads, derived.Writes) {
+			if len(m.nodes[d.Name.ID()].Facts.Columns) == 0 {
+				m.nodes[d.Name.ID()] = view.Node{ID: d.Name.ID(), Name: d.Name, Facts: d.Facts}
+			}
+		}
+		for row, targets := range record.Derive(derived, 0).Flows {
+			for _, to := range targets {
+				m.flows[row] = append(m.flows[row], view.Flow{From: row.Node, To: to.ID, Kinds: to.Kinds, Coarse: to.Coarse, Contribution: record.Key()})
+			}
+		}
+	}
+	return m
+}
+
+func (m *model) Resolve(_ context.Context, id graph.ID) (graph.ID, error) { return id, nil }
+
+func (m *model) Nodes(_ context.Context, ids []graph.ID, _ view.Want, emit func(view.Node) error) (_ []view.Gap, err error) {
+	for _, id := range ids {
+		if n, ok := m.nodes[id]; ok {
+			err = cmp.Or(err, emit(n))
+		}
+	}
+	return nil, err
+}
+
+func (m *model) Flows(_ context.Context, from []graph.ID, q view.FlowQuery, emit func([]view.Flow) error) (_ []view.Gap, err error) {
+	time.Sleep(m.delay)
+	for _, id := range from {
+		flows := slices.Clone(m.flows[graph.Row{Layer: q.Layer, Dir: q.Dir, Node: id}])
+		err = cmp.Or(err, emit(slices.DeleteFunc(flows, func(f view.Flow) bool { return q.CoarseOnly && !f.Coarse })))
+	}
+	return nil, err
+}
+
+func (m *model) Contributions(_ context.Context, subjects []graph.ID, emit func(plan.Version) error) (_ []view.Gap, err error) {
+	for _, id := range subjects {
+		for _, v := range m.versions[id] {
+			err = cmp.Or(err, emit(v))
+		}
+	}
+	return nil, err
+}
+
+func (m *model) analyze(ctx context.Context, t *testing.T, root string, o Options) *Result {
+	t.Helper()
+	name := tableName(root)
+	o.Roots, o.SQL = []view.Node{{ID: name.ID(), Name: name}}, m.deriver
+	r, err := Analyze(ctx, m, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// causes lists the entries by name. A question mark follows those in doubt.
+func causes(r *Result) string {
+	var list []string
+	for _, e := range r.Entries {
+		if list = append(list, e.Name.Name+" "+e.Cause().String()); e.Doubt() != "" {
+			list[len(list)-1] += "?"
+		}
+	}
+	slices.Sort(list)
+	return strings.Join(list, ", ")
+}
+
+const tables = "CREATE TABLE t (id int, c int, country text); CREATE TABLE o (id int, c int); CREATE TABLE fixed (id int, c int, country text)"
+
+func TestAnalyze(t *testing.T) {
+	drop, rename := Options{Change: Drop}, Options{Change: Rename, To: "x"}
+	japan := Options{Scope: []Condition{{Column: "country", Values: []string{"JP"}}}}
+	for _, c := range []struct {
+		name, root string
+		options    Options
+		scripts    string // separated by |
+		want       string
+	}{
+		{"same name in another table", "t#c", drop, "CREATE VIEW v AS SELECT t.id, o.c FROM t JOIN o ON o.id = t.id", ""},
+		{"using", "t#c", drop, "CREATE VIEW v AS SELECT t.id FROM t JOIN o USING (c)", "v NAMES_COLUMN"},
+		{"exclude", "t#c", drop, "CREATE VIEW v AS SELECT * EXCLUDE (c) FROM t", "v NAMES_COLUMN"},
+		{"order by", "t#c", rename, "CREATE VIEW v AS SELECT id FROM t ORDER BY c", "v NAMES_COLUMN"},
+		{"natural join", "t#c", drop, "CREATE VIEW v AS SELECT country FROM t NATURAL JOIN o", "v ROWS"},
+		{"no output", "t#c", drop, "SELECT max(c) FROM t", "1 NAMES_COLUMN"},
+		{"view with columns", "t#c", drop, "CREATE VIEW v (x, y, z) AS SELECT * FROM t", "v COLUMN_COUNT"},
+		{"by name loses a value", "t#c", drop, "INSERT INTO fixed BY NAME SELECT * FROM t", "fixed VALUES"},
+		{"by name lacks the new name", "t#c", rename, "INSERT INTO fixed BY NAME SELECT * FROM t", "fixed COLUMN_COUNT"},
+		{"both branches lose it", "t#c", drop, "CREATE VIEW a AS FROM t|CREATE VIEW b AS FROM a|CREATE VIEW u AS FROM t UNION ALL FROM b",
+			"a SCHEMA, b SCHEMA, u SCHEMA"},
+		{"new name collides", "t#country", Options{Change: Rename, To: "c2"},
+			"CREATE TABLE p (k int, c2 int)|CREATE VIEW v AS SELECT c2 FROM (SELECT * FROM t) s JOIN p ON k = id", "v NAMES_COLUMN"},
+		{"unknown schema", "x#c", drop, "CREATE VIEW a AS SELECT c FROM x|CREATE VIEW b AS SELECT * FROM x|CREATE VIEW d AS SELECT e FROM x",
+			"a NAMES_COLUMN, b SCHEMA"},
+		{"scope in a subquery", "t", japan, "CREATE VIEW v AS SELECT id FROM o WHERE id NOT IN (SELECT id FROM t WHERE country = 'US')", ""},
+		{"scope and a second scan", "t", japan, "CREATE VIEW v AS SELECT id FROM t WHERE country = 'US' AND c > (SELECT avg(c) FROM t)", "v ROWS"},
+		{"scope and an outer join", "t", japan, "CREATE VIEW v AS SELECT t.id FROM t LEFT JOIN o ON t.country = 'US'", "v ROWS"},
+		{"scope follows a new name", "t", japan, "CREATE VIEW a AS SELECT country AS n, sum(c) s FROM t GROUP BY 1|CREATE VIEW b AS FROM a WHERE n = 'US'",
+			"a ROWS"},
+		{"scope ends at a query read twice", "t", japan,
+			"CREATE VIEW a AS WITH s AS (FROM t) SELECT x.country, y.c FROM s x JOIN s y ON x.id = y.c|CREATE VIEW b AS FROM a WHERE country = 'US'",
+			"a ROWS, b ROWS"},
+		{"scope widens by a longer path", "t", japan, "CREATE VIEW s AS SELECT sum(c) n FROM t|CREATE VIEW s2 AS FROM s|" +
+			"CREATE VIEW a AS SELECT country, c / n AS share FROM t, s2|CREATE VIEW b AS FROM a WHERE country = 'US'", "a ROWS, b ROWS, s ROWS, s2 ROWS"},
+	} {
+		m := newModel(t, append([]string{tables}, strings.Split(c.scripts, "|")...)...)
+		if got := causes(m.analyze(t.Context(), t, c.root, c.options)); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func chain(t *testing.T) *model {
+	return newModel(t, tables, "CREATE VIEW a AS FROM t", "CREATE VIEW b AS FROM a", "CREATE VIEW c AS FROM b", "CREATE VIEW side AS FROM t")
+}
+
+func TestPriorityFlowsUpstream(t *testing.T) {
+	r := chain(t).analyze(t.Context(), t, "t", Options{Priorities: map[graph.ID]int{tableName("b").ID(): 0, tableName("c").ID(): 2}})
+	got := map[string]int{}
+	for _, e := range r.Entries {
+		got[e.Name.Name] = e.Priority
+	}
+	if want := "map[a:0 b:0 c:2 side:-1]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
+func TestDeadlineCutsTheResult(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := chain(t)
+		m.delay = 4 * time.Second
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		defer cancel()
+		if r := m.analyze(ctx, t, "t", Options{}); r.Cut != walk.CutDeadline || causes(r) != "a ROWS, side ROWS" {
+			t.Errorf("got %q, cut by %q; want the first level and a cut", causes(r), r.Cut)
+		}
+	})
+}
