@@ -49,7 +49,10 @@ func (p *nightPlatform) suspects(t *testing.T, url string) (a suspectsAnswer) {
 
 func TestRootCauseOfSeededIncidents(t *testing.T) {
 	t.Parallel()
-	const incidents = 200
+	incidents := 200
+	if raceEnabled {
+		incidents = 2 * len(faults)
+	}
 	url, night := serveForTest(t), lastNight()
 	first, alone := 0, 0
 	for seed := range uint64(incidents) {
@@ -66,7 +69,7 @@ func TestRootCauseOfSeededIncidents(t *testing.T) {
 		}
 	}
 	t.Logf("the injected cause is first in %d of %d incidents; %d have a single suspect", first, incidents, alone)
-	if first < incidents*9/10 {
+	if first*10 < incidents*9 {
 		t.Error("want at least 90%")
 	}
 }

@@ -61,6 +61,7 @@ var benchmarks = []benchmark{
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
 	{"dashboards", "time until the queries of 85,000 charts are loaded and can be queried", (*suite).dashboards},
 	{"impact", "the impact of a change, compared with the lineage of the same reach", (*suite).impact},
+	{"cause", "root causes, compared with the lineage of the same reach", (*suite).cause},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},
@@ -68,6 +69,7 @@ var benchmarks = []benchmark{
 	{"regions", "a platform in three regions, compared with a single one", (*suite).regions},
 	{"cache", "queries over regions with and without the answer cache", (*suite).cache},
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
+	{"history", "the size of the history of runs on disk, week by week (3 minutes)", (*suite).history},
 	{"temporary", "a week of Atlas' messages, two thirds about temporary tables (20 minutes)", (*suite).temporary},
 	{"replay", "freshness during a day of changes, replayed 100 times as fast (15 minutes)", (*suite).replay},
 	{"nebula", "a platform moved from Pebble to NebulaGraph and back (needs -store)", (*suite).nebula},
@@ -75,7 +77,7 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"temporary", "replay", "nebula", "postgres"}
+var optional = []string{"history", "temporary", "replay", "nebula", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

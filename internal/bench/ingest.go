@@ -21,7 +21,8 @@ func (r *suite) ingest(ctx context.Context) error {
 	var sizes []int
 	for n := range r.Runs {
 		p := r.platform(events)
-		p.Narrow, p.Seed = true, uint64(100+n)
+		// Runs that are older than the retention would not be added to the history.
+		p.Narrow, p.Seed, p.FirstDay = true, uint64(100+n), time.Now().AddDate(0, 0, -3)
 		first, rerun := bodies(p, 0, perBody, &sizes), bodies(p, 1, perBody, nil)
 		dir := r.path(fmt.Sprintf("ingest-%d", n))
 		err := r.withServer(ctx, dir, func(s *benchServer, c *client) error {

@@ -39,7 +39,7 @@ func main() {
 	flag.CommandLine.Usage = func() {
 		fmt.Fprintf(flag.CommandLine.Output(), "Usage: go run ./internal/bench [flags] [benchmark ...]\n\nFlags:\n")
 		flag.PrintDefaults()
-		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except the last four):")
+		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except the last five):")
 		for _, f := range benchmarks {
 			fmt.Fprintf(flag.CommandLine.Output(), "  %-10s %s\n", f.name, f.description)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"headwater/demo"
 	"headwater/graph/pebble"
+	"headwater/region/log"
 	"headwater/server"
 )
 
@@ -15,6 +16,7 @@ import (
 type benchServer struct {
 	URL   string
 	Store *pebble.Store
+	Log   *log.Log
 	// Syncs counts the fsyncs of the log, Waiting its events that have not been applied.
 	Syncs, Pending func() uint64
 	// Stop stops the server and waits for its end.
@@ -53,7 +55,7 @@ func start(c server.RegionConfig, dir string) (*benchServer, error) {
 		return nil, err
 	case url := <-up:
 		return &benchServer{
-			URL: url, Store: s.Store, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
+			URL: url, Store: s.Store, Log: s.Log, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
 			Pending: func() uint64 { st := s.Node.Status(); return st.Last - min(st.Last, st.Mark.Position) },
 		}, nil
 	}

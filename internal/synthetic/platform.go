@@ -3,6 +3,7 @@
 package synthetic
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -28,6 +29,8 @@ type Platform struct {
 	// at the median and 6.6 KB at the 99th percentile. Otherwise tables are as wide as in public dbt projects, and
 	// events have 4.6 KB.
 	Narrow bool
+	// FirstDay is the day of the first run. Default: the first of 2026.
+	FirstDay time.Time
 }
 
 // A Task is what one task reports at one run.
@@ -169,7 +172,7 @@ func (p *Platform) Task(i, run int) Task {
 	t := Task{Index: i, Name: fmt.Sprintf("%s_task_%d", subjects[r.IntN(len(subjects))], i),
 		Kind: platformKinds[r.IntN(len(platformKinds))], Output: p.Table(i)}
 	t.Run = fmt.Sprintf("%08x-%04x-4000-8000-%012x", uint32(p.Seed), run, i)
-	t.Start = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(run)*24*time.Hour +
+	t.Start = cmp.Or(p.FirstDay, time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).Add(time.Duration(run)*24*time.Hour +
 		time.Duration(i)*time.Millisecond)
 	seen := map[int]bool{i: true}
 	reads := inputCounts
