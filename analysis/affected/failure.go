@@ -83,6 +83,9 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 	for _, l := range writes {
 		written[l.from] = append(written[l.from], l.to)
 	}
+	if err := s.spareServices(ctx, failures, written); err != nil {
+		return err
+	}
 	var broken []*step
 	var nodes []*state
 	var tasks []graph.ID
@@ -121,4 +124,25 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 		}
 	}
 	return nil
+}
+
+// spareServices removes services from written, which has the outputs of failing tasks: if one endpoint breaks, the others go on.
+func (s *search) spareServices(ctx context.Context, failures []failure, written map[graph.ID][]graph.ID) error {
+	var tasks []graph.ID
+	for _, f := range failures {
+		if len(written[f.task]) > len(f.outputs) {
+			tasks = append(tasks, f.task)
+		}
+	}
+	if len(tasks) == 0 {
+		return nil
+	}
+	gaps, err := s.view.Nodes(ctx, sortedSet(tasks), view.WantBrief, func(n view.Node) error {
+		if n.Facts.Kind == "SERVICE" {
+			delete(written, n.ID)
+		}
+		return nil
+	})
+	s.result.Gaps = append(s.result.Gaps, gaps...)
+	return err
 }

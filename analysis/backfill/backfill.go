@@ -136,7 +136,7 @@ func (p *planner) spread(ctx context.Context) error {
 		grown = false
 		for _, from := range order {
 			in, ok := p.changes[from]
-			if !ok {
+			if !ok || p.isApplication(from) && !slices.Contains(roots, from) {
 				continue
 			}
 			for _, f := range leaving[from] {
@@ -153,7 +153,7 @@ func (p *planner) spread(ctx context.Context) error {
 				p.transfers[f] = t
 				if at := p.guessed[from]; p.guessed[f.To] == "" && t.unknown != "" {
 					p.guessed[f.To] = p.name(f.To)
-				} else if p.guessed[f.To] == "" {
+				} else if p.guessed[f.To] == "" && t.days != AllDays {
 					p.guessed[f.To] = at
 				}
 				grown = p.widen(f.To, t.change, pass > 0) || grown
@@ -161,6 +161,12 @@ func (p *planner) spread(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// isApplication reports whether a data store is a part of an application. What people did there cannot be run again.
+func (p *planner) isApplication(store graph.ID) bool {
+	_, kind, _ := p.result.Describe(store)
+	return kind == "API" || kind == "ENDPOINT" || kind == "PAGE"
 }
 
 // widen adds to the changed days of a data store, and reports whether they have grown.

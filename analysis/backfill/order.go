@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -65,7 +66,7 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 		if p.runs(f) && f.Task != f.To {
 			read(f.From, p.steps[f.Task])
 			g.add(f.Task, f.To)
-		} else {
+		} else if _, counts := p.transfers[f]; counts {
 			g.add(f.From, f.To)
 		}
 	}
@@ -103,7 +104,10 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 			if !done[next] {
 				waves[next] = max(waves[next], waves[id])
 			} else if closing := cmp.Or(p.steps[next], step); closing != nil {
-				closing.Sequential, closing.Doubt = true, "it is in a cycle of tasks, which must run day by day together"
+				const cycle = "it is in a cycle of tasks, which must run day by day together"
+				if closing.Sequential = true; !strings.Contains(closing.Doubt, cycle) {
+					closing.Doubt = strings.TrimPrefix(closing.Doubt+"; "+cycle, "; ")
+				}
 			}
 		}
 	}

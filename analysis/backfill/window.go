@@ -98,15 +98,15 @@ func guessColumn(code *script.Script, store graph.ID) string {
 func transferOfWrite(code *script.Script, write *sql.Target, from graph.ID, scans []script.Scan, in change) transfer {
 	column, written, dated := staticPartition(code, write)
 	if copies := code.Copies(write, from, in.column); !dated && len(copies) > 0 {
-		return copyTransfer(code, scans[0], in, copies[0])
+		return copyTransfer(code, write, scans[0], in, copies[0])
 	}
 	if !dated {
 		column, written, dated = dateOutput(code, write)
 	}
 	switch {
-	case !dated && !script.Creates(write) && usesDates(code, scans, in.column):
-		t := unknownWindow(in, "", "it is not known which partition a run writes")
-		t.days = AllDays
+	case !dated && runsByDate(code, write, in.column):
+		t := unknownWindow(in, "", "it is not known which of its runs read the changed days")
+		t.days, t.runs = AllDays, AllDays
 		return t
 	case !dated:
 		return transfer{change: change{days: AllDays}, runs: AllDays, once: true}
@@ -136,8 +136,8 @@ func transferOfWrite(code *script.Script, write *sql.Target, from graph.ID, scan
 }
 
 // copyTransfer is the transfer of a write whose rows keep their day, so that the same partitions change.
-func copyTransfer(code *script.Script, scan script.Scan, in change, column string) transfer {
-	t := transfer{change: change{column, in.days}, runs: in.days, once: !usesDates(code, []script.Scan{scan}, in.column)}
+func copyTransfer(code *script.Script, write *sql.Target, scan script.Scan, in change, column string) transfer {
+	t := transfer{change: change{column, in.days}, runs: in.days, once: !runsByDate(code, write, in.column)}
 	if t.once {
 		return t
 	}
@@ -153,19 +153,26 @@ func copyTransfer(code *script.Script, scan script.Scan, in change, column strin
 	return t
 }
 
-// usesDates reports whether scans select their days by something that differs from run to run.
-func usesDates(code *script.Script, scans []script.Scan, column string) (uses bool) {
+// runsByDate reports whether a write selects the days of any input by something that differs from run to run. One that creates its
+// table does not count: a run for an old date would replace the whole table.
+func runsByDate(code *script.Script, write *sql.Target, column string) (uses bool) {
+	if script.Creates(write) {
+		return false
+	}
+	var scans []script.Scan
+	for _, input := range write.Inputs {
+		scans = append(scans, code.Scans(write, code.Node(input))...)
+	}
 	for _, scan := range scans {
 		for _, c := range scan.Conditions {
-			if column != "" && !strings.EqualFold(c.Column, column) {
-				continue
-			}
+			hasDay := strings.EqualFold(c.Column, column) || slices.Contains(partitionNames, strings.ToLower(c.Column))
 			syntax.Inspect(c.Expr, func(n syntax.Node) bool {
 				if e, ok := n.(syntax.Expr); ok {
 					_, isVariable := e.(*syntax.Variable)
 					d, isDate := parseDate(code.Text, e)
 					l, isLiteral := e.(*syntax.Literal)
-					uses = uses || isVariable || isDate && (d.base != "" || scan.Rendered) || isLiteral && strings.ContainsAny(l.Value, "${")
+					varies := isVariable || isDate && (d.base != "" || scan.Rendered) || isLiteral && strings.ContainsAny(l.Value, "${")
+					uses = uses || varies && (hasDay || isDate && d.base == "ds")
 				}
 				return !uses
 			})
