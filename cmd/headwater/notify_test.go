@@ -191,7 +191,7 @@ func TestNotifyOfDeadline(t *testing.T) {
 	if code := ask(t, base, set, map[string]any{"at": due.Format("15:04")}, nil); code != "" {
 		t.Fatal(code)
 	}
-	mustNotify(t, base, "set", "revenue", "db", "revenue", "--upstream", "--to", "hook")
+	mustNotify(t, base, "set", "all", "--name", "*", "--to", "hook")
 	post(t, base, notifyRun(first[0], first[1], first[2], due.Add(-50*time.Minute), time.Now(), "FAIL"))
 	title := "revenue will miss " + due.Format("15:04") + " UTC*, because extract failed 3 hops up"
 	in.next(t, title)

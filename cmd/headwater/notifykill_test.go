@@ -72,7 +72,8 @@ func TestNotifyWithKilledLeaders(t *testing.T) {
 	for round := range kills {
 		from, to := round*incidents/kills, (round+1)*incidents/kills
 		third := (to - from) / 3
-		leader := c.awaitLeader(t)
+		c.awaitLeader(t)
+		var leader *member
 		in.mu.Lock()
 		trap = round%3 == 0
 		in.mu.Unlock()

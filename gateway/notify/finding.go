@@ -127,6 +127,10 @@ func groupFindings(receiver string, rules []catalog.NotificationRule, findings [
 			g = &group{Finding: f}
 			g.Facts, byCause[cause], groups = nil, g, append(groups, g)
 		}
+		// A deadline leads the message, so that needs the way to it.
+		if hasDeadline(f.Facts) && !hasDeadline(g.Facts) {
+			g.Watched, g.Hops = f.Watched, f.Hops
+		}
 		g.rules, g.Facts = append(g.rules, f.Rule), append(g.Facts, f.Facts...)
 		for _, fact := range f.Facts {
 			if s := fact.span(); s.Since >= made && !fact.Tentative {
@@ -146,6 +150,10 @@ func groupFindings(receiver string, rules []catalog.NotificationRule, findings [
 	}
 	slices.SortFunc(groups, func(a, b *group) int { return compareFacts(a.Cause, b.Cause) })
 	return groups
+}
+
+func hasDeadline(facts []Fact) bool {
+	return slices.ContainsFunc(facts, func(f Fact) bool { return f.Event == catalog.DeadlineAtRisk })
 }
 
 func compareFacts(a, b Fact) int {

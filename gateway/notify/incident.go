@@ -182,7 +182,7 @@ func (r *reconciler) open(g *group) {
 		id := digest(r.receiver, s.Subject, s.Since, previous)
 		m := describe(g, r.receiver, id, g.Facts[i].Since)
 		u := &update{incident: &incident{ID: id, Cause: cause, Message: &m}, isNew: true, changed: true, messages: []Message{m}}
-		u.Deadline = slices.ContainsFunc(g.Facts, func(f Fact) bool { return f.Event == catalog.DeadlineAtRisk })
+		u.Deadline = hasDeadline(g.Facts)
 		r.add(u)
 		r.extend(u, g)
 		return

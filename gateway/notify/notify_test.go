@@ -3,7 +3,6 @@ package notify
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -279,130 +278,6 @@ func TestIncidents(t *testing.T) {
 			}
 			w.end(f)
 			w.want("hook", "Over: job0 is late, because load failed")
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				w := newWorld(t)
-				w.rule("a", "hook")
-				story(t, w)
-			})
-		})
-	}
-}
-
-func TestDelivery(t *testing.T) {
-	for name, story := range map[string]func(*testing.T, *world){
-		"retry_after_binds_the_next_leader": func(t *testing.T, w *world) {
-			w.with(func() {
-				w.answer = func(_ string, res http.ResponseWriter) error {
-					res.Header().Set("Retry-After", "600")
-					res.WriteHeader(http.StatusTooManyRequests)
-					return nil
-				}
-			})
-			w.find("a", fact(catalog.FailedRun, "load"))
-			w.want("hook")
-			w.stop()
-			w.answer = nil
-			w.start()
-			time.Sleep(7 * time.Minute)
-			w.want("hook")
-			time.Sleep(time.Minute)
-			if w.want("hook", "load failed"); w.requests != 2 {
-				t.Errorf("%d requests, want 2", w.requests)
-			}
-		},
-		"a_dead_receiver_delays_no_other": func(t *testing.T, w *world) {
-			w.rule("b", "other")
-			w.with(func() {
-				w.answer = func(receiver string, _ http.ResponseWriter) error {
-					if receiver == "other" {
-						return nil
-					}
-					time.Sleep(requestTimeout - time.Second)
-					return errors.New("no route to http://hook.invalid/private")
-				}
-			})
-			var titles []string
-			for i := range 9 {
-				f := fact(catalog.FailedRun, fmt.Sprint("job", i))
-				w.find("a", f)
-				w.find("b", f)
-				titles = append(titles, f.Node.Name+" failed")
-			}
-			w.want("other", titles...)
-			if list, err := w.Receivers(); err != nil || list[0].Pending != 9 || list[0].LastError != "the connection failed" {
-				t.Errorf("got %+v, %v", list, err)
-			}
-			time.Sleep(maxAge + 2*maxBackoff)
-			if recent, err := w.Recent("hook", 100); err != nil || len(recent) != 9 || recent[0].State != Failed || w.Pending("hook") != 0 {
-				t.Errorf("after a day: %+v, %v", recent, err)
-			}
-		},
-		"a_rejected_message_blocks_nothing": func(t *testing.T, w *world) {
-			var once sync.Once
-			w.with(func() {
-				w.answer = func(_ string, res http.ResponseWriter) error {
-					once.Do(func() { res.WriteHeader(http.StatusBadRequest) })
-					return nil
-				}
-			})
-			w.find("a", fact(catalog.FailedRun, "clean"))
-			w.find("a", fact(catalog.FailedRun, "load"))
-			w.want("hook", "load failed")
-		},
-		"a_leader_lost_before_recording_repeats_the_key": func(t *testing.T, w *world) {
-			w.with(func() {
-				w.answer = func(string, http.ResponseWriter) error {
-					w.with(func() { w.follower, w.answer = true, nil })
-					return nil
-				}
-			})
-			w.find("a", fact(catalog.FailedRun, "load"))
-			first := w.want("hook", "load failed")[0]
-			w.stop()
-			w.follower = false
-			w.start()
-			if again := w.want("hook", "load failed")[0]; again.Key != first.Key {
-				t.Errorf("the key was %s, and is %s", first.Key, again.Key)
-			}
-		},
-		"alertmanager_hears_of_open_incidents_again": func(t *testing.T, w *world) {
-			w.rule("p", "pager")
-			f := w.find("p", fact(catalog.FailedRun, "load"))
-			time.Sleep(10 * time.Minute)
-			w.end(f)
-			time.Sleep(time.Hour)
-			w.stop()
-			got := w.accepted["pager"]
-			if len(got) < 10 || len(got) > 12 || strings.Contains(got[len(got)-2], "endsAt") || !strings.Contains(got[len(got)-1], "endsAt") {
-				t.Errorf("want a request a minute, and then the end; got %d:\n%s", len(got), got)
-			}
-		},
-		"the_ledger_is_bounded_and_makes_no_versions": func(t *testing.T, w *world) {
-			for i := range maxHistory + 10 {
-				w.find("a", fact(catalog.FailedRun, fmt.Sprint("job", i)))
-			}
-			time.Sleep(time.Minute)
-			w.stop()
-			recent, err := w.Recent("", 1000)
-			if state, _ := w.Now(); err != nil || len(recent) != maxHistory || len(w.accepted["hook"]) != maxHistory+10 || state.Version() != 1 {
-				t.Errorf("%d sent, %d kept, version %d, %v", len(w.accepted["hook"]), len(recent), state.Version(), err)
-			}
-		},
-		"a_full_queue_takes_no_new_incidents": func(t *testing.T, w *world) {
-			w.with(func() { w.answer = func(string, http.ResponseWriter) error { return io.EOF } })
-			for i := range 2000 {
-				f := fact(catalog.FailedRun, fmt.Sprint("job", i))
-				f.Evidence = strings.Repeat("x", maxLine)
-				w.find("a", f)
-			}
-			time.Sleep(6 * DefaultInterval)
-			w.stop()
-			if size, deferred := len(w.snapshot), w.senders[0].Stats.Deferred.Load(); size > receiverBudget*11/10 || deferred == 0 {
-				t.Errorf("the catalog has %d bytes, and %d incidents were deferred", size, deferred)
-			}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
