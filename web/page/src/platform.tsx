@@ -3,6 +3,7 @@ import {useMemo, useState} from 'react'
 import {useApi} from './api/client'
 import {OverviewDocument} from './api/generated'
 import {Changes} from './changes'
+import {Endangered} from './health/deadlines'
 import {Canvas} from './lineage/canvas'
 import type {CardActions} from './lineage/card'
 import {drawOverview} from './lineage/picture'
@@ -50,6 +51,7 @@ export function Platform() {
         <ul className="regions" aria-label={t('regions')}>
           {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
         </ul>
+        <Endangered />
       </section>
       <div className="columns">
         <div className="drawing">

@@ -41,11 +41,13 @@ export interface View {
   newType: string
   /** Whether that change is followed only into selected values. */
   selectOnly: boolean
+  /** The name of the deadline that is shown instead of all else, or allDeadlines. */
+  deadline: string
 }
 
 const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
-  unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false,
+  unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
 }
 
 function parse(search: string): View {
@@ -94,6 +96,10 @@ export const showChange = (of: string, at: string) => show({...initial, of, at, 
 /** Shows the lineage of a node, and selects one of its columns if there is a second ID. */
 export const showLineage = (of: string, column = '', replace = false) =>
   show({...initial, of, selected: column, pinned: current.pinned, at: current.at, compare: current.compare, direct: current.direct, unimportant: current.unimportant}, replace)
+
+export const allDeadlines = '*'
+
+export const showDeadlines = (deadline: string) => show({...initial, deadline})
 
 export const showPlatform = () => show({...initial, by: current.by})
 

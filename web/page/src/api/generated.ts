@@ -3,6 +3,19 @@ type Exact<T extends { [key: string]: unknown }> = { [K in keyof T]: T[K] };
 /** Internal type. DO NOT USE DIRECTLY. */
 export type Incremental<T> = T | { [P in keyof T]?: P extends ' $fragmentName' | '__typename' ? T[P] : never };
 import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
+/** How far a task is for one deadline. */
+export type ChainTaskState =
+  /** It has completed. */
+  | 'DONE'
+  /** Its last run failed. */
+  | 'FAILED'
+  /** It runs. */
+  | 'RUNNING'
+  /** It completed before something that it needs, and has to run again. */
+  | 'STALE'
+  /** It has not started. */
+  | 'WAITING';
+
 /** What happened to a node. */
 export type ChangeKind =
   /** Nothing was known about it before. */
@@ -11,6 +24,17 @@ export type ChangeKind =
   | 'DELETED'
   /** Something else is reported by it or about it. */
   | 'MODIFIED';
+
+/** Whether a deadline is kept. */
+export type DeadlineState =
+  /** It is expected to be late, or a task has to be run again. */
+  | 'AT_RISK'
+  /** It was not ready in time. */
+  | 'MISSED'
+  /** The node was ready in time, or is expected to be. */
+  | 'SAFE'
+  /** Nothing can be predicted; `reason` says why. */
+  | 'UNKNOWN';
 
 /** What to do with a flow, an owner or a description. */
 export type DeclarationAction =
@@ -83,6 +107,23 @@ export type Direction =
   /** Towards the sources of the data. */
   | 'UPSTREAM';
 
+/** What is wrong with a node, or has changed. */
+export type FindingKind =
+  /** A data store has lost a column, or one has another type. */
+  | 'CHANGED_SCHEMA'
+  /** The SQL of a process computes something else. */
+  | 'CHANGED_SQL'
+  /** A run failed or was aborted, and none has completed since. */
+  | 'FAILED_RUN'
+  /** A test of quality failed. */
+  | 'FAILED_TEST'
+  /** A data store had not been written, or had no new partition, when that was due. */
+  | 'LATE_PARTITION'
+  /** No run had completed when one was due. */
+  | 'MISSING_RUN'
+  /** A run wrote less than half of the usual rows. */
+  | 'ROW_DROP';
+
 /** The type of the nodes in an answer. */
 export type Granularity =
   /** Columns. A data store appears among them if a flow is known only for the data store as a whole. */
@@ -138,6 +179,16 @@ export type NodeKind =
   /** A process: anything that moves data. */
   | 'PROCESS';
 
+/** Selects nodes. All fields that are not empty must match, and at least one is required. */
+export type NodePattern = {
+  /** The name, where `*` matches any number of characters. Empty: any. */
+  name?: string;
+  /** The namespace, where `*` matches any number of characters. Empty: any. */
+  namespace?: string;
+  /** The name of a tag. Empty: nodes with any tags, or none. */
+  tag?: string;
+};
+
 /**
  * Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
  * would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
@@ -161,6 +212,47 @@ export type NodeRef = {
   region?: string | null | undefined;
 };
 
+/** What a rule for notifications can ask for. */
+export type NotificationEvent =
+  /** A deadline is at risk, or was missed. */
+  | 'DEADLINE_AT_RISK'
+  /** The description of a node or of one of its columns has changed. */
+  | 'DESCRIPTION_CHANGE'
+  /** A run has failed. */
+  | 'FAILED_RUN'
+  /** A quality test has failed. */
+  | 'FAILED_TEST'
+  /** A partition or another write had not arrived when it was due. */
+  | 'LATE_PARTITION'
+  /** A run was not complete when it was due. */
+  | 'MISSING_RUN'
+  /** An editor has announced a change of the node or of anything upstream, whether the rule includes that or not. */
+  | 'PLANNED_CHANGE'
+  /** A run has written far fewer rows than usual. */
+  | 'ROW_DROP'
+  /** A column was added or removed, or has another type. */
+  | 'SCHEMA_CHANGE'
+  /** A process has other SQL. */
+  | 'SQL_CHANGE'
+  /** A tag was added or removed. */
+  | 'TAG_CHANGE';
+
+/** A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough. */
+export type NotificationRuleInput = {
+  /** The events. Default: all. */
+  events?: Array<NotificationEvent> | null | undefined;
+  /** The data stores and processes that match. A data store has the tags of its columns. */
+  match?: NodePattern | null | undefined;
+  /** One data store or process. The processes that write a data store count as a part of it. */
+  of?: NodeRef | null | undefined;
+  /** The data stores and processes of this owner. */
+  owner?: string | null | undefined;
+  /** The name of a receiver; see `Query.notificationReceivers`. */
+  receiver: string;
+  /** Whether the events of everything upstream count too. */
+  upstream?: boolean;
+};
+
 /** A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range. */
 export type RowCondition = {
   /** A column of the data store that changes. */
@@ -172,6 +264,13 @@ export type RowCondition = {
   /** The values that the column can have. */
   values?: Array<string> | null | undefined;
 };
+
+/** What is wrong with a node. */
+export type Symptom =
+  /** Its data has not arrived. */
+  | 'LATE'
+  /** Its data is not right. */
+  | 'WRONG';
 
 export type InputsQueryVariables = Exact<{
   of: NodeRef;
@@ -191,6 +290,120 @@ export type DeclareMutationVariables = Exact<{
 
 
 export type DeclareMutation = { declare: { position: string } };
+
+export type ProblemFragment = { kind: FindingKind, since: string, until: string | null, evidence: string, node:
+    | { __typename: 'Column', id: string, name: string, owners: Array<string> }
+    | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
+    | { __typename: 'Process', id: string, name: string, owners: Array<string> }
+   };
+
+export type HealthQueryVariables = Exact<{
+  of: Array<string> | string;
+  at?: string | null | undefined;
+}>;
+
+
+export type HealthQuery = { health: { complete: boolean, unhealthy: Array<{ id: string, problems: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
+          | { __typename: 'Column', id: string, name: string, owners: Array<string> }
+          | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
+          | { __typename: 'Process', id: string, name: string, owners: Array<string> }
+         }> }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type RootCauseQueryVariables = Exact<{
+  of: NodeRef;
+  symptom?: Symptom | null | undefined;
+  at?: string | null | undefined;
+}>;
+
+
+export type RootCauseQuery = { rootCause: { suspectCount: number, examined: number, complete: boolean, suspects: Array<{ why: Array<string>, hops: number, consequenceCount: number, cause: { kind: FindingKind, since: string, until: string | null, evidence: string, node:
+          | { __typename: 'Column', id: string, name: string, owners: Array<string> }
+          | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
+          | { __typename: 'Process', id: string, name: string, owners: Array<string> }
+         }, path: Array<
+        | { __typename: 'Column', id: string }
+        | { __typename: 'DataStore', id: string }
+        | { __typename: 'Process', id: string }
+      >, consequences: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
+          | { __typename: 'Column', id: string, name: string, owners: Array<string> }
+          | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
+          | { __typename: 'Process', id: string, name: string, owners: Array<string> }
+         }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type RunsQueryVariables = Exact<{
+  of: NodeRef;
+  at?: string | null | undefined;
+}>;
+
+
+export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type DeadlineListQueryVariables = Exact<{
+  through?: NodeRef | null | undefined;
+  at?: string | null | undefined;
+}>;
+
+
+export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boolean, deadlines: Array<{ name: string, priority: string, state: DeadlineState, reason: string, node:
+        | { id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+       }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type DeadlineQueryVariables = Exact<{
+  name: string;
+}>;
+
+
+export type DeadlineQuery = { deadlines: { complete: boolean, deadlines: Array<{ name: string, why: string | null, timeZone: string, due: string | null, node:
+        | { id: string }
+        | { id: string }
+        | { id: string }
+      , criticalPath: Array<{ state: ChainTaskState, error: string | null, start: string, finish: string, latestFinish: string, process: { id: string, name: string } }>, silent: Array<{ name: string }>, failedTests: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
+          | { __typename: 'Column', id: string, name: string, owners: Array<string> }
+          | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
+          | { __typename: 'Process', id: string, name: string, owners: Array<string> }
+         }>, owners: Array<{ name: string | null, signed: boolean, signedBy: string | null, tasks: Array<{ latestFinish: string, process: { id: string, name: string } }> }> }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type SignDeadlineMutationVariables = Exact<{
+  name: string;
+  owner: string;
+}>;
+
+
+export type SignDeadlineMutation = { signDeadline: { version: number } };
+
+export type SetDeadlineMutationVariables = Exact<{
+  name: string;
+  of: NodeRef;
+  at?: string | null | undefined;
+  timeZone: string;
+  priority: string;
+}>;
+
+
+export type SetDeadlineMutation = { setDeadline: { version: number } };
+
+export type WatchesQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type WatchesQuery = { notificationRules: Array<{ name: string, receiver: string, upstream: boolean }>, notificationReceivers: Array<{ name: string }> };
+
+export type WatchMutationVariables = Exact<{
+  rule: NotificationRuleInput;
+}>;
+
+
+export type WatchMutation = { setNotificationRule: { version: number } };
+
+export type UnwatchMutationVariables = Exact<{
+  name: string;
+}>;
+
+
+export type UnwatchMutation = { removeNotificationRule: { version: number } };
 
 export type AffectedQueryVariables = Exact<{
   of: NodeRef;
@@ -444,6 +657,20 @@ export class TypedDocumentString<TResult, TVariables>
     return this.value;
   }
 }
+export const ProblemFragmentDoc = new TypedDocumentString(`
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}
+    `, {"fragmentName":"Problem"}) as unknown as TypedDocumentString<ProblemFragment, unknown>;
 export const NodeSummaryFragmentDoc = new TypedDocumentString(`
     fragment NodeSummary on Node {
   __typename
@@ -536,6 +763,235 @@ export const DeclareDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<DeclareMutation, DeclareMutationVariables>;
+export const HealthDocument = new TypedDocumentString(`
+    query Health($of: [ID!]!, $at: DateTime) {
+  health(of: $of, at: $at) {
+    unhealthy {
+      id
+      problems {
+        ...Problem
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`) as unknown as TypedDocumentString<HealthQuery, HealthQueryVariables>;
+export const RootCauseDocument = new TypedDocumentString(`
+    query RootCause($of: NodeRef!, $symptom: Symptom, $at: DateTime) {
+  rootCause(of: $of, symptom: $symptom, at: $at, first: 5) {
+    suspects {
+      cause {
+        ...Problem
+      }
+      why
+      hops
+      path {
+        __typename
+        id
+      }
+      consequences {
+        ...Problem
+      }
+      consequenceCount
+    }
+    suspectCount
+    examined
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`) as unknown as TypedDocumentString<RootCauseQuery, RootCauseQueryVariables>;
+export const RunsDocument = new TypedDocumentString(`
+    query Runs($of: NodeRef!, $at: DateTime) {
+  runs(of: $of, at: $at, first: 7) {
+    due {
+      time
+      why
+    }
+    runs {
+      runId
+      state
+      startedAt
+      endedAt
+      error
+      rows
+    }
+    writes {
+      time
+      partitions
+      rows
+    }
+    tests {
+      passed
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<RunsQuery, RunsQueryVariables>;
+export const DeadlineListDocument = new TypedDocumentString(`
+    query DeadlineList($through: NodeRef, $at: DateTime) {
+  deadlines(through: $through, at: $at) {
+    deadlines {
+      name
+      priority
+      state
+      reason
+      node {
+        id
+        name
+      }
+    }
+    totalCount
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<DeadlineListQuery, DeadlineListQueryVariables>;
+export const DeadlineDocument = new TypedDocumentString(`
+    query Deadline($name: String!) {
+  deadlines(name: $name) {
+    deadlines {
+      name
+      why
+      timeZone
+      due
+      node {
+        id
+      }
+      criticalPath {
+        process {
+          id
+          name
+        }
+        state
+        error
+        start
+        finish
+        latestFinish
+      }
+      silent {
+        name
+      }
+      failedTests {
+        ...Problem
+      }
+      owners {
+        name
+        signed
+        signedBy
+        tasks {
+          process {
+            id
+            name
+          }
+          latestFinish
+        }
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`) as unknown as TypedDocumentString<DeadlineQuery, DeadlineQueryVariables>;
+export const SignDeadlineDocument = new TypedDocumentString(`
+    mutation SignDeadline($name: String!, $owner: String!) {
+  signDeadline(name: $name, owner: $owner) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<SignDeadlineMutation, SignDeadlineMutationVariables>;
+export const SetDeadlineDocument = new TypedDocumentString(`
+    mutation SetDeadline($name: String!, $of: NodeRef!, $at: String, $timeZone: String!, $priority: String!) {
+  setDeadline(
+    name: $name
+    of: $of
+    at: $at
+    timeZone: $timeZone
+    priority: $priority
+  ) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<SetDeadlineMutation, SetDeadlineMutationVariables>;
+export const WatchesDocument = new TypedDocumentString(`
+    query Watches($of: NodeRef!) {
+  notificationRules(of: $of) {
+    name
+    receiver
+    upstream
+  }
+  notificationReceivers {
+    name
+  }
+}
+    `) as unknown as TypedDocumentString<WatchesQuery, WatchesQueryVariables>;
+export const WatchDocument = new TypedDocumentString(`
+    mutation Watch($rule: NotificationRuleInput!) {
+  setNotificationRule(rule: $rule) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<WatchMutation, WatchMutationVariables>;
+export const UnwatchDocument = new TypedDocumentString(`
+    mutation Unwatch($name: String!) {
+  removeNotificationRule(name: $name) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<UnwatchMutation, UnwatchMutationVariables>;
 export const AffectedDocument = new TypedDocumentString(`
     query Affected($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $asOf: DateTime) {
   impact(

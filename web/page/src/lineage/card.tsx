@@ -3,6 +3,7 @@ import {
   View as ViewIcon, Zap, type LucideIcon,
 } from 'lucide-react'
 import {memo} from 'react'
+import {ProblemMark} from '../health/problems'
 import {language, t} from '../messages'
 import {NoticeMark} from './curation'
 import {fitText, textWidth} from './fittext'
@@ -53,7 +54,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
   const quiet = [c.system, c.owners[0]].filter(Boolean).join(' · ')
   const parent = c.path.split(/(?<=[./])/).at(-1) ?? ''
   const count = c.kind === 'GROUP' ? c.count.toLocaleString(language) : ''
-  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0)
+  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0) + (c.problems ? 23 : 0)
   return (
     <div className={`card ${c.tone} ${c.status}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
@@ -72,6 +73,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
         />
         <span className="marks">
           {c.sensitive && <i className="sensitive" title={t('sensitive')} />}
+          <ProblemMark {...(c.problems && {problems: c.problems})} />
           <NoticeMark notices={c.notices} />
           {c.pinned && <Pin size={12} aria-label={t('pinned')} />}
           {c.global && <Boxes size={12} aria-label={t('global')} />}

@@ -46,7 +46,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
   const boxes = picture.cards.map(c => {
     const {x, y} = l.nodes[c.id]!
     const rows = c.rows.map((r, i) => `<text x="${x + 12}" y="${y + headHeight + 6 + (i + 0.5) * rowHeight}" font-size="11">${escape(fitText(r.name, c.width - 24, 11))}</text>`)
-    return `<rect x="${x}" y="${y}" width="${c.width}" height="${cardHeight(c)}" rx="4" fill="#fff" stroke="${colours[c.status || c.tone]}"/>` +
+    return `<rect x="${x}" y="${y}" width="${c.width}" height="${cardHeight(c)}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || c.tone]}"/>` +
       `<text x="${x + 12}" y="${y + 19}" font-size="13" font-weight="600">${escape(fitText(c.path + c.name + (c.count ? ` (${c.count})` : ''), c.width - 24, 13, 600))}</text>` +
       `<text x="${x + 12}" y="${y + 36}" font-size="11" fill="#64748b">${escape([c.system, c.owners[0]].filter(Boolean).join(' · '))}</text>${rows.join('')}`
   })

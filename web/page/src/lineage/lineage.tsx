@@ -2,6 +2,7 @@ import {useQueries} from '@tanstack/react-query'
 import {useEffect, useMemo, useRef} from 'react'
 import {request, useApi} from '../api/client'
 import {FindDocument, LineageDocument, PathsDocument, type Direction, type LineageQuery} from '../api/generated'
+import {useProblems} from '../health/problems'
 import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {addRecent} from '../search'
@@ -72,12 +73,13 @@ export function Lineage() {
   const graph = useMemo(() => paths ? graphOfPaths([...paths], view.of) : mergeAnswers(now.answers, view.of), [now.answers, view.of, paths?.[0], paths?.[1]])
   const earlier = useMemo(() => view.compare && !view.path && then.answers.length > 0 ? mergeAnswers(then.answers, view.of) : undefined, [then.answers, view.compare, view.path, view.of])
   const hops = useMemo(() => path.data && !view.whole ? readableHops(path.data.lineage) : Infinity, [path.data, view.whole])
-  const picture = useMemo(() => {
+  const drawn = useMemo(() => {
     const shown = view.path ? new Set(graph.nodes.keys()) : shownNodes(view, graph)
     if (earlier) for (const id of shownNodes(view, earlier)) shown.add(id)
     return drawLineage({graph, earlier, shown, view, columns: column && path.data ? nearColumns(path.data.lineage, hops) : undefined,
       earlierColumns: earlierPath.data && nearColumns(earlierPath.data.lineage, hops)})
   }, [graph, earlier, view, path.data, earlierPath.data, hops, column])
+  const [picture, health] = useProblems(drawn, view)
 
   const actions = useMemo((): CardActions => ({
     select: (card, row) => {
@@ -94,7 +96,7 @@ export function Lineage() {
   }), [view])
 
   const results = [...now.results, ...then.results, path, earlierPath, there, back]
-  const missing = missingFrom(...results), openGroups = view.open.filter(isGroup)
+  const missing = missingFrom(...results, health), openGroups = view.open.filter(isGroup)
   const notes: Note[] = [
     ...missing,
     ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),

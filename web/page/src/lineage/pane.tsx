@@ -2,6 +2,9 @@ import {ArrowLeft, ExternalLink, GitFork} from 'lucide-react'
 import {lazy, Suspense, useDeferredValue, type ReactNode} from 'react'
 import {useApi} from '../api/client'
 import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
+import {Core, Runs} from '../health/runs'
+import {Watch} from '../health/watch'
+import {Why} from '../health/why'
 import {formatTime, t, term} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged} from '../state'
@@ -80,6 +83,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
           {node.id !== view.of && <button className="link" onClick={() => show({hidden: [...view.hidden, node.id], selected: ''})}>{t('hide')}</button>}
         </div>
       )}
+      {!node.deletedAt && <Why id={node.id} />}
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}
       <dl>
         <Fact name="owner">{node.owners.join(', ') || t('noOwner')}</Fact>
@@ -89,6 +93,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map(p => <div key={p.name}>{p.name}</div>)}</Fact>}
         {aliases.length > 0 && <Fact name="aliases">{aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
       </dl>
+      {!column && <Runs id={node.id} />}
+      {!column && !node.deletedAt && (view.at === '' || view.compare) && <><Watch id={node.id} /><Core id={node.id} name={node.name} /></>}
       {node.__typename === 'Process' && <Task node={node} past={view.at !== '' && !view.compare} />}
       {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Dashboards id={node.id} />}
       {node.__typename === 'DataStore' && (view.at === '' || view.compare) && <Usage id={node.id} kind={node.storeKind} />}

@@ -27,6 +27,8 @@ export interface Card {
   status: Status
   sensitive: boolean
   notices?: readonly {text: string}[]
+  /** What is wrong with the node, or with a process that writes it. */
+  problems?: readonly string[]
   deleted: boolean
   global: boolean
   pinned: boolean

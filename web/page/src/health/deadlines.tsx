@@ -1,0 +1,145 @@
+// The core tasks and tables, and the chain of one of them.
+import {request, useApi} from '../api/client'
+import {DeadlineDocument, DeadlineListDocument, SignDeadlineDocument, type DeadlineQuery} from '../api/generated'
+import {language, t, term} from '../messages'
+import {missingFrom} from '../missing'
+import {Failure, Loading, Notes, Paged} from '../state'
+import {allDeadlines, showDeadlines, showLineage, useView} from '../view'
+import {useChange} from './change'
+import {refresh, sentenceOf} from './problems'
+import {Timeline} from './timeline'
+
+type Deadline = DeadlineQuery['deadlines']['deadlines'][number]
+
+export function Deadlines() {
+  const view = useView()
+  const result = useApi(DeadlineListDocument, {}, {refresh})
+  if (result.error && !result.data) return <Failure error={result.error} retry={() => void result.refetch()} />
+  if (!result.data) return <Loading />
+  const {deadlines, totalCount} = result.data.deadlines
+  const chosen = view.deadline === allDeadlines ? deadlines[0]?.name : view.deadline
+  return (
+    <main className="list deadlines">
+      <h1>{t('deadlines')}</h1>
+      <Notes notes={missingFrom(result)} />
+      {deadlines.length === 0 && <p className="quiet">{t('noDeadlines')}</p>}
+      <ul className="states">
+        {deadlines.map(d => (
+          <li key={d.name + d.node.id}>
+            <button aria-pressed={d.name === chosen} onClick={() => showDeadlines(d.name)}>
+              <b className={`state ${d.state.toLowerCase()}`}>{term(d.state)}</b>
+              <span className="quiet">{d.priority}</span>
+              <span>
+                <b>{d.node.name}</b> {d.reason}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {totalCount > deadlines.length && <p className="warning">{t('moreProblems', totalCount - deadlines.length)}</p>}
+      {chosen && <Chains key={chosen} name={chosen} />}
+    </main>
+  )
+}
+
+/** Tasks of different schedulers can have one name. */
+function Chains({name}: {name: string}) {
+  const result = useApi(DeadlineDocument, {name}, {refresh})
+  return (
+    <>
+      <Notes notes={missingFrom(result)} busy={result.isLoading} />
+      {result.data?.deadlines.deadlines.map(d => (
+        <Chain key={d.node.id} deadline={d} now={result.dataUpdatedAt} />
+      ))}
+    </>
+  )
+}
+
+function Chain({deadline, now}: {deadline: Deadline; now: number}) {
+  const {name, why, timeZone, due, criticalPath, failedTests, silent} = deadline
+  const clock = (time: number | string) =>
+    new Date(time).toLocaleTimeString(language, {timeZone, hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})
+  return (
+    <section>
+      <h2>
+        {name} <small>{timeZone}</small>
+      </h2>
+      <p>
+        {why}{' '}
+        <button className="link" onClick={() => showLineage(deadline.node.id)}>
+          {t('showLineage')}
+        </button>
+      </p>
+      {failedTests.map(p => (
+        <p key={sentenceOf(p)} className="problem" role="note">
+          {sentenceOf(p)}
+        </p>
+      ))}
+      {due && criticalPath.length > 0 && (
+        <Timeline tasks={criticalPath} due={Date.parse(due)} now={now} clock={clock} />
+      )}
+      {silent[0] && <p className="warning">{t('silentTasks', silent.length, silent[0].name)}</p>}
+      {deadline.owners.length > 0 && <Owners deadline={deadline} clock={clock} />}
+    </section>
+  )
+}
+
+function Owners({deadline, clock}: {deadline: Deadline; clock: (time: string) => string}) {
+  const change = useChange()
+  const sign = (owner: string) => change.send(() => request(SignDeadlineDocument, {name: deadline.name, owner}))
+  return (
+    <>
+      <table>
+        <thead>
+          <tr>
+            <th>{t('owner')}</th>
+            <th>{t('asked')}</th>
+            <th>{t('signature')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {deadline.owners.map(({name, tasks, signed, signedBy}) => (
+            <tr key={name ?? ''}>
+              <td>{name ?? t('noOwner')}</td>
+              <td>
+                <Paged list={tasks}>
+                  {shown =>
+                    shown.map(({process, latestFinish}) => (
+                      <div key={process.id}>
+                        <time dateTime={latestFinish}>{clock(latestFinish)}</time> {process.name}
+                      </div>
+                    ))
+                  }
+                </Paged>
+              </td>
+              <td>
+                {signedBy && (
+                  <p className={signed ? '' : 'warning'}>{t(signed ? 'signedBy' : 'signedLess', signedBy)}</p>
+                )}
+                {name !== null && !signed && (
+                  <button className="action" disabled={change.pending} onClick={() => sign(name)}>
+                    {t('signFor', name)}
+                  </button>
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {change.failure}
+    </>
+  )
+}
+
+/** The deadlines that are not safe, for the first page. */
+export function Endangered() {
+  const deadlines = useApi(DeadlineListDocument, {}, {refresh}).data?.deadlines.deadlines ?? []
+  const shown = deadlines.filter(d => d.state === 'MISSED' || d.state === 'AT_RISK')
+  if (shown.length === 0) return null
+  const first = shown[0]!
+  return (
+    <button className="problem" onClick={() => showDeadlines(first.name)}>
+      <b>{first.node.name}</b> {first.reason} {shown.length > 1 && t('moreProblems', shown.length - 1)}
+    </button>
+  )
+}

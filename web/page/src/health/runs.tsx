@@ -1,0 +1,111 @@
+// The last runs or writes of a node, when it is due, and the deadlines that need it.
+import {useState, type FormEvent} from 'react'
+import {request, useApi} from '../api/client'
+import {DeadlineListDocument, RunsDocument, SetDeadlineDocument, type RunsQuery} from '../api/generated'
+import {formatShortTime, t, term} from '../messages'
+import {missingFrom} from '../missing'
+import {Notes} from '../state'
+import {showDeadlines, useView} from '../view'
+import {useChange} from './change'
+import {formatDuration, nameOfDeadline} from './format'
+import {timeOf} from './problems'
+
+export function Runs({id}: {id: string}) {
+  const result = useApi(RunsDocument, {of: {id}, at: timeOf(useView())})
+  const history = result.data?.runs
+  const notes = missingFrom(result)
+  if (notes.length === 0 && (!history || history.runs.length + history.writes.length + history.tests.length === 0)) {
+    return null
+  }
+  return (
+    <section className="runs" aria-label={t('runs')}>
+      <h2>{t('runs')}</h2>
+      <Notes notes={notes} />
+      {history && <History history={history} />}
+    </section>
+  )
+}
+
+function History({history: {due, runs, writes, tests}}: {history: RunsQuery['runs']}) {
+  const rowsOf = (rows: number | null) => (rows === null ? '' : t('rowCount', rows))
+  return (
+    <>
+      {due && (
+        <p>
+          {t('dueAt', formatShortTime(due.time))} <span className="quiet">{due.why}</span>
+        </p>
+      )}
+      <ul>
+        {runs.map(r => (
+          <li key={r.runId} title={r.error ?? ''}>
+            <time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time>
+            <span className={r.state === 'FAIL' || r.state === 'ABORT' ? 'bad' : ''}>
+              {term(r.state)}
+              {r.endedAt && ` · ${formatDuration(Date.parse(r.endedAt) - Date.parse(r.startedAt))}`}
+            </span>
+            <small>{rowsOf(r.rows)}</small>
+          </li>
+        ))}
+        {writes.map((w, i) => (
+          <li key={i} title={w.partitions.join('\n')}>
+            <time dateTime={w.time}>{formatShortTime(w.time)}</time>
+            <span>{(w.partitions.length > 1 ? '… ' : '') + (w.partitions.at(-1) ?? '')}</span>
+            <small>{rowsOf(w.rows)}</small>
+          </li>
+        ))}
+      </ul>
+      {tests.length > 0 && (
+        <p className="quiet">{t('testsPassed', tests.length, tests.filter(x => x.passed).length)}</p>
+      )}
+    </>
+  )
+}
+
+/** Lists the deadlines that need a node, and lets an editor give it one. */
+export function Core({id, name}: {id: string; name: string}) {
+  const [open, setOpen] = useState(false)
+  const result = useApi(DeadlineListDocument, {through: {id}}, {enabled: open})
+  const deadlines = result.data?.deadlines.deadlines
+  const change = useChange()
+  const submit = (e: FormEvent<HTMLFormElement>) => {
+    e.preventDefault()
+    const form = new FormData(e.currentTarget)
+    const text = (field: string) => form.get(field) as string
+    const variables = {at: text('at') || null, timeZone: text('timeZone'), priority: text('priority')}
+    change.send(() => request(SetDeadlineDocument, {name: nameOfDeadline(name, id), of: {id}, ...variables}))
+  }
+  return (
+    <details className="settings" onToggle={e => setOpen(e.currentTarget.open)}>
+      <summary>{t('deadlines')}</summary>
+      <Notes notes={missingFrom(result)} busy={result.isLoading} />
+      {deadlines?.length === 0 && <p className="quiet">{t('notNeeded')}</p>}
+      <ul>
+        {deadlines?.map(d => (
+          <li key={d.name + d.node.id}>
+            <button onClick={() => showDeadlines(d.name)}>
+              {d.name} <small>{`${d.priority} · ${term(d.state)}`}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <form onSubmit={submit}>
+        <input type="time" name="at" aria-label={t('deadline')} />
+        <select name="priority" defaultValue="P2" aria-label={t('priority')}>
+          {['P0', 'P1', 'P2', 'P3'].map(p => (
+            <option key={p}>{p}</option>
+          ))}
+        </select>
+        <input
+          name="timeZone"
+          defaultValue={Intl.DateTimeFormat().resolvedOptions().timeZone}
+          aria-label={t('timeZone')}
+          required
+        />
+        <button className="action" disabled={change.pending}>
+          {t('markCore')}
+        </button>
+      </form>
+      {change.failure}
+    </details>
+  )
+}

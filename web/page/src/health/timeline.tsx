@@ -1,0 +1,54 @@
+// The critical path of a deadline, with a bar for each task.
+import type {DeadlineQuery} from '../api/generated'
+import {t, term} from '../messages'
+import {showLineage} from '../view'
+import {ticksOf} from './format'
+
+interface Props {
+  tasks: DeadlineQuery['deadlines']['deadlines'][number]['criticalPath']
+  due: number
+  now: number
+  clock: (time: number | string) => string
+}
+
+export function Timeline({tasks, due, now, clock}: Props) {
+  const times = [due, ...tasks.flatMap(task => [task.start, task.finish, task.latestFinish].map(Date.parse))]
+  const margin = Math.max((Math.max(...times) - Math.min(...times)) / 40, 1000)
+  const from = Math.min(...times) - margin
+  const to = Math.max(...times) + margin
+  const share = (duration: number) => `${(100 * duration) / (to - from)}%`
+  const left = (time: number) => ({left: share(time - from)})
+  return (
+    <div className="timeline">
+      <div className="axis" aria-hidden="true">
+        {ticksOf(from, to, due).map(time => (
+          <span key={time} className={time === due ? 'due' : ''} style={left(time)}>
+            {clock(time)}
+          </span>
+        ))}
+      </div>
+      <ol aria-label={t('criticalPath')}>
+        {tasks.map(({process, state, error, start, finish, latestFinish}) => (
+          <li key={process.id}>
+            <div>
+              <button onClick={() => showLineage(process.id)}>{process.name}</button>
+              <small className={state === 'FAILED' || state === 'STALE' ? 'bad' : ''} title={error ?? ''}>
+                {`${term(state)} · ${clock(start)}–${clock(finish)} · ${t('latestBy', clock(latestFinish))}`}
+              </small>
+            </div>
+            <div className="track" aria-hidden="true">
+              <i
+                className={`bar ${state.toLowerCase()}`}
+                style={{...left(Date.parse(start)), width: share(Date.parse(finish) - Date.parse(start))}}
+              />
+              <i className="latest" style={left(Date.parse(latestFinish))} />
+              <i className="due" style={left(due)} />
+              {now > from && now < to && <i className="now" style={left(now)} />}
+            </div>
+          </li>
+        ))}
+      </ol>
+      <p className="quiet">{t('timelineHint')}</p>
+    </div>
+  )
+}

@@ -1,0 +1,92 @@
+// Why a node is late or wrong.
+import {useState} from 'react'
+import {useApi} from '../api/client'
+import {HealthDocument, RootCauseDocument, type RootCauseQuery, type Symptom} from '../api/generated'
+import {t, term} from '../messages'
+import {missingFrom} from '../missing'
+import {Loading, Notes} from '../state'
+import {show, showLineage, useView} from '../view'
+import {refresh, sentenceOf, timeOf} from './problems'
+
+type Suspect = RootCauseQuery['rootCause']['suspects'][number]
+
+/** Shows the problems of a node. It looks for their cause at once; for a node without any, when asked to. */
+export function Why({id}: {id: string}) {
+  const at = timeOf(useView())
+  const health = useApi(HealthDocument, {of: [id], at}, {refresh})
+  const problems = health.data?.health.unhealthy[0]?.problems ?? []
+  const [symptom, setSymptom] = useState<Symptom | null>(null)
+  const asked = symptom !== null || problems.length > 0
+  const result = useApi(RootCauseDocument, {of: {id}, symptom, at}, {enabled: asked})
+  const answer = asked ? result.data?.rootCause : undefined
+  // A suspect that is the node's own problem has been shown already.
+  const isShown = (s: Suspect) => problems.some(p => sentenceOf(p) === sentenceOf(s.cause))
+  const suspects = answer?.suspects ?? []
+  return (
+    <section className="why" aria-label={t('causes')}>
+      {problems.map(p => (
+        <p key={sentenceOf(p)} className="problem" role="note">
+          <b>{term(p.kind)}</b> {p.node.id === id ? p.evidence : sentenceOf(p)}
+        </p>
+      ))}
+      <div className="links">
+        {(['LATE', 'WRONG'] as const).map(s => (
+          <button key={s} className="link" aria-pressed={symptom === s} onClick={() => setSymptom(s)}>
+            {t(s === 'LATE' ? 'whyLate' : 'whyWrong')}
+          </button>
+        ))}
+      </div>
+      <Notes notes={missingFrom(health, ...(asked ? [result] : []))} />
+      {asked && !answer && !result.error && <Loading />}
+      {answer && suspects.length === 0 && <p className="quiet">{t('noSuspect', answer.examined)}</p>}
+      {answer && suspects.length > 0 && (
+        <>
+          <h2>
+            {t('suspects')} <small>{t('examined', answer.examined)}</small>
+          </h2>
+          <ol>
+            {suspects.map(s => (
+              <SuspectItem key={sentenceOf(s.cause)} suspect={s} brief={isShown(s)} />
+            ))}
+          </ol>
+          {answer.suspectCount > suspects.length && (
+            <p className="quiet">{t('moreProblems', answer.suspectCount - suspects.length)}</p>
+          )}
+        </>
+      )}
+    </section>
+  )
+}
+
+/** Shows the way from a suspect to the node in the picture, and the suspect beside it. */
+function showSuspect({cause, path}: Suspect) {
+  const stores = path.filter(n => n.__typename === 'DataStore').map(n => n.id)
+  const first = stores[0]
+  const last = stores.at(-1)
+  if (!first || !last) return showLineage(cause.node.id)
+  const process = cause.node.__typename === 'Process' ? cause.node.id : ''
+  show({of: last, path: first === last ? '' : first, selected: first, process, grown: [], table: ''})
+}
+
+function SuspectItem({suspect, brief}: {suspect: Suspect; brief: boolean}) {
+  const {cause, hops, why, consequences, consequenceCount} = suspect
+  return (
+    <li>
+      <button className="link" onClick={() => showSuspect(suspect)}>
+        {cause.node.name}
+      </button>
+      <p>{brief ? term(cause.kind) : cause.evidence}</p>
+      <p className="quiet">{[...(hops > 0 ? [t('hopsUp', hops)] : []), ...cause.node.owners, ...why].join(' · ')}</p>
+      {consequenceCount > 0 && (
+        <details>
+          <summary>{t('consequences', consequenceCount)}</summary>
+          <ul>
+            {consequences.map(c => (
+              <li key={sentenceOf(c)}>{sentenceOf(c)}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </li>
+  )
+}
