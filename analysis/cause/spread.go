@@ -32,7 +32,9 @@ func (e *explainer) end(f *Finding) time.Time { return cmp.Or(f.Until, e.at) }
 // A span is a span of time. It has no end if until is zero.
 type span struct{ from, until time.Time }
 
-func (s span) has(t time.Time) bool { return !t.Before(s.from) && (s.until.IsZero() || t.Before(s.until)) }
+func (s span) has(t time.Time) bool {
+	return !t.Before(s.from) && (s.until.IsZero() || t.Before(s.until))
+}
 
 // firstRun returns the first completed run of a process that started within a span, or nil. known is false if it reports no runs,
 // or streams, or the node is a data store.

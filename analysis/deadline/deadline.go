@@ -310,7 +310,7 @@ func (p *Prediction) judge(last []*Task, now time.Time) {
 	p.Reason += ", because " + p.Blame.Node.Name.Name + hops(p.Hops) + " " + p.Delay
 }
 
-func (p *Prediction) clock(t time.Time) string { return t.In(p.Zone).Format("15:04 MST") }
+func (p *Prediction) clock(t time.Time) string { return health.TimeOfDay(t, p.Zone) }
 
 // distance returns over how few tasks one is reached from some.
 func distance(from []*Task, to *Task) (hops int) {

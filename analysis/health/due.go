@@ -222,4 +222,11 @@ func Duration(d time.Duration) string {
 }
 
 // Clock formats a time for people.
-func Clock(t time.Time, zone *time.Location) string { return t.In(zone).Format("Jan 2 15:04 MST") }
+func Clock(t time.Time, zone *time.Location) string {
+	return t.In(zone).Format("Jan 2 ") + TimeOfDay(t, zone)
+}
+
+// TimeOfDay formats a time without its day. Many zones have no abbreviation but their offset.
+func TimeOfDay(t time.Time, zone *time.Location) string {
+	return strings.NewReplacer(" +", " UTC+", " -", " UTC-").Replace(t.In(zone).Format("15:04 MST"))
+}

@@ -227,6 +227,7 @@ func TestPrioritiesAndSignatures(t *testing.T) {
 			t.Errorf("%s: has %q: want %v in\n%s", args, part, want, out)
 		}
 	}
+	has("affected --json hive://m c.t0", `"priority": "P1"`, true)
 	has("deadlines", "has a priority, but no deadline", true)
 	has("deadlines --through hive://m c.t3", "half", false)
 	has("deadlines --through hive://m c.t1", "half", true)

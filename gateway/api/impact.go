@@ -160,11 +160,11 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 		m.Excluded = append(m.Excluded, &excludedFlow{others.typed(x.From), others.typed(x.To), x.Reason})
 	}
 	if each.has("priority") {
-		core, gaps, err := corePriorities(ctx, v, m.result)
+		priorities, gaps, err := s.corePriorities(ctx, v, m.result)
 		if err != nil {
 			return nil, err
 		}
-		m.result.Prioritize(core)
+		m.result.Prioritize(priorities)
 		l.gaps = append(l.gaps, gaps...)
 	}
 	if each.has("usage") && s.options.Usage != nil {

@@ -21,17 +21,24 @@ import (
 // DefaultPriority is that of a core without one.
 const DefaultPriority = 2
 
-// ParsePriority parses P0 to P9, or the words that schedulers use.
+// ParsePriority parses P0 to P9. Plain numbers do not count: schedulers disagree on which way they go.
 func ParsePriority(text string) (int, bool) {
-	text = strings.ToUpper(strings.TrimSpace(text))
-	if i := slices.Index([]string{"HIGHEST", "HIGH", "MEDIUM", "LOW", "LOWEST"}, text); i >= 0 {
-		return i, true
-	}
-	n, err := strconv.Atoi(strings.TrimPrefix(text, "P"))
-	if err != nil || n < 0 || n > catalog.LowestPriority {
+	digit, ok := strings.CutPrefix(strings.ToUpper(text), "P")
+	n, err := strconv.Atoi(digit)
+	if !ok || err != nil || n < 0 || n > catalog.LowestPriority {
 		return DefaultPriority, false
 	}
 	return n, true
+}
+
+// TaskPriority returns the priority of a task, and whether it is core: by a deadline, or by a priority from P0 to P9 or the two
+// highest of DolphinScheduler.
+func TaskPriority(p runs.Plan) (int, bool) {
+	if i := slices.Index([]string{"HIGHEST", "HIGH"}, strings.ToUpper(p.Priority)); i >= 0 {
+		return i, true
+	}
+	priority, ok := ParsePriority(p.Priority)
+	return priority, ok || p.Deadline != ""
 }
 
 // FormatPriority returns a priority as people write it.
@@ -91,7 +98,7 @@ func All(ctx context.Context, v view.View, state *catalog.State, source health.S
 	slices.SortFunc(a.Tasks, func(x, y runs.Task) int { return cmp.Or(cmp.Compare(x.Name.Name, y.Name.Name), x.Name.Compare(y.Name)) })
 	for _, t := range a.Tasks {
 		c := deadline.Core{Name: t.Name.Name, Node: t.Name.ID(), At: t.Plan.Deadline, TimeZone: t.Plan.TimeZone}
-		c.Priority, _ = ParsePriority(t.Plan.Priority)
+		c.Priority, _ = TaskPriority(t.Plan)
 		if _, outranked := declared[c.Node]; outranked {
 			continue
 		}

@@ -218,6 +218,8 @@ const messages = {
   markCore: ['Mark as core', '重要に設定', '标记为核心'],
   timeZone: ['Time zone', 'タイムゾーン', '时区'],
   criticalPath: ['Critical path', 'クリティカルパス', '关键路径'],
+  timeSpan: ['{0}–{1}', '{0}〜{1}', '{0}–{1}'],
+  runAgain: ['again {0}–{1}', '再実行 {0}〜{1}', '重跑 {0}–{1}'],
   latestBy: ['needed by {0}', '{0} までに必要', '最晚 {0}'],
   timelineHint: ['The critical path. Dashed bars are predicted, a diamond is the latest finish, the red line the deadline, the dotted one now.', 'クリティカルパス。破線のバーは予測、ひし形は最遅完了時刻、赤線は期限、点線は現在です。', '关键路径。虚线条为预测，菱形为最晚完成时间，红线为截止时间，点线为当前时间。'],
   silentTasks: ['{0} {task reports|tasks report} no runs, such as {1}. No time is counted for that.', '{1} など{0}件のタスクは実行を報告しないため、所要時間は0とみなします。', '{1} 等 {0} 个任务未上报运行，按不耗时计算。'],

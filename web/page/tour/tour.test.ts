@@ -72,6 +72,26 @@ test('the platform opens, and its groups', async () => {
   await card('daily_revenue').waitFor()
 }, patience)
 
+test('the night that went wrong leads from the deadline to its cause', async () => {
+  await page.goto(url)
+  await page.getByRole('button', {name: /cash_position will miss 06:00.*dwd_settlements, 3 hops up, failed/}).click()
+  await page.locator('.timeline .bar.failed').waitFor()
+  await page.getByRole('button', {name: 'Sign for team:finance'}).click()
+  await page.getByText('Signed by').waitFor()
+  await checkAccessibility('deadlines')
+  await page.getByRole('button', {name: 'Lineage of this'}).click()
+  await page.getByRole('button', {name: 'Why is it late?'}).click()
+  await page.getByRole('button', {name: 'finance_nightly.dwd_settlements'}).click()
+  await card('settlements').getByRole('img', {name: /NumberFormatException/}).waitFor()
+  await page.locator('.pane .problem', {hasText: 'NumberFormatException'}).waitFor()
+  await page.locator('summary', {hasText: 'Watch'}).click()
+  await page.getByText('names no receivers').waitFor()
+  await page.locator('summary', {hasText: 'Deadlines'}).click()
+  await page.getByRole('button', {name: 'Mark as core'}).click()
+  await page.getByRole('button', {name: /^finance_nightly.dwd_settlements-.*P2/}).waitFor()
+  await checkAccessibility('cause')
+}, patience)
+
 test('a column is found, and its path is lit', async () => {
   await page.goto(url)
   await search('net revenue', 'Net revenue')

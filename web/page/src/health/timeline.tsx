@@ -11,6 +11,8 @@ interface Props {
   clock: (time: number | string) => string
 }
 
+const spanOf = (state: string) => (state === 'FAILED' || state === 'STALE' ? 'runAgain' : 'timeSpan')
+
 export function Timeline({tasks, due, now, clock}: Props) {
   const times = [due, ...tasks.flatMap(task => [task.start, task.finish, task.latestFinish].map(Date.parse))]
   const margin = Math.max((Math.max(...times) - Math.min(...times)) / 40, 1000)
@@ -33,7 +35,7 @@ export function Timeline({tasks, due, now, clock}: Props) {
             <div>
               <button onClick={() => showLineage(process.id)}>{process.name}</button>
               <small className={state === 'FAILED' || state === 'STALE' ? 'bad' : ''} title={error ?? ''}>
-                {`${term(state)} · ${clock(start)}–${clock(finish)} · ${t('latestBy', clock(latestFinish))}`}
+                {`${term(state)} · ${t(spanOf(state), clock(start), clock(finish))} · ${t('latestBy', clock(latestFinish))}`}
               </small>
             </div>
             <div className="track" aria-hidden="true">

@@ -1,0 +1,47 @@
+package api
+
+import (
+	"strings"
+	"testing"
+)
+
+// everyRunField selects all fields about runs, causes and deadlines.
+const everyRunField = `
+query runs($of: NodeRef!, $id: ID!) {
+  runs(of: $of) {
+    node { name ... on DataStore { partitions { nodes { writtenAt writtenBy runId expectedBasis } } } }
+    due { time basis why } next complete gaps { region }
+    runs { runId state startedAt endedAt nominalTime error rows cost tests { name } }
+    writes { time process { name } runId partitions rows }
+    tests { name column passed warning time }
+    problems { node { name } kind since until evidence runId }
+  }
+  health(of: [$id]) { unhealthy { id problems { kind } } complete gaps { region } }
+  rootCause(of: $of) {
+    root { name } suspectCount examined complete truncated { reason } gaps { region }
+    suspects { cause { kind } score why path { name } hops consequences { kind } consequenceCount }
+  }
+  deadlines {
+    totalCount complete truncated { reason } gaps { region }
+    deadlines {
+      name node { name } at timeZone priority why declared state reason due finish done blame { state } silent { name } failedTests { kind }
+      tasks { process { name } state runId error after usualSeconds start finish latestFinish priority } criticalPath { state }
+      owners { name tasks { state } signed signedBy signedAt }
+    }
+  }
+}
+mutation deadlines {
+  setDeadline(name: "a", of: {id: "x"}) { version } removeDeadline(name: "a") { version } signDeadline(name: "a", owner: "b") { version }
+}`
+
+func TestRunsWithoutASource(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	query, _, _ := strings.Cut(everyRunField, "mutation")
+	r := s.ask(query, "of", ref(sales), "id", sales.ID().String())
+	r.want(`null`, "runs", "due")
+	r.want(`[]`, "health", "unhealthy")
+	r.want(`[]`, "rootCause", "suspects")
+	r.want(`0`, "deadlines", "totalCount")
+	wantText(t, s.wantError("BAD_INPUT", `{ health(of: ["x"]) { complete } }`), "of")
+	wantText(t, s.wantError("NOT_FOUND", `{ deadlines(name: "x") { complete } }`), `there is no deadline "x"`)
+}
