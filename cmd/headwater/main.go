@@ -41,6 +41,8 @@ func commands(out, log io.Writer) []command {
 		{"deadlines", "[NAME] | set NAME NAMESPACE NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
 		{"affected", "NAMESPACE NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
 		{"backfill", "NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
+		{"shadow", "NAMESPACE TASK", "write the SQL of a task and all downstream of it with their outputs renamed, to try a change", shadowCommand(plain)},
+		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
@@ -72,7 +74,7 @@ func main() {
 }
 
 // run runs a command line and returns the exit code: 0 for success, 1 for failure, 2 for wrong usage, 3 if something
-// was not found, 4 if there are changes that --fail-on names.
+// was not found, 4 if there are changes that --fail-on names, 5 if shadow or switch left something out.
 func run(ctx context.Context, args []string, out, log io.Writer) int {
 	list := commands(out, log)
 	if len(args) == 0 || args[0] == "-h" || args[0] == "--help" || args[0] == "-help" || args[0] == "help" {
@@ -118,6 +120,9 @@ func run(ctx context.Context, args []string, out, log io.Writer) int {
 		case errors.Is(err, errChanges):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 4
+		case errors.Is(err, errPartial):
+			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
+			return 5
 		default:
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 1
