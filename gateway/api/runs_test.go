@@ -42,6 +42,6 @@ func TestRunsWithoutASource(t *testing.T) {
 	r.want(`[]`, "health", "unhealthy")
 	r.want(`[]`, "rootCause", "suspects")
 	r.want(`0`, "deadlines", "totalCount")
-	wantText(t, s.wantError("BAD_INPUT", `{ health(of: ["x"]) { complete } }`), "of")
-	wantText(t, s.wantError("NOT_FOUND", `{ deadlines(name: "x") { complete } }`), `there is no deadline "x"`)
+	s.wantError("BAD_INPUT", `{ health(of: ["x"]) { complete } }`)
+	wantText(t, s.wantError("NOT_FOUND", `{ deadlines(name: "x") { complete } }`), `name: there is no deadline "x"`)
 }

@@ -125,6 +125,8 @@ func link(cause Fact, reached graph.Name, hops int) string {
 		v.Set("compare", "true")
 	case hops > 0 && id.Kind() == graph.DataStoreKind && reached.Kind == graph.DataStoreKind:
 		v.Set("path", reached.ID().String()) // the page has paths only between data stores
+	case hops > 0 && id.Kind() == graph.ProcessKind: // it may write nothing, and then has no picture of its own
+		v = url.Values{"of": {reached.ID().String()}, "process": {id.String()}, "up": {fmt.Sprint(min(hops, maxShownHops))}}
 	case hops > 1:
 		v.Set("down", fmt.Sprint(min(hops, maxShownHops)))
 	}

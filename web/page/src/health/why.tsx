@@ -39,7 +39,7 @@ export function Why({id}: {id: string}) {
       <Notes notes={missingFrom(health, ...(asked ? [result] : []))} />
       {asked && !answer && !result.error && <Loading />}
       {answer && suspects.length === 0 && <p className="quiet">{t('noSuspect', answer.examined)}</p>}
-      {answer && suspects.length > 0 && (
+      {answer && suspects.some(s => !isShown(s) || s.consequenceCount > 0) && (
         <>
           <h2>
             {t('suspects')} <small>{t('examined', answer.examined)}</small>

@@ -1,0 +1,23 @@
+package api
+
+import "testing"
+
+// everyImpactField selects all fields of impact and backfill.
+const everyImpactField = `
+query impact($of: NodeRef!) {
+  impact(of: $of) {
+    root { name } complete truncated { reason } gaps { region } excluded { from { name } to { name } reason }
+    owners { owner breaks changes nodes }
+    affected { node { name } effect cause reason doubt process { name } columns { path } path distance inputs owners priority usage { reads users } }
+  }
+  backfill(of: [$of]) {
+    complete truncated { reason } gaps { region } skipped { wave }
+    steps { task { name } wave runs { from to } sequential outputs { name } partitions { from } path reason unknownWindow doubt }
+  }
+}`
+
+func TestEveryFieldOfImpact(t *testing.T) {
+	r := serve(t, Options{}, samplePlatform()...).ask(everyImpactField, "of", ref(orders))
+	r.want(`true`, "impact", "complete")
+	r.want(`true`, "backfill", "complete")
+}
