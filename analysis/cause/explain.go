@@ -53,6 +53,8 @@ type group struct {
 	consequences []*Finding
 	// previous has the node before each that is downstream of the cause, on a shortest path. The cause's own is -1.
 	previous map[int]int
+	// merged are the groups that have become a part of it.
+	merged []*group
 }
 
 // An explainer groups the findings of a graph.
@@ -97,6 +99,9 @@ func (e *explainer) load(ctx context.Context, s Sources) (err error) {
 	from := e.at
 	for node, findings := range e.findings {
 		frontier = append(frontier, node)
+		if e.IDs[node].Kind() == graph.DataStoreKind {
+			frontier = append(frontier, e.Inputs[node]...) // its writers
+		}
 		for _, f := range findings {
 			if f.Expected.Before(from) {
 				from = f.Expected
@@ -168,7 +173,7 @@ func (e *explainer) explains(cause, f *Finding, blocked func() map[int]int, reac
 		return follows && cause.Kind == health.Kind(change.SQL) && f.change.Kind == change.Schema && e.isOwn(cause, f.node)
 	case f.Kind.IsLate() && cause.withholds(): // what is downstream may well be due earlier than its cause
 		return f.During(cause.Since, e.end(cause)) && has(blocked(), f.node)
-	case cause.Warning:
+	case cause.Warning, !f.Until.IsZero() && f.Until.Before(cause.Since):
 		return false
 	case f.Kind.IsLate():
 		return cause.Kind == health.FailedTest && follows && e.stopsAt(cause, f)
@@ -198,6 +203,9 @@ func (e *explainer) stopsAt(test, f *Finding) bool {
 func (e *explainer) explainsFailure(cause, f *Finding) bool {
 	if f.node == cause.node {
 		return cause.change != nil && f.Since.After(cause.Since) && f.Since.Sub(cause.Since) < patience
+	}
+	if cause.Kind == health.FailedTest && cause.Run == f.Run {
+		return true // the run of the tests themselves
 	}
 	named := func(column string) bool {
 		return slices.ContainsFunc(strings.FieldsFunc(f.Evidence, isNotInName), func(word string) bool { return strings.EqualFold(word, column) })

@@ -126,6 +126,11 @@ func (r *ranker) addChanges(ctx context.Context, s Sources, nodes []*view.Node) 
 		}
 	}
 	changes, more, err := change.Find(ctx, s.Reader, now, nodes, r.Since)
+	if err != nil {
+		return nil, err
+	}
+	ofNew, most, err := change.FindInNew(ctx, s.Reader, now, nodes, r.Since)
+	changes = append(changes, ofNew...)
 	for i := range changes {
 		c := &changes[i]
 		evidence := c.Evidence + ", since " + health.Clock(c.Time, time.UTC)
@@ -134,7 +139,7 @@ func (r *ranker) addChanges(ctx context.Context, s Sources, nodes []*view.Node) 
 			r.add(f)
 		}
 	}
-	return append(gaps, more...), err
+	return slices.Concat(gaps, more, most), err
 }
 
 // weights are the scores of the kinds before anything else is known. Failures are certain faults, and changes are mostly intended.

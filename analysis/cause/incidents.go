@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"headwater/analysis/health"
 	"headwater/analysis/upstream"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -38,7 +39,7 @@ type Report struct {
 	Gaps []view.Gap
 }
 
-// Incidents returns the incidents that concern some nodes. It reads no changes.
+// Incidents returns the incidents that concern some nodes. It reads no changes, and a test that only warns is none.
 func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 	if !w.Upstream {
 		if w.Roots, r.Gaps, err = troubled(ctx, s, w); err != nil {
@@ -53,7 +54,7 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 	if err != nil {
 		return r, err
 	}
-	e := newExplainer(g, problems, w.Through)
+	e := newExplainer(g, slices.DeleteFunc(problems, func(p health.Problem) bool { return p.Warning }), w.Through)
 	if err := e.load(ctx, s); err != nil {
 		return r, err
 	}
@@ -64,11 +65,17 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 		roots, isRoot[i] = append(roots, i), true
 	}
 	groups, err := e.groups(ctx, roots)
-	for _, group := range groups {
+	for _, group := range mergeByRun(groups) {
 		incident := Incident{Cause: group.cause, Consequences: group.consequences}
 		for node := range group.previous {
 			if isRoot[node] && (w.Upstream || e.shows(group, node)) {
 				incident.Paths = append(incident.Paths, e.path(group, node))
+			}
+		}
+		// A run that has failed for its part is not downstream of that.
+		for _, other := range group.merged {
+			if node := other.cause.node; isRoot[node] && !has(group.previous, node) {
+				incident.Paths = append(incident.Paths, []graph.ID{group.cause.Node, other.cause.Node})
 			}
 		}
 		slices.SortFunc(incident.Paths, comparePaths)
@@ -79,6 +86,42 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 	slices.SortFunc(r.Incidents, func(a, b Incident) int { return compareFindings(a.Cause, b.Cause) })
 	r.Cut, r.Gaps = g.Cut, slices.Concat(r.Gaps, g.Gaps, gaps, e.gaps)
 	return r, err
+}
+
+// mergeByRun joins what one run reports: the tests of a node that fail together, and the failure of a run with that of its part.
+func mergeByRun(groups []*group) []*group {
+	type tests struct {
+		node int
+		at   int64
+	}
+	byParent, byTests := map[string]*group{}, map[tests]*group{}
+	for _, g := range groups {
+		for _, f := range append([]*Finding{g.cause}, g.consequences...) {
+			if have := byParent[f.ParentRun]; f.ParentRun != "" && (have == nil || compareFindings(g.cause, have.cause) < 0) {
+				byParent[f.ParentRun] = g
+			}
+		}
+	}
+	into := map[*group]*group{}
+	for _, g := range groups {
+		var target *group
+		switch key := (tests{g.cause.node, g.cause.Since.UnixNano()}); g.cause.Kind {
+		case health.FailedRun:
+			target = byParent[g.cause.Run]
+		case health.FailedTest:
+			if target = byTests[key]; target == nil {
+				byTests[key] = g
+			}
+		}
+		for into[target] != nil {
+			target = into[target]
+		}
+		if target != nil && target != g {
+			into[g], target.merged = target, append(append(target.merged, g), g.merged...)
+			target.consequences = slices.Concat(target.consequences, []*Finding{g.cause}, g.consequences)
+		}
+	}
+	return slices.DeleteFunc(groups, func(g *group) bool { return into[g] != nil })
 }
 
 func comparePaths(a, b []graph.ID) int {

@@ -62,7 +62,7 @@ func (e *explainer) blocked(f *Finding) map[int]int {
 func (e *explainer) reached(f *Finding) map[int]span {
 	affected := map[int]span{f.node: {f.Expected, f.Until}}
 	if f.Kind == health.FailedTest || f.Kind == health.RowDrop {
-		affected[f.node] = span{f.Since.Add(-slack), f.Until} // the data was there a moment before it was reported
+		affected[f.node] = span{e.writtenBy(f.node, f.Since), e.writtenBy(f.node, f.Until)}
 	}
 	for queue := []int{f.node}; len(queue) > 0; queue = queue[1:] {
 		for _, next := range e.Outputs[queue[0]] {
@@ -100,4 +100,22 @@ func (s span) union(o span) span {
 		s.until = o.until
 	}
 	return s
+}
+
+// writtenBy returns when the data that a test has seen at a time was written, or that time if no run of the last day tells. Tests
+// often run long after it, and after its readers.
+func (e *explainer) writtenBy(node int, seen time.Time) time.Time {
+	var last int64
+	for _, writer := range e.Inputs[node] {
+		h := e.histories[e.IDs[writer]]
+		for i := 0; h != nil && !seen.IsZero() && i < len(h.Runs); i++ {
+			if r := &h.Runs[i]; r.State == graph.Completed && r.End <= seen.UnixNano() {
+				last = max(last, r.End)
+			}
+		}
+	}
+	if written := time.Unix(0, last); last != 0 && seen.Sub(written) < 24*time.Hour {
+		return written
+	}
+	return seen
 }

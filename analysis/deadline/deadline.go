@@ -5,7 +5,6 @@ package deadline
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -88,8 +87,11 @@ type Answer struct {
 // While a region is a gap, a core that is not known to be ready has the state Unknown if its chain lacks anything.
 func Predict(ctx context.Context, v view.View, source health.Source, cores []Core, now time.Time, limit int) (a Answer, err error) {
 	roots := make([]graph.ID, len(cores))
-	for i, c := range cores {
-		roots[i] = c.Node
+	declared := health.Declarations{}
+	for i, c := range slices.Backward(cores) {
+		if roots[i] = c.Node; c.At != "" && c.Node.Kind() == graph.DataStoreKind {
+			declared[c.Node] = runs.Plan{Deadline: c.At, TimeZone: c.TimeZone}
+		}
 	}
 	g, err := upstream.Load(ctx, v, roots, upstream.Options{Limit: limit})
 	if err != nil {
@@ -101,15 +103,18 @@ func Predict(ctx context.Context, v view.View, source health.Source, cores []Cor
 	if err != nil {
 		return a, err
 	}
-	problems, more, err := source.Problems(ctx, nodes, nil, now, now)
+	problems, more, err := source.Problems(ctx, nodes, declared, now, now)
 	if err != nil {
 		return a, err
 	}
 	a.Cut, a.Gaps = g.Cut, slices.Concat(g.Gaps, gaps, more)
-	c := chains{Graph: g, histories: histories, now: now, gaps: a.Gaps, failedTests: map[graph.ID][]health.Problem{}}
+	c := chains{Graph: g, histories: histories, now: now, gaps: a.Gaps, failedTests: map[graph.ID][]health.Problem{}, late: map[graph.ID]health.Problem{}}
 	for _, p := range problems {
-		if p.Kind == health.FailedTest {
+		switch p.Kind {
+		case health.FailedTest:
 			c.failedTests[p.Node] = append(c.failedTests[p.Node], p)
+		case health.LatePartition:
+			c.late[p.Node] = p
 		}
 	}
 	priorities := map[graph.ID]int{}
@@ -141,6 +146,7 @@ type chains struct {
 	*upstream.Graph
 	histories   map[graph.ID]*runs.History
 	failedTests map[graph.ID][]health.Problem
+	late        map[graph.ID]health.Problem
 	now         time.Time
 	gaps        []view.Gap
 }
@@ -159,7 +165,7 @@ func (c *chains) predict(core Core) *Prediction {
 		p.Chain, p.FailedTests = append(p.Chain, n.ID), append(p.FailedTests, c.failedTests[n.ID]...)
 		switch h := c.histories[n.ID]; {
 		case h != nil && len(h.Runs) > 0:
-			reported[node] = slices.DeleteFunc(slices.Clone(h.Runs), func(r runs.Run) bool { return r.Streaming })
+			reported[node] = slices.DeleteFunc(slices.Clone(h.Runs), func(r runs.Run) bool { return r.Streaming || r.Backfill })
 		case n.ID.Kind() == graph.ProcessKind:
 			p.Silent = append(p.Silent, n)
 		}
@@ -176,6 +182,13 @@ func (c *chains) predict(core Core) *Prediction {
 		p.Reason = "has a deadline that is not understood: " + err.Error()
 		return p
 	}
+	for _, node := range append([]int{root}, c.Inputs[root]...) {
+		if h := c.histories[c.IDs[node]]; h != nil && c.isOnlyWriter(node, root, reported) {
+			if starts, err := health.ParseSchedule(h.Plan.Schedule, h.Plan.TimeZone); err == nil && len(reported[node]) > 0 {
+				schedule = schedule.OnlyAfter(starts)
+			}
+		}
+	}
 	periods := c.periods(schedule, reported)
 	p.Due, p.Zone = periods[0].due, schedule.Zone()
 	last := c.addTasks(p, order, reported, periods)
@@ -183,6 +196,10 @@ func (c *chains) predict(core Core) *Prediction {
 	backward(p.Tasks, p.Due)
 	p.CriticalPath, p.Owners = criticalPath(last), owners(p)
 	p.judge(last, c.now)
+	if late, ok := c.late[core.Node]; ok && p.Done && !late.Since.After(p.Due) && !c.now.Before(p.Due) {
+		p.State, p.Done, p.Finish, p.Outlook = Missed, false, time.Time{}, "has missed "+p.clock(p.Due)
+		p.Reason = p.Outlook + ": its tasks have run, but have not written what was due"
+	}
 	if !p.Done && (lacking || len(c.gaps) > 0 && len(last) == 0) {
 		p.State, p.Blame, p.Reason = Unknown, nil, "cannot be predicted while the region "+c.gaps[0].Region+" does not respond"
 	}
@@ -245,21 +262,26 @@ func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Ru
 			continue
 		}
 		t.After = slices.DeleteFunc(before, func(b *Task) bool { return !t.waitsFor(b) })
-		t.learnStart(periods)
-		t.setState()
 		nearest[node], p.Tasks = []*Task{t}, append(p.Tasks, t)
 	}
-	// Only what the core waits for, at any distance, is a part of its chain.
-	last, needed := nearest[order[len(order)-1]], map[*Task]bool{}
+	// Only what the core waits for, at any distance, is a part of its chain. needed says how long before the deadline that is.
+	last, needed := nearest[order[len(order)-1]], map[*Task]time.Duration{}
 	for _, t := range last {
-		needed[t] = true
+		needed[t] = 0
 	}
 	for _, t := range slices.Backward(p.Tasks) {
-		for _, before := range t.After {
-			needed[before] = needed[before] || needed[t]
+		if lead, ok := needed[t]; ok {
+			lead = t.narrow(periods, lead)
+			for _, before := range t.After {
+				needed[before] = max(needed[before], lead)
+			}
 		}
 	}
-	p.Tasks = slices.DeleteFunc(p.Tasks, func(t *Task) bool { return !needed[t] })
+	p.Tasks = slices.DeleteFunc(p.Tasks, func(t *Task) bool { _, ok := needed[t]; return !ok })
+	for _, t := range p.Tasks {
+		t.learnStart(periods)
+		t.setState()
+	}
 	return last
 }
 
@@ -268,87 +290,4 @@ func (c *chains) isOnlyWriter(node, root int, reported map[int][]runs.Run) bool 
 	writers := c.Inputs[root]
 	return node == root || c.IDs[root].Kind() == graph.DataStoreKind && slices.Contains(writers, node) &&
 		!slices.ContainsFunc(writers, func(w int) bool { return w != node && len(reported[w]) > 0 })
-}
-
-// judge sets the state and its reason. last are the tasks that the core itself waits for.
-func (p *Prediction) judge(last []*Task, now time.Time) {
-	if len(last) == 0 {
-		p.Reason = "cannot be predicted: nothing that it waits for reports runs"
-		return
-	}
-	p.Finish = p.CriticalPath[len(p.CriticalPath)-1].Finish
-	p.Done = !slices.ContainsFunc(last, func(t *Task) bool { return t.State != Done })
-	due, margin := p.clock(p.Due), health.Duration(p.Due.Sub(p.Finish).Abs())
-	failed := slices.IndexFunc(p.Tasks, func(t *Task) bool { return t.State == Failed })
-	stale := slices.IndexFunc(p.Tasks, func(t *Task) bool { return t.State == Stale })
-	switch late := p.Finish.After(p.Due); {
-	case p.Done && late:
-		p.State, p.Reason = Missed, fmt.Sprintf("missed %s by %s", due, margin)
-		p.Outlook = p.Reason
-		return
-	case p.Done:
-		p.State, p.Reason = Safe, fmt.Sprintf("was ready %s before %s", margin, due)
-		return
-	case now.After(p.Due):
-		p.State, p.Reason = Missed, "has missed "+due
-	case late:
-		p.State, p.Reason = AtRisk, fmt.Sprintf("will miss %s by %s", due, margin)
-	case max(failed, stale) >= 0:
-		t := p.Tasks[cmp.Or(failed+1, stale+1)-1]
-		p.State, p.Reason = AtRisk, fmt.Sprintf("will miss %s without another run by %s", due, p.clock(t.LatestFinish.Add(-t.Usual)))
-	default:
-		p.State, p.Reason = Safe, fmt.Sprintf("is expected %s before %s", margin, due)
-		return
-	}
-	if p.Blame = p.CriticalPath[slices.IndexFunc(p.CriticalPath, func(t *Task) bool { return t.State != Done })]; failed >= 0 {
-		p.Blame = p.Tasks[failed]
-	} else if stale >= 0 && !p.Finish.After(p.Due) {
-		p.Blame = p.Tasks[stale]
-	}
-	p.Hops = distance(last, p.Blame)
-	p.Outlook, p.Delay = p.Reason, p.delay(p.Blame, now)
-	p.Reason += ", because " + p.Blame.Node.Name.Name + hops(p.Hops) + " " + p.Delay
-}
-
-func (p *Prediction) clock(t time.Time) string { return health.TimeOfDay(t, p.Zone) }
-
-// distance returns over how few tasks one is reached from some.
-func distance(from []*Task, to *Task) (hops int) {
-	for seen := map[*Task]bool{}; len(from) > 0 && !slices.Contains(from, to); hops++ {
-		var next []*Task
-		for _, t := range from {
-			if !seen[t] {
-				seen[t], next = true, append(next, t.After...)
-			}
-		}
-		from = next
-	}
-	return hops
-}
-
-func hops(n int) string {
-	switch n {
-	case 0:
-		return ""
-	case 1:
-		return ", 1 hop up,"
-	}
-	return fmt.Sprintf(", %d hops up,", n)
-}
-
-// delay says what keeps a task that is not done.
-func (p *Prediction) delay(t *Task, now time.Time) string {
-	switch {
-	case t.State == Failed:
-		return "failed at " + p.clock(timeOf(t.Run.End))
-	case t.State == Stale:
-		return "ran before its input was ready"
-	case t.State == Running && now.Sub(t.Start) > t.Usual:
-		return fmt.Sprintf("has run for %s, and usually takes %s", health.Duration(now.Sub(t.Start)), health.Duration(t.Usual))
-	case t.State == Running:
-		return "started only at " + p.clock(t.Start)
-	case t.notBefore.After(now):
-		return "does not start before " + p.clock(t.notBefore)
-	}
-	return "has not started"
 }

@@ -45,8 +45,8 @@ type Task struct {
 	current []runs.Run
 	// notBefore is the earliest time at which its scheduler starts it.
 	notBefore time.Time
-	// frequent is set if it usually runs many times in a period, and blocked if something upstream has failed or still runs.
-	frequent, blocked bool
+	// frequent is set if it usually runs many times in a period.
+	frequent bool
 }
 
 // A period is the time in which runs count for one time of a deadline. It ends where the next begins.
@@ -96,6 +96,11 @@ func (t *Task) isExpected(plan runs.Plan, p period) bool {
 		}
 		return len(t.current) > 0
 	}
+	// One that has not run a week and two weeks before has this day off.
+	const week = 7
+	if len(t.current) == 0 && len(t.past) >= week && len(t.past[week-1]) == 0 && (len(t.past) < 2*week || len(t.past[2*week-1]) == 0) {
+		return false
+	}
 	ran := 0
 	for _, past := range t.past {
 		ran += min(len(past), 1)
@@ -120,6 +125,36 @@ func (t *Task) waitsFor(before *Task) bool {
 	return votes >= 0
 }
 
+// narrow leaves a frequent task the runs from the one on that is usually its last to complete some time before the deadline. It
+// returns how long before the deadline the task usually starts then.
+func (t *Task) narrow(periods []period, needed time.Duration) time.Duration {
+	var leads, intervals []time.Duration
+	for i, past := range t.past {
+		due := periods[i+1].due
+		if !t.frequent && len(past) > 0 {
+			leads = append(leads, due.Sub(timeOf(past[0].Start)))
+		}
+		for j := len(past) - 1; t.frequent && j > 0; j-- {
+			if due.Sub(timeOf(past[j].End)) >= needed {
+				leads, intervals = append(leads, due.Sub(timeOf(past[j].Start))), append(intervals, time.Duration(past[j].Start-past[j-1].Start))
+				break
+			}
+		}
+	}
+	lead := health.Median(leads)
+	if len(intervals) == 0 {
+		return max(lead, needed)
+	}
+	from := func(all []runs.Run, p period) []runs.Run {
+		return slices.DeleteFunc(all, func(r runs.Run) bool { return p.due.Sub(timeOf(r.Start)) > lead+health.Median(intervals)/2 })
+	}
+	for i := range t.past {
+		t.past[i] = from(t.past[i], periods[i+1])
+	}
+	t.current = from(t.current, periods[0])
+	return lead
+}
+
 // learnStart raises notBefore to when the task usually starts. One that waits for others may have been held up by them, so its
 // earliest start counts.
 func (t *Task) learnStart(periods []period) {
@@ -139,25 +174,17 @@ func (t *Task) learnStart(periods []period) {
 	t.notBefore = latest(t.notBefore, periods[0].due.Add(-lead))
 }
 
-// setState sets the state from the runs of the current period. The tasks that it waits for have theirs. One of these that has only
-// not reported does not make a completed run stale: its events may have been lost.
+// setState sets the state from the runs of the current period. The tasks that it waits for have theirs.
 func (t *Task) setState() {
 	var ready time.Time
-	pending := false
 	for _, before := range t.After {
-		switch {
-		case before.State == Done:
-			ready = latest(ready, before.Finish)
-		case before.State != Waiting || before.blocked:
-			t.blocked = true
-		default:
-			pending = true
-		}
+		ready = latest(ready, before.Finish)
 	}
+	blocked := slices.ContainsFunc(t.After, func(before *Task) bool { return before.State != Done })
 	i := slices.IndexFunc(t.current, func(r runs.Run) bool {
 		return r.State == graph.Completed && !timeOf(r.Start).Add(clockSlack).Before(ready)
 	})
-	if t.State = Waiting; i >= 0 && !t.blocked && !(pending && t.frequent) {
+	if t.State = Waiting; i >= 0 && !blocked {
 		t.State, t.Run = Done, &t.current[i]
 		t.Start, t.Finish = timeOf(t.Run.Start), timeOf(t.Run.End)
 		return
@@ -168,7 +195,7 @@ func (t *Task) setState() {
 	switch last := &t.current[len(t.current)-1]; {
 	case last.State == graph.Failed || last.State == graph.Aborted:
 		t.State, t.Run = Failed, last
-	case t.frequent && (pending || t.blocked || last.State == graph.Completed): // it runs again by itself
+	case t.frequent && (blocked || last.State == graph.Completed): // it runs again by itself
 	case last.State == graph.Completed:
 		t.State, t.Run = Stale, last
 	default:

@@ -3,6 +3,7 @@ package health
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -51,10 +52,7 @@ func (e *Expectation) mark(d delivery) time.Time {
 }
 
 // A delivery is a run that completed, or a write.
-type delivery struct {
-	start, end time.Time
-	run        string
-}
+type delivery struct{ start, end time.Time }
 
 func timeOf(nanos int64) time.Time {
 	if nanos == 0 {
@@ -63,33 +61,48 @@ func timeOf(nanos int64) time.Time {
 	return time.Unix(0, nanos).UTC()
 }
 
-// deliveries returns what a node has delivered, sorted by start. If nearly all writes bring a new partition, the others are
-// repairs of old ones, and do not count. Neither does a list from a catalog without a new one.
+// deliveries returns what a node has delivered, sorted by start. If nearly all writes bring a partition that sorts after all others,
+// or at least a new one, the other writes are repairs, and do not count. Neither does a list from a catalog without a new one.
 func deliveries(h *runs.History) (all []delivery) {
 	for _, r := range h.Runs {
-		if r.State == graph.Completed && !r.Streaming {
-			all = append(all, delivery{timeOf(r.Start), timeOf(r.End), r.ID})
+		if r.State == graph.Completed && !r.Streaming && !r.Backfill {
+			all = append(all, delivery{timeOf(r.Start), timeOf(r.End)})
 		}
 	}
-	var fresh []delivery
-	seen := map[string]bool{}
+	var fresh, ascending []delivery
+	seen, highest := map[string]bool{}, ""
 	for _, w := range h.Writes {
-		before := len(seen)
+		if w.Backfill {
+			continue
+		}
+		d, before := delivery{timeOf(w.Time), timeOf(w.Time)}, len(seen)
 		for _, p := range w.Partitions {
 			seen[p] = true
 		}
-		d := delivery{timeOf(w.Time), timeOf(w.Time), w.Run}
 		if len(seen) > before {
 			fresh = append(fresh, d)
 		}
 		if len(seen) > before || w.Run != "" {
 			all = append(all, d)
 		}
+		if n := len(w.Partitions); n > 0 && compareNumerically(w.Partitions[n-1], highest) > 0 {
+			ascending, highest = append(ascending, d), w.Partitions[n-1]
+		}
 	}
-	if 4*len(fresh) >= 3*len(all) {
-		return fresh
+	for _, some := range [][]delivery{ascending, fresh} {
+		if 4*len(some) >= 3*len(all) {
+			return some
+		}
 	}
 	return all
+}
+
+var number = regexp.MustCompile(`\d+`)
+
+// compareNumerically compares names in which numbers may lack leading zeros: month=9 comes before month=10.
+func compareNumerically(a, b string) int {
+	pad := func(digits string) string { return strings.Repeat("0", max(20-len(digits), 0)) + digits }
+	return cmp.Compare(number.ReplaceAllStringFunc(a, pad), number.ReplaceAllStringFunc(b, pad))
 }
 
 // Expect returns when a node is due, or nil if that is not known.
@@ -171,16 +184,20 @@ func bySchedule(s *Schedule, done []delivery) *Expectation {
 	e := &Expectation{Basis: Scheduled, Zone: s.zone}
 	usual := Median(delays)
 	allowed := usual + max(min(15*time.Minute, interval), usual/4, 4*deviation(delays)).Round(time.Minute)
-	if e.Why = "the schedule is " + s.String(); len(delays) < minDelays {
+	switch e.Why = "the schedule is " + s.String(); {
+	case len(delays) == 0:
 		e.Why += ", and a run must complete before the next is scheduled"
-	} else {
+	case len(delays) < minDelays:
+		allowed = 2*slices.Max(delays) + 2*time.Hour
+		e.Why += fmt.Sprintf(", and it has completed within %s after that so far", Duration(slices.Max(delays)))
+	default:
 		e.Why += fmt.Sprintf(", and it usually completes %s after that", Duration(usual))
 	}
 	e.next = func(t time.Time) Period {
 		k := tickAfter(t)
 		due := k.late.Add(allowed).Truncate(time.Minute)
-		if len(delays) < minDelays {
-			due = s.tickAfter(k.late).late
+		if next := s.tickAfter(k.late).late; len(delays) == 0 || len(delays) < minDelays && next.Before(due) {
+			due = next
 		}
 		if k.early.IsZero() || due.IsZero() {
 			return Period{}

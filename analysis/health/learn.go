@@ -96,16 +96,26 @@ func usualPhase(times []time.Duration, interval time.Duration) (phase, spread ti
 }
 
 // expectedSlots returns whether something is expected in an interval, by its number. It is not if the same one of the day, or of
-// the week, has always passed without: nights and weekends.
+// the week, has passed without the last two times before: nights and weekends. Days without anything say nothing about hours.
 func expectedSlots(times []time.Duration, interval time.Duration, slotOf func(time.Duration) int64) func(int64) bool {
 	first, last := slotOf(times[0]), slotOf(times[len(times)-1])
 	perDay, perWeek := max(int64(day/interval), 1), int64(7*day/interval)
-	inDay, inWeek := map[int64]bool{}, map[int64]bool{}
+	filled, activeDays := map[int64]bool{}, map[int64]bool{}
 	for _, t := range times {
-		inDay[slotOf(t)%perDay], inWeek[slotOf(t)%perWeek] = true, true
+		filled[slotOf(t)], activeDays[slotOf(t)/perDay] = true, true
 	}
-	passed := func(slot, cycle int64) bool { return first+((slot-first)%cycle+cycle)%cycle <= last }
-	return func(slot int64) bool {
-		return (inDay[slot%perDay] || !passed(slot, perDay)) && (inWeek[slot%perWeek] || !passed(slot, perWeek))
+	lately := func(slot, cycle int64) bool {
+		empty := 0
+		for s := slot - cycle*max((slot-last+cycle-1)/cycle, 1); s >= first && empty < 2; s -= cycle {
+			if filled[s] {
+				return true
+			}
+			if cycle == perWeek || activeDays[s/perDay] {
+				empty++
+			}
+		}
+		// In the first cycle of the history, the next one tells.
+		return empty == 0 && (slot > last || filled[slot] || filled[slot+cycle])
 	}
+	return func(slot int64) bool { return lately(slot, perDay) && lately(slot, perWeek) }
 }

@@ -41,8 +41,8 @@ type Problem struct {
 	Expected time.Time
 	// Evidence is a sentence for people, without the node as its subject: "failed at Mar 1 02:10 UTC: out of memory".
 	Evidence string
-	// Run is the ID of the run that shows it, if any.
-	Run string
+	// Run is the ID of the run that shows it, if any. ParentRun is that of the run which a failed one is a part of.
+	Run, ParentRun string
 	// Test and Column are set for a failed test, and Warning if that is only a warning.
 	Test, Column string
 	Warning      bool
@@ -91,14 +91,18 @@ func failedRuns(h *runs.History, zone *time.Location) (all []Problem) {
 			continue
 		}
 		if failures++; failures == 1 {
-			all, nominal = append(all, Problem{Kind: FailedRun, Since: timeOf(r.End)}), r.Nominal
+			all, nominal = append(all, Problem{Kind: FailedRun, Since: timeOf(r.End)}), 0
 		}
+		nominal = max(nominal, r.Nominal)
 		p, verb := &all[len(all)-1], "failed"
 		if r.State == graph.Aborted {
 			verb = "was aborted"
 		}
 		if p.Run, p.Evidence = r.ID, verb+" at "+Clock(timeOf(r.End), zone); failures > 1 {
 			p.Evidence = fmt.Sprintf("failed %d times, last at %s", failures, Clock(timeOf(r.End), zone))
+		}
+		if p.ParentRun = r.Parent; r.Backfill {
+			p.Evidence += ", in a run for " + Clock(timeOf(r.Nominal), zone)
 		}
 		if line, _, _ := strings.Cut(strings.TrimSpace(r.Error), "\n"); line != "" {
 			p.Evidence += ": " + line
@@ -154,12 +158,16 @@ func describeLateness(p *Problem, node graph.ID, h *runs.History, e *Expectation
 	p.Evidence += " (" + e.Why + ")"
 }
 
-// failedTests returns the spans from the failure of a test until it passes, or until its reporter no longer has it.
+// TestExpiry is how long a result counts while other tests of the node report. People often run only some tests, so one that is
+// missing may well be still there. A weekly one runs again in this time.
+const TestExpiry = 8 * day
+
+// failedTests returns the spans from the failure of a test until it passes or expires.
 func failedTests(h *runs.History, zone *time.Location) (all []Problem) {
 	type test struct{ name, column string }
 	type failure struct {
 		index int
-		by    graph.ID
+		last  time.Time
 	}
 	open := map[test]failure{}
 	for _, check := range h.Checks {
@@ -168,7 +176,11 @@ func failedTests(h *runs.History, zone *time.Location) (all []Problem) {
 			key := test{t.Name, t.Column}
 			others, repeated := passed[key] // tests without a name of their own share that of their type
 			passed[key] = t.Passed && (others || !repeated)
-			if _, known := open[key]; t.Passed || known {
+			if t.Passed {
+				continue
+			}
+			if f, known := open[key]; known {
+				open[key], all[f.index].Run = failure{f.index, at}, check.Run
 				continue
 			}
 			p := Problem{Kind: FailedTest, Since: at, Run: check.Run, Test: t.Name, Column: t.Column, Warning: t.Warning}
@@ -178,10 +190,10 @@ func failedTests(h *runs.History, zone *time.Location) (all []Problem) {
 			if p.Evidence += " failed at " + Clock(at, zone); t.Warning {
 				p.Evidence += ", as a warning"
 			}
-			open[key], all = failure{len(all), check.By}, append(all, p)
+			open[key], all = failure{len(all), at}, append(all, p)
 		}
 		for key, f := range open {
-			if ok, reported := passed[key]; ok || !reported && f.by == check.By {
+			if passed[key] || at.Sub(f.last) > TestExpiry {
 				all[f.index].Until = at
 				delete(open, key)
 			}
@@ -191,7 +203,8 @@ func failedTests(h *runs.History, zone *time.Location) (all []Problem) {
 }
 
 // A write has dropped if it has less than half of the median of the last rowSample writes of its process, and clearly less than
-// the smallest of them. After maxDrops in a row that is the new normal.
+// the smallest of them, unless it was as low a week before. After maxDrops in a row that is the new
+// normal, unless it is empty.
 const (
 	rowSample, minRowSample = 14, 3
 	minUsualRows            = 20
@@ -205,19 +218,21 @@ func rowDrops(h *runs.History, zone *time.Location) (all []Problem) {
 		problem    int
 	}
 	byProcess := map[graph.ID]series{}
-	for _, w := range h.Writes {
-		if w.Rows == runs.NoRows {
+	for i, w := range h.Writes {
+		if w.Rows == runs.NoRows || w.Backfill {
 			continue
 		}
 		s := byProcess[w.Process]
 		usual := Median(s.usual)
 		dropped := len(s.usual) >= minRowSample && usual >= minUsualRows && w.Rows < usual/2 && w.Rows < slices.Min(s.usual)/10*7
+		seasonal := dropped && wasAsLow(h.Writes[:i], w)
 		switch {
+		case seasonal && len(s.low) == 0:
 		case dropped && len(s.low) == 0:
 			s.problem, s.low = len(all), []int64{w.Rows}
 			all = append(all, Problem{Kind: RowDrop, Since: timeOf(w.Time), Run: w.Run,
 				Evidence: fmt.Sprintf("got %d rows at %s, but usually gets %d", w.Rows, Clock(timeOf(w.Time), zone), usual)})
-		case dropped && len(s.low) < maxDrops:
+		case dropped && (len(s.low) < maxDrops || w.Rows == 0):
 			s.low = append(s.low, w.Rows)
 		default:
 			if len(s.low) > 0 {
@@ -231,4 +246,26 @@ func rowDrops(h *runs.History, zone *time.Location) (all []Problem) {
 		byProcess[w.Process] = s
 	}
 	return all
+}
+
+// wasAsLow reports whether a process has written about as little at the same time of the week before, or of the day before if it
+// writes many times a day.
+func wasAsLow(earlier []runs.Write, w runs.Write) bool {
+	const tolerance, frequent = 3 * time.Hour, 6
+	since := 0
+	for _, o := range slices.Backward(earlier) {
+		ago := time.Duration(w.Time - o.Time)
+		if ago > 7*day+tolerance {
+			break
+		}
+		if o.Process != w.Process || o.Rows == runs.NoRows {
+			continue
+		}
+		since++
+		sameTime := (ago-7*day).Abs() <= tolerance || since >= frequent && (ago-day).Abs() <= tolerance/3
+		if sameTime && o.Rows <= 2*w.Rows {
+			return true
+		}
+	}
+	return false
 }

@@ -64,7 +64,8 @@ func TestLateness(t *testing.T) {
 		{"schedule", runs.Plan{Schedule: "0 2 * * *"}, series(5, daily(3, 1, 2, 0, time.UTC)), Scheduled, "MISSING_RUN 03-06 02:25"},
 		{"schedule with a hole", runs.Plan{Schedule: "0 2 * * *"}, series(6, daily(3, 1, 2, 0, time.UTC, 4)), Scheduled,
 			"MISSING_RUN 03-04 02:25 to 03-05 02:10, MISSING_RUN 03-07 02:25"},
-		{"schedule with one run", runs.Plan{Schedule: "0 2 * * *"}, series(1, daily(3, 1, 2, 0, time.UTC)), Scheduled, "MISSING_RUN 03-03 02:00"},
+		{"schedule with one run", runs.Plan{Schedule: "0 2 * * *"}, series(1, daily(3, 1, 2, 0, time.UTC)), Scheduled, "MISSING_RUN 03-02 04:20"},
+		{"monthly", runs.Plan{Schedule: "0 2 1 * *"}, series(1, daily(3, 1, 2, 0, time.UTC)), Scheduled, "MISSING_RUN 04-01 04:20"},
 		{"never run", runs.Plan{Schedule: "0 2 * * *"}, nil, Scheduled, ""},
 		{"new schedule", runs.Plan{Schedule: "0 2 * * *", Changed: at(t, "2026-03-20 12:00").UnixNano()}, series(4, daily(3, 1, 2, 0, time.UTC, 2)),
 			Scheduled, "MISSING_RUN 03-21 02:25"},
@@ -82,6 +83,12 @@ func TestLateness(t *testing.T) {
 		{"learnt over a change of clocks", runs.Plan{}, series(12, daily(10, 16, 4, 0, berlin)), Learnt, "MISSING_RUN 10-28 04:10"},
 		{"learnt weekends", runs.Plan{}, series(12, daily(3, 2, 2, 0, time.UTC, 7, 8)), Learnt, "MISSING_RUN 03-16 04:10"},
 		{"learnt office hours", runs.Plan{}, series(3*24, officeHours), Learnt, "MISSING_RUN 03-05 09:25"},
+		{"learnt office hours that have moved", runs.Plan{}, series(14*24, func(i int) time.Time {
+			if t := officeHours(i); i >= 7*24 && !t.IsZero() {
+				return t.Add(time.Hour)
+			}
+			return officeHours(i)
+		}), Learnt, "MISSING_RUN 03-09 09:25 to 03-09 10:10, MISSING_RUN 03-10 09:25 to 03-10 10:10, MISSING_RUN 03-16 10:25"},
 		{"schedule that is not understood", runs.Plan{Schedule: "after lunch"}, series(5, daily(3, 1, 2, 0, time.UTC)), Learnt, "MISSING_RUN 03-06 04:10"},
 		{"too few to learn", runs.Plan{}, series(3, daily(3, 1, 2, 0, time.UTC)), "", ""},
 		{"irregular", runs.Plan{}, series(8, func(i int) time.Time { return time.Date(2026, 3, 1+i, i*i*5%24, 0, 0, 0, time.UTC) }), "", ""},
@@ -137,6 +144,10 @@ func TestProblemsOfDataStores(t *testing.T) {
 	check := func(day int, by graph.Name, tests ...runs.Test) runs.Check {
 		return runs.Check{Time: on(day), By: by.ID(), Tests: tests}
 	}
+	var weekends runs.History
+	for day := 2; day < 24; day++ {
+		weekends.Writes = append(weekends.Writes, runs.Write{Time: on(day), Run: "r", Rows: []int64{200, 200, 1000, 1000, 1000, 1000, 1000}[day%7]})
+	}
 	unique, other := runs.Test{Name: "unique", Column: "id"}, runs.Test{Name: "fresh", Passed: true}
 	for _, c := range []struct {
 		name    string
@@ -147,10 +158,14 @@ func TestProblemsOfDataStores(t *testing.T) {
 		{"weekends are low", rows(1000, 300, 1100, 900, 1000, 310), ""},
 		{"few rows", rows(10, 12, 9, 11, 0), ""},
 		{"new normal", rows(1000, 1000, 1000, 9, 9, 9, 9, 9, 9, 9, 9, 9), "ROW_DROP 03-04 05:00 to 03-11 19:00"},
+		{"empty is never normal", rows(1000, 1000, 1000, 0, 0, 0, 0, 0, 0, 0, 0, 0), "ROW_DROP 03-04 05:00"},
 		{"the old partition again", partitions("a", "b", "c", "d", "e", "e"), "LATE_PARTITION 03-06 04:00"},
+		{"an older partition", partitions("m=7", "m=8", "m=9", "m=10", "m=11", "m=6"), "LATE_PARTITION 03-06 04:00"},
 		{"test stays failed beside others", runs.History{Checks: []runs.Check{check(1, job, unique), check(2, table, other)}}, "FAILED_TEST 03-01 02:00"},
-		{"test was removed", runs.History{Checks: []runs.Check{check(1, job, unique), check(2, job, unique), check(3, job, other)}},
-			"FAILED_TEST 03-01 02:00 to 03-03 02:00"},
+		{"test was left out, and then removed", runs.History{Checks: []runs.Check{
+			check(1, job, unique), check(2, job, unique), check(3, job, other), check(11, job, other),
+		}}, "FAILED_TEST 03-01 02:00 to 03-11 02:00"},
+		{"every weekend is low", weekends, "ROW_DROP 03-07 02:00 to 03-09 02:00, LATE_PARTITION 03-24 04:00"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := spans(Problems(table.ID(), &c.history)); got != c.want {

@@ -86,7 +86,7 @@ func withWriters(h *runs.History, writers []graph.ID, histories map[graph.ID]*ru
 		var end int64
 		for _, r := range writer.Runs {
 			if r.State == graph.Completed {
-				added.Writes, end = append(added.Writes, runs.Write{Time: r.End, Process: id, Run: r.ID, Rows: runs.NoRows}), r.End
+				added.Writes, end = append(added.Writes, runs.Write{Time: r.End, Process: id, Run: r.ID, Backfill: r.Backfill, Rows: runs.NoRows}), r.End
 			}
 		}
 		if added.Cut = added.Cut || writer.Cut; end > last {

@@ -18,6 +18,8 @@ type Schedule struct {
 	clock cron.Schedule
 	zone  *time.Location
 	text  string
+	// only, unless nil, selects the times that follow one of its own.
+	only *Schedule
 }
 
 var (
@@ -113,7 +115,25 @@ func (s *Schedule) tickAfter(t time.Time) tick {
 }
 
 // Next returns the first time after t, or the zero time. Of a time that clocks show twice it returns the first.
-func (s *Schedule) Next(t time.Time) time.Time { return s.tickAfter(t).early }
+func (s *Schedule) Next(t time.Time) time.Time {
+	if s.only == nil {
+		return s.tickAfter(t).early
+	}
+	all := *s
+	all.only = nil
+	if start := s.only.Next(all.Previous(t)); !start.IsZero() {
+		return all.Next(start)
+	}
+	return time.Time{}
+}
+
+// OnlyAfter returns the schedule without the times since whose predecessor another has had none: a daily deadline of a task that
+// runs on weekdays has no weekends.
+func (s *Schedule) OnlyAfter(o *Schedule) *Schedule {
+	some := *s
+	some.only = o
+	return &some
+}
 
 // Previous returns the last time that is not after t, or the zero time if there is none within five years.
 func (s *Schedule) Previous(t time.Time) (last time.Time) {

@@ -76,9 +76,14 @@ func (s Source) Problems(ctx context.Context, nodes []*view.Node, declared Decla
 	// A region only knows the history of each name. What is wrong with a node follows from all of them together.
 	var all []Problem
 	again := map[graph.ID]*view.Node{}
+	// What is usual must not be learnt from what happened later.
+	var until time.Time
+	if time.Since(through) > time.Minute {
+		until = through
+	}
 	for _, f := range found {
 		n := nodes[f.Index]
-		if _, isDeclared := declared[n.ID]; f.problems != nil && len(n.Aliases) == 0 && !isDeclared {
+		if _, isDeclared := declared[n.ID]; f.problems != nil && len(n.Aliases) == 0 && !isDeclared && until.IsZero() {
 			all = append(all, f.problems...)
 		} else {
 			again[n.ID] = n
@@ -89,7 +94,7 @@ func (s Source) Problems(ctx context.Context, nodes []*view.Node, declared Decla
 			again[nodes[i].ID] = nodes[i]
 		}
 	}
-	histories, more, err := s.Histories(ctx, slices.Collect(maps.Values(again)), time.Time{}, time.Time{})
+	histories, more, err := s.Histories(ctx, slices.Collect(maps.Values(again)), time.Time{}, until)
 	gaps = append(gaps, more...)
 	for id, h := range histories {
 		all = append(all, Problems(id, declared.apply(id, h))...)

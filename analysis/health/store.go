@@ -3,6 +3,7 @@ package health
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -119,6 +120,9 @@ func (s *Store) Expire(state ingest.State, now time.Time) ingest.Expired {
 	return ingest.Expired{}
 }
 
+// ErrExpired is returned for a question about a time before the retention.
+var ErrExpired = &graph.BadInputError{What: "it keeps no runs from before its retention"}
+
 // A State is the state of a region as it is at each read.
 type State interface {
 	ingest.StateReader
@@ -135,6 +139,9 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 	case Troubled, Histories:
 	default:
 		return a, &graph.BadInputError{What: "the region does not know this question about runs; upgrade it"}
+	}
+	if oldest := now.Add(-s.retention); !q.Through.IsZero() && q.Through.Before(oldest) {
+		return a, fmt.Errorf("%w, %s", ErrExpired, Clock(oldest, time.UTC))
 	}
 	for i, id := range q.IDs {
 		e, err := s.entry(ctx, state, id, now)

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -66,7 +67,14 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 			case len(args) == 1 && verb != "list":
 				v["name"] = args[0]
 			}
-			return printAnswer(ctx, connect(), out, *asJSON, query, v, into)
+			err := printAnswer(ctx, connect(), out, *asJSON, query, v, into)
+			switch {
+			case err != nil && query == setDeadlineMutation && strings.HasPrefix(err.Error(), "at: "):
+				return errors.New("--by" + strings.TrimPrefix(err.Error(), "at"))
+			case err != nil && query == removeDeadlineMutation && strings.HasPrefix(err.Error(), "there is no"):
+				return fmt.Errorf("%w in the catalog; that of a task is removed from its definition", err)
+			}
+			return err
 		}
 	}
 }
@@ -119,6 +127,9 @@ func (r *deadlinesReport) print(out io.Writer) error {
 	}
 	var rows [][]any
 	for _, d := range r.Deadlines {
+		if d.Node.Namespace == "" { // only its ID is known
+			d.Node.Name = "it"
+		}
 		rows = append(rows, []any{d.State, d.Priority, d.Name, d.Due, d.Node.Name + " " + d.Reason})
 	}
 	err := printTable(out, "STATE\tPRIORITY\tNAME\tDUE\tREASON", rows)

@@ -154,9 +154,9 @@ func checkChainOfSix(t *testing.T, regions [2]string, url string) (clock func(ho
 	}
 	for i := range 6 {
 		tonight["late"] = append(tonight["late"], chainRun("late", i, clock(3, 20+30*i), 30, "COMPLETE"))
-		tonight["lost"] = append(tonight["lost"], chainRun("lost", i, clock(2, 30*i), 30, "COMPLETE"))
+		tonight["skipped"] = append(tonight["skipped"], chainRun("skipped", i, clock(2, 30*i), 30, "COMPLETE"))
 	}
-	tonight["lost"] = tonight["lost"][1:]
+	tonight["skipped"] = tonight["skipped"][1:]
 	var events [2][]string
 	for chain, all := range tonight {
 		for n := range 5 * 6 {
@@ -191,8 +191,7 @@ func checkChainOfSix(t *testing.T, regions [2]string, url string) (clock func(ho
 		{"hasty", 3, 15, "AT_RISK will miss 06:00 CST without another run by 03:30 CST, because hasty_b, 4 hops up, ran before its input was ready"},
 		{"late", 3, 21, "AT_RISK will miss 06:00 CST by 20m, because late_a, 5 hops up, started only at 03:20 CST"},
 		{"late", 9, 0, "MISSED missed 06:00 CST by 20m"},
-		{"lost", 3, 45, "SAFE is expected 1h before 06:00 CST"},
-		{"lost", 9, 0, "SAFE was ready 1h before 06:00 CST"},
+		{"skipped", 9, 0, "MISSED has missed 06:00 CST, because skipped_a, 5 hops up, has not started"},
 	} {
 		if p := predict(t, url, c.chain, clock(c.hour, c.minute)); p.State+" "+p.Reason != c.want {
 			t.Errorf("%s at %02d:%02d:\n got %s %s\nwant %s", c.chain, c.hour, c.minute, p.State, p.Reason, c.want)
@@ -241,11 +240,61 @@ func TestPrioritiesAndSignatures(t *testing.T) {
 	for message, args := range map[string]string{
 		"owns no task":                 "sign c_d nobody",
 		`there is no deadline "other"`: "other",
-		"at: \"6am\" is neither":       "set x hive://m c.t2 --by 6am",
+		"--by: \"6am\" is neither":     "set x hive://m c.t2 --by 6am",
 		"timeZone:":                    "set x hive://m c.t2 --by 06:00 --time-zone Beijing",
 		"priority: must be P0 to P9":   "set x hive://m c.t2 --priority urgent",
 		"not found":                    "set x hive://m c.none",
 	} {
 		fails(t, message, append([]string{"deadlines", "--server", url}, strings.Fields(args)...)...)
+	}
+}
+
+func TestWhichRunsCountForADeadline(t *testing.T) {
+	t.Parallel()
+	url, due := serveForTest(t), time.Now().UTC().Truncate(24*time.Hour).Add(-20*time.Hour)
+	run := func(chain string, i int, start, nominal time.Time) []string {
+		r := chainRun(chain, i, start, 10, "COMPLETE")
+		r.ofRun = jsonObject{"nominalTime": jsonObject{"nominalStartTime": nominal}}
+		return r.events()
+	}
+	events := run("backfill", 0, due.Add(-2*time.Hour), due.AddDate(0, 0, -9))
+	for hours := 3; hours < 16*24; hours++ {
+		at := due.Add(-time.Duration(hours) * time.Hour)
+		events = append(events, run("hourly", 0, at, at)...)
+		if hours%24 != 3 {
+			continue
+		}
+		if events = append(events, run("weekend", 1, at, at)...); hours > 24 {
+			events = append(events, run("backfill", 0, at, at)...)
+		}
+		again := chainRun("again", 0, at, 10, "COMPLETE")
+		again.outputs[0]["outputFacets"] = jsonObject{"subset": jsonObject{"outputCondition": jsonObject{"partitions": []jsonObject{
+			{"identifier": fmt.Sprint(100 - max(hours/24, 1))},
+		}}}}
+		if events = append(events, again.events()...); hours/24%7 == 2 {
+			events = append(events, run("weekly", 0, at, at)...)
+		}
+		if hours/24%7 != 0 {
+			events = append(events, run("weekend", 0, at.Add(-time.Hour), at)...)
+		}
+	}
+	postAll(t, url, append(events, fmt.Sprintf(`{"task": {"namespace": "scheduler0", "id": "weekly_a", "schedule": "0 1 * * %d"}}`, due.AddDate(0, 0, -2).Weekday())))
+	for table, want := range map[string]string{
+		"backfill.t1": "MISSED has missed 04:00 UTC, because backfill_a has not started",
+		"hourly.t1":   "MISSED has missed 04:00 UTC, because hourly_a has not started",
+		"again.t1":    "MISSED has missed 04:00 UTC: its tasks have run, but have not written what was due",
+		"weekly.t1":   "SAFE was ready 2h50m before 04:00 UTC",
+		"weekend.t2":  "SAFE was ready 2h50m before 04:00 UTC",
+	} {
+		output(t, url, "deadlines set "+table+" hive://m "+table+" --by 04:00")
+		if p := predict(t, url, table, due.Add(time.Minute)); p.State+" "+p.Reason != want {
+			t.Errorf("%s:\n got %s %s\nwant %s", table, p.State, p.Reason, want)
+		}
+	}
+	if out := output(t, url, "why hive://m backfill.t1 --at "+due.Add(time.Hour).Format(time.RFC3339)); !strings.Contains(out, "MISSING_RUN") {
+		t.Errorf("a backfill has taken the place of the run that is due:\n%s", out)
+	}
+	if out := output(t, url, "why hive://m backfill.t1 --at 2000h"); !strings.Contains(out, "incomplete") || !strings.Contains(out, "retention") {
+		t.Errorf("before the retention:\n%s", out)
 	}
 }

@@ -28,6 +28,8 @@ type runOf struct {
 	ofJob, ofRun    jsonObject
 }
 
+func (r runOf) runID() string { return fmt.Sprint(r.job, r.start.UnixNano()) }
+
 func (r runOf) events() (all []string) {
 	for i, typ := range []string{"START", r.last} {
 		if typ == "" {
@@ -35,7 +37,7 @@ func (r runOf) events() (all []string) {
 		}
 		b, _ := json.Marshal(jsonObject{
 			"eventType": typ, "eventTime": r.start.Add(time.Duration(i) * r.took), "inputs": r.inputs, "outputs": r.outputs,
-			"run": jsonObject{"runId": fmt.Sprint(r.job, r.start.UnixNano()), "facets": r.ofRun},
+			"run": jsonObject{"runId": r.runID(), "facets": r.ofRun},
 			"job": jsonObject{"namespace": r.namespace, "name": r.job, "facets": r.ofJob},
 		})
 		all = append(all, string(b))

@@ -81,7 +81,7 @@ func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		f.StringVar(&c.region, "region", "", "`region` of the node, if several have one with this name")
 		f.StringVar(&c.kind, "kind", "", "DATASTORE or PROCESS, if the name is ambiguous (`kind`)")
 		f.StringVar(&c.due, "due", "", "`time` of the planned change, like 2026-03-01 or 2026-03-01T06:00:00Z")
-		f.IntVar(&c.days, "days", 7, "`number` of days of the dry run")
+		f.IntVar(&c.days, "days", 7, "`number` of days of the dry run, at most 31")
 		f.IntVar(&c.limit, "limit", 50, "maximum `number` of messages")
 		usage := f.Usage
 		f.Usage = func() {

@@ -155,7 +155,7 @@ func TestNotifyOfFailure(t *testing.T) {
 		t.Fatalf("got %+v, %v", m, err)
 	}
 	var linked struct{ Node struct{ Name string } }
-	if ask(t, base, `query($id: ID) { node(of: {id: $id}) { name } }`, map[string]any{"id": link.Query().Get("of")}, &linked); linked.Node.Name != "extract" {
+	if ask(t, base, `query($id: ID) { node(of: {id: $id}) { name } }`, map[string]any{"id": link.Query().Get("process")}, &linked); linked.Node.Name != "extract" {
 		t.Errorf("%s opens %q", m.Link, linked.Node.Name)
 	}
 	post(t, base, chainRuns(time.Now(), time.Microsecond))

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -41,9 +42,13 @@ func (f finding) String() string {
 	return text
 }
 
-// nodeArgument returns the NodeRef for a namespace and NAME[#COLUMN].
 func nodeArgument(namespace, name, region string) map[string]any {
-	of := map[string]any{"namespace": namespace, "name": name, "region": region}
+	return map[string]any{"namespace": namespace, "name": name, "region": region}
+}
+
+// columnArgument returns the NodeRef for a namespace and NAME[#COLUMN].
+func columnArgument(namespace, name, region string) map[string]any {
+	of := nodeArgument(namespace, name, region)
 	if name, column, ok := strings.Cut(name, "#"); ok {
 		of["name"], of["column"] = name, column
 	}
@@ -86,10 +91,13 @@ func whyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
-			if len(args) != 2 || *late && *wrong {
+			if len(args) != 2 {
 				return errUsage
 			}
-			v["of"], v["first"], v["limit"] = nodeArgument(args[0], args[1], *region), *first, *limit
+			if *late && *wrong {
+				return errors.New("--late and --wrong exclude each other; without them, both are looked for")
+			}
+			v["of"], v["first"], v["limit"] = columnArgument(args[0], args[1], *region), *first, *limit
 			if *late {
 				v["symptom"] = "LATE"
 			} else if *wrong {

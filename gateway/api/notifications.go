@@ -128,7 +128,9 @@ func (m *mutation) AnnounceChange(ctx context.Context, of NodeRef, text string, 
 		if err != nil {
 			return nil, err
 		}
-		a.Due = t.UnixNano()
+		if a.Due = t.UnixNano(); time.Since(t) > 24*time.Hour { // a date means its midnight
+			return nil, badInput("due: must not be in the past")
+		}
 	}
 	n, err := findWhole(ctx, "of", of)
 	if err != nil {

@@ -105,14 +105,13 @@ func optionalRows(rows int64) *float64 {
 	return new(float64(rows))
 }
 
-// lastResults returns the tests in the last check of each reporter, the failed ones first.
+// lastResults returns the last result of each test that has not expired, the failed ones first.
 func lastResults(checks []runs.Check) (results []*TestResult) {
-	reporters, seen := map[graph.ID]bool{}, map[[2]string]int64{}
+	seen := map[[2]string]int64{}
 	for _, c := range slices.Backward(checks) {
-		if reporters[c.By] {
-			continue
+		if time.Duration(checks[len(checks)-1].Time-c.Time) > health.TestExpiry {
+			break
 		}
-		reporters[c.By] = true
 		for _, t := range c.Tests {
 			if key := [2]string{t.Name, t.Column}; seen[key] <= c.Time {
 				seen[key] = c.Time

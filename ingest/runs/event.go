@@ -22,7 +22,7 @@ type event struct {
 
 	// These are for a process. ownTests is set if the tests are about no data store.
 	nominal             int64
-	message             string
+	message, parent     string
 	cost                float64
 	schedule, zone      string
 	streaming, ownTests bool
@@ -73,6 +73,7 @@ func (e *event) code(c *codec.Coder, kind graph.Kind) {
 	e.cost = math.Float64frombits(cost)
 	c.Int64(&e.nominal)
 	c.String(&e.message)
+	c.String(&e.parent)
 	c.String(&e.schedule)
 	c.String(&e.zone)
 	c.Bool(&e.streaming)
@@ -99,6 +100,10 @@ func (e *event) addRunFacet(name string, facet []byte) {
 		}
 	case "errorMessage":
 		e.message = shorten(decode[struct{ Message string }](facet).Message, maxMessage)
+	case "parent":
+		if e.state == graph.Failed || e.state == graph.Aborted {
+			e.parent = shorten(decode[struct{ Run struct{ RunID string } }](facet).Run.RunID, maxName)
+		}
 	case "cost":
 		e.cost = max(decode[struct{ Amount float64 }](facet).Amount, 0)
 	case "test":
@@ -141,13 +146,19 @@ func (e *event) addDatasetFacet(name string, facet []byte) {
 			e.rows = *rows
 		}
 	case "dataQualityAssertions":
-		for _, a := range decode[struct {
+		v := decode[struct {
+			Producer   string `json:"_producer"`
 			Assertions []struct {
 				Name, Assertion, Column, Severity string
 				Success                           *bool
+				Actual, Params                    json.RawMessage
 			}
-		}](facet).Assertions {
-			if a.Success != nil {
+		}](facet)
+		for _, a := range v.Assertions {
+			// openlineage-dbt reports a test that was skipped as failed. Its versions that send params also send the actual
+			// number of failures, if the test has run.
+			skipped := strings.Contains(v.Producer, "/integration/dbt") && a.Params != nil && a.Actual == nil
+			if a.Success != nil && (*a.Success || !skipped) {
 				e.addTest(Test{Name: cmp.Or(a.Name, a.Assertion), Column: a.Column, Passed: *a.Success, Warning: isWarning(a.Severity)})
 			}
 		}

@@ -43,6 +43,10 @@ type Run struct {
 	Start, End int64
 	Nominal    int64  `json:",omitempty"`
 	Error      string `json:",omitempty"`
+	// Backfill is set if Nominal is that of an earlier period.
+	Backfill bool `json:",omitempty"`
+	// Parent is the ID of the run that it is a part of. It is only kept if the run has failed.
+	Parent string `json:",omitempty"`
 	// Rows is the number of rows that it has written, or NoRows.
 	Rows int64
 	Cost float64 `json:",omitempty"`
@@ -61,7 +65,9 @@ type Write struct {
 	Process graph.ID
 	Run     string `json:",omitempty"`
 	// Pending is set if it was reported by a run that had not completed.
-	Pending    bool     `json:",omitempty"`
+	Pending bool `json:",omitempty"`
+	// Backfill is that of the run.
+	Backfill   bool     `json:",omitempty"`
 	Partitions []string `json:",omitempty"`
 	Rows       int64
 }
@@ -123,7 +129,7 @@ func (h *History) Between(from, through int64) *History {
 	part.Runs = nil
 	for _, r := range h.Runs {
 		if r.End > through {
-			r = Run{ID: r.ID, State: graph.Started, Start: r.Start, Nominal: r.Nominal, Rows: NoRows, Streaming: r.Streaming}
+			r = Run{ID: r.ID, State: graph.Started, Start: r.Start, Nominal: r.Nominal, Backfill: r.Backfill, Rows: NoRows, Streaming: r.Streaming}
 		}
 		if r.Start <= through && (r.End == 0 || r.End >= from) {
 			part.Runs = append(part.Runs, r)
@@ -139,11 +145,20 @@ func (h *History) Between(from, through int64) *History {
 func (h *History) Settled(writers map[graph.ID]*History) *History {
 	settled := *h
 	settled.Writes = nil
+	type key struct {
+		process graph.ID
+		run     string
+	}
+	byID := map[key]*Run{}
+	for id, writer := range writers {
+		for i := range writer.Runs {
+			byID[key{id, writer.Runs[i].ID}] = &writer.Runs[i]
+		}
+	}
 	for _, w := range h.Writes {
 		writer := writers[w.Process]
-		if w.Pending && writer != nil {
-			if i := slices.IndexFunc(writer.Runs, func(r Run) bool { return r.ID == w.Run }); i >= 0 {
-				run := &writer.Runs[i]
+		if run := byID[key{w.Process, w.Run}]; run != nil {
+			if w.Backfill = run.Backfill; w.Pending {
 				w.Time, w.Pending = max(w.Time, run.End), run.State != graph.Completed && !run.Streaming
 			}
 		}
@@ -196,6 +211,7 @@ func (h *History) fold(kind graph.Kind, events []event) {
 		h.Plan = Plan{}
 	}
 	h.sort()
+	h.markBackfills()
 }
 
 func (r *Run) add(e *event) {
@@ -203,7 +219,7 @@ func (r *Run) add(e *event) {
 		r.State, r.End = e.state, e.time
 	}
 	r.Nominal, r.Error, r.Cost = cmp.Or(e.nominal, r.Nominal), cmp.Or(e.message, r.Error), cmp.Or(e.cost, r.Cost)
-	r.Streaming = r.Streaming || e.streaming
+	r.Streaming, r.Parent = r.Streaming || e.streaming, cmp.Or(e.parent, r.Parent)
 	if e.rows != NoRows {
 		r.Rows = e.rows
 	}

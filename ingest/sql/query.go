@@ -1,8 +1,8 @@
 package sql
 
 import (
-	"strconv"
 	"slices"
+	"strconv"
 	"strings"
 
 	"headwater/ingest/sql/syntax"

@@ -30,7 +30,7 @@ export function Deadlines() {
               <b className={`state ${d.state.toLowerCase()}`}>{term(d.state)}</b>
               <span className="quiet">{d.priority}</span>
               <span>
-                <b>{d.node.name}</b> {d.reason}
+                <b>{d.node.name === d.node.id ? d.name : d.node.name}</b> {d.reason}
               </span>
             </button>
           </li>
