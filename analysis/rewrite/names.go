@@ -156,6 +156,11 @@ func (n tableName) complete(d *syntax.Dialect, full []string) tableName {
 	return n
 }
 
+// tokens returns a span of SQL in its normal form, which has no comments.
+func tokens(text string, d *syntax.Dialect, span syntax.Span) string {
+	return syntax.Normal(text, d, span, func(int32) (string, int32) { return "", 0 })
+}
+
 // An edit replaces a span of the text, which is empty for an insertion.
 type edit struct {
 	syntax.Span
@@ -184,4 +189,33 @@ func apply(text string, within syntax.Span, edits []edit) string {
 		}
 	}
 	return b.String() + text[at:within.End]
+}
+
+// outputs returns the names of a query's columns, or nil unless it names all of them.
+func outputs(e syntax.SetExpr) (names []string) {
+	switch x := e.(type) {
+	case *syntax.Query:
+		if x != nil && len(x.Pipes) == 0 {
+			return outputs(x.Body)
+		}
+	case *syntax.SetOp:
+		if !x.ByName {
+			return outputs(x.Left)
+		}
+	case *syntax.Select:
+		for _, item := range x.Items {
+			if outputName(item) == "" {
+				return nil
+			}
+			names = append(names, outputName(item))
+		}
+	}
+	return names
+}
+
+func outputName(item syntax.SelectItem) string {
+	if r, ok := item.Expr.(*syntax.Ref); ok && item.Alias.Text == "" && len(r.Parts) > 0 {
+		return last(r.Parts).Text
+	}
+	return item.Alias.Text
 }

@@ -36,6 +36,8 @@ type Task struct {
 	// File is where SQL was read from. It is empty for SQL from the server, whose secrets are redacted.
 	File          string
 	Reads, Writes []*Table
+	// Implied is set if no process is known, only flows from Reads, which must not be empty, into a dashboard, a view or the like.
+	Implied bool
 }
 
 // A Plan has the files to write, in the order in which to run them, and what is missing from them.

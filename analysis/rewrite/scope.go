@@ -322,6 +322,15 @@ func (s *statement) table(t *syntax.Table, p place) {
 	if alias.Name.Text == "" {
 		alias.Name = last(t.Name.Parts)
 	}
+	// In FROM t, t.items these dialects unnest a column, whose name is also the default alias.
+	path := &reference{place: place{scope: p.scope}, Span: t.Name.Span, parts: t.Name.Parts}
+	if by, n := path.qualifier(); by != nil && n == 1 && !by.defined && !written && isDialect(s.dialect, "bigquery", "impala", "redshift") {
+		if s.references = append(s.references, path); t.Alias.Name.Text == "" {
+			s.fixed = append(s.fixed, alias.Name.Text)
+		}
+		s.addSource(p, alias, nil)
+		return
+	}
 	if cte := p.scope.cte(t); cte != nil && !written {
 		alias.Columns = slices.Concat(alias.Columns, cte.Columns[min(len(cte.Columns), len(alias.Columns)):])
 		s.addSource(p, alias, outputs(cte.Query))
@@ -344,33 +353,4 @@ func (sc *scope) cte(t *syntax.Table) *syntax.CTE {
 		}
 	}
 	return nil
-}
-
-// outputs returns the names of a query's columns, or nil unless it names all of them.
-func outputs(e syntax.SetExpr) (names []string) {
-	switch x := e.(type) {
-	case *syntax.Query:
-		if x != nil && len(x.Pipes) == 0 {
-			return outputs(x.Body)
-		}
-	case *syntax.SetOp:
-		if !x.ByName {
-			return outputs(x.Left)
-		}
-	case *syntax.Select:
-		for _, item := range x.Items {
-			if outputName(item) == "" {
-				return nil
-			}
-			names = append(names, outputName(item))
-		}
-	}
-	return names
-}
-
-func outputName(item syntax.SelectItem) string {
-	if r, ok := item.Expr.(*syntax.Ref); ok && item.Alias.Text == "" && len(r.Parts) > 0 {
-		return last(r.Parts).Text
-	}
-	return item.Alias.Text
 }

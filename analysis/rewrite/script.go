@@ -24,6 +24,8 @@ type script struct {
 // parse parses the SQL of a task, and resolves its tables to those that the graph has for the task.
 func parse(t *Task) (*script, *refusal) {
 	switch {
+	case t.Implied:
+		return nil, refuse(nowhere, "this %s depends on %s, but not through the SQL of a task", strings.ToLower(t.Kind), t.Reads[0].Name)
 	case t.Kind == "SERVICE":
 		return nil, refuse(nowhere, "it is a service; change its code")
 	case strings.TrimSpace(t.SQL) == "":
@@ -86,7 +88,7 @@ func (s *script) findMask() int32 {
 			span.End = starts[i+1]
 		}
 		// The normal form lacks the comments after the token, which often have rows of stars.
-		token := syntax.Normal(s.SQL, s.dialect, span, func(int32) (string, int32) { return "", 0 })
+		token := tokens(s.SQL, s.dialect, span)
 		if strings.Contains(token, redact.Mask) || strings.HasPrefix(s.SQL[start:], redact.Mask) {
 			return start
 		}

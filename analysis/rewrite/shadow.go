@@ -325,7 +325,7 @@ func (s *script) terminator() []edit {
 		return nil
 	}
 	end := last(s.statements).End
-	rest := syntax.Normal(s.SQL, s.dialect, syntax.Span{Start: end, End: s.whole().End}, func(int32) (string, int32) { return "", 0 })
+	rest := tokens(s.SQL, s.dialect, syntax.Span{Start: end, End: s.whole().End})
 	if rest != "" || strings.HasSuffix(s.SQL[:end], ";") {
 		return nil
 	}

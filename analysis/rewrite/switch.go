@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"headwater/ingest/sql/syntax"
 )
 
@@ -28,6 +30,7 @@ func newMigration(from, to *Table, mappings []Mapping) (*migration, error) {
 	m := &migration{from: from, to: to, columns: map[string]string{}}
 	given, names := map[string]string{}, slices.Clone(to.Columns)
 	for _, c := range mappings {
+		c.Old, c.New = from.spelling(c.Old), to.spelling(c.New)
 		key := strings.ToLower(c.Old)
 		switch other, repeated := given[key]; {
 		case repeated && !strings.EqualFold(other, c.New):
@@ -48,6 +51,15 @@ func newMigration(from, to *Table, mappings []Mapping) (*migration, error) {
 	}
 	m.added = slices.DeleteFunc(names, func(name string) bool { return name == "" || containsFold(from.Columns, name) })
 	return m, nil
+}
+
+// spelling returns a name as the table has it, whatever its case and the form of its accents, or else unchanged.
+func (t *Table) spelling(column string) string {
+	i := slices.IndexFunc(t.Columns, func(c string) bool { return strings.EqualFold(norm.NFC.String(c), norm.NFC.String(column)) })
+	if i < 0 || slices.Contains(t.Columns, column) {
+		return column
+	}
+	return t.Columns[i]
 }
 
 // newName returns the name of an old column in the new table, or "" if it is gone, and whether that is another name.

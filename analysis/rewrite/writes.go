@@ -138,6 +138,8 @@ var (
 		`innodb|myisam|memory|heap|(replacing|summing|aggregating|collapsing)?mergetree)(\(.*)?$`)
 	storageOption = regexp.MustCompile(`(?i)location|path|connect|ur[il]|topic|table[._]?name|dbtable`)
 	storageClause = regexp.MustCompile(`(?i)\b(stored\s+by|location\s*=?\s*['"]|inherits\b)`)
+	// logsErrors matches a clause of Oracle and Exasol that the parser skips.
+	logsErrors = regexp.MustCompile(`\berrors into\b`)
 	// writingFunctions change something although a query calls them.
 	writingFunctions = regexp.MustCompile(`(?i)^(setval|nextval|dblink.*|openquery|.*_execute|system\$.*|.*_partitions_.*|` +
 		`pg_(terminate|cancel)_backend|lo_(unlink|export|import))$`)
@@ -146,6 +148,9 @@ var (
 // checkContained returns why a statement could change something else than the tables that are marked as written, or nil.
 func (s *statement) checkContained(text string) *refusal {
 	found := s.unsafe
+	if found == nil && logsErrors.MatchString(tokens(text, s.dialect, s.Span)) {
+		return refuse(s.Start, "it logs errors into a table that has no shadow")
+	}
 	syntax.Inspect(s.Statement, func(n syntax.Node) bool {
 		if found == nil {
 			if reason := escapes(n, text, s.dialect); reason != "" {

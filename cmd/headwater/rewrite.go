@@ -188,7 +188,6 @@ type rewriteReport struct {
 
 // finish writes the files of a plan and prints the report.
 func (f rewriteFlags) finish(out io.Writer, r *chainReader, plan *rewrite.Plan, notes ...string) error {
-	plan.Problems = append(plan.Problems, r.taskless...)
 	report := rewriteReport{Folder: *f.folder, Complete: len(plan.Problems)+len(r.incomplete) == 0, Plan: plan, Incomplete: r.incomplete, Notes: notes}
 	files := slices.Clone(plan.Files)
 	if !report.Complete { // so that the folder does not look whole

@@ -38,9 +38,15 @@ func TestRewriteCommands(t *testing.T) {
 		task.Task{ID: "clean", SQL: "INSERT OVERWRITE TABLE clean SELECT * FROM orders"},
 		task.Task{ID: "../../report", SQL: "CREATE TABLE report AS SELECT sum(amount) AS total FROM clean"},
 		task.Task{ID: "secret", SQL: "SET fs.s3a.secret.key=example-value-1;\nCREATE TABLE export AS SELECT id FROM clean"},
+		task.Task{ID: "both", SQL: "CREATE TABLE joined AS SELECT id FROM clean JOIN manual USING (id)"},
 		task.Task{ID: "behind", SQL: "CREATE TABLE behind AS SELECT id FROM export"})
 	post(t, url, `[{"eventType": "COMPLETE", "eventTime": "2026-03-01T00:00:00Z", "run": {"runId": "0195a000-0000-7000-8000-000000000001"},
 		"job": {"namespace": "etl", "name": "python"}, "inputs": [{"namespace": "hive://m", "name": "shop.clean"}]}]`)
+	flows := filepath.Join(t.TempDir(), "flows.csv")
+	if err := os.WriteFile(flows, []byte("kind,namespace,name,from_namespace,from_name\nflow,hive://m,shop.manual,hive://m,shop.clean\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	output(t, url, "declare "+flows)
 	expect := func(line string, code int, texts ...string) {
 		t.Helper()
 		expectRewrite(t, url, folder, line, code, texts...)
@@ -51,6 +57,7 @@ func TestRewriteCommands(t *testing.T) {
 	}
 
 	expect("shadow etl clean", 5, "not rewritten: etl python: the server has no SQL", "etl secret, line 1: it has ***",
+		"hive://m shop.manual: this table depends on shop.clean, but not through", "etl both: it reads shop.manual",
 		"etl behind: it reads shop.export, of which etl secret writes no shadow")
 	const want = "001_create_etl-clean.sql 002_task_etl-clean.sql 003_task_etl-report.sql 004_compare_shop-clean.sql " +
 		"005_compare_shop-report.sql NOT_REWRITTEN.txt"

@@ -34,8 +34,6 @@ type chainReader struct {
 	limit int
 	// incomplete has the gaps and cuts of all answers, in words.
 	incomplete []string
-	// taskless are the data stores that read a table without a task that is known to write them.
-	taskless []rewrite.Problem
 
 	tasks  map[string]*rewrite.Task
 	tables map[string]*rewrite.Table
@@ -184,15 +182,10 @@ func (r *chainReader) readers(ctx context.Context, table *rewrite.Table) (found 
 	if data.Lineage.Truncated != nil {
 		r.lacks("the server cut the list of what reads %s", table.Name)
 	}
-	written, cut := map[string]bool{}, false
+	written := map[string]bool{}
 	for _, c := range data.Node.Consumers {
 		t := r.tasks[c.ID]
-		switch {
-		case c.DeletedAt != "" || t != nil:
-		case len(r.tasks) >= r.limit:
-			cut = true
-			r.lacks("there are more tasks than --limit allows")
-		default:
+		if c.DeletedAt == "" && t == nil && r.hasRoom() {
 			if t, err = r.task(ctx, map[string]any{"id": c.ID}); err != nil {
 				return nil, err
 			} else if t != nil {
@@ -206,12 +199,30 @@ func (r *chainReader) readers(ctx context.Context, table *rewrite.Table) (found 
 		}
 	}
 	for _, n := range data.Lineage.Nodes {
-		if n.Distance > 0 && !written[n.Node.ID] && !cut {
-			reason := fmt.Sprintf("this %s depends on %s, but not through the SQL of a task", strings.ToLower(n.Node.Kind), table.Name)
-			r.taskless = append(r.taskless, rewrite.Problem{Subject: n.Node.String(), Reason: reason})
+		// A data store that none of these tasks writes gets an implied task, so that what depends on it is followed too.
+		switch t := r.tasks[n.Node.ID]; {
+		case n.Distance == 0 || written[n.Node.ID]:
+		case t != nil:
+			t.Reads = append(t.Reads, table)
+		case r.hasRoom():
+			store, err := r.table(ctx, map[string]any{"id": n.Node.ID})
+			if err != nil {
+				return nil, err
+			} else if store != nil {
+				t = &rewrite.Task{Name: n.Node.String(), Kind: n.Node.Kind, Implied: true, Reads: []*rewrite.Table{table}, Writes: []*rewrite.Table{store}}
+				r.tasks[n.Node.ID], found = t, append(found, t)
+			}
 		}
 	}
 	return found, nil
+}
+
+// hasRoom reports whether the limit allows another task, and records the cut if not.
+func (r *chainReader) hasRoom() bool {
+	if len(r.tasks) >= r.limit {
+		r.lacks("there are more tasks than --limit allows")
+	}
+	return len(r.tasks) < r.limit
 }
 
 // downstream returns all tasks that depend on what a task writes.
