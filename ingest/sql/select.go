@@ -220,7 +220,7 @@ func (r *resolver) projectSelect(sel *selectList, f *fromBuilder, order []syntax
 	}
 	aggregate := f.node
 	window := int32(-1)
-	if sel.flags&hasWindow != 0 {
+	if sel.flags&hasWindow != 0 || x.Qualify != nil { // QUALIFY can have windows of its own
 		window = r.newNode(OpWindow, "", x)
 		r.addInput(window, f.node)
 		f.node = window
