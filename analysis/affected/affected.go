@@ -84,6 +84,9 @@ type Result struct {
 	Cut  string
 	Gaps []view.Gap
 
+	// Scripts has the SQL that was analyzed, for callers that need it again.
+	Scripts *script.Loader
+
 	nodes map[graph.ID]*state
 }
 
@@ -132,6 +135,7 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 		Options: o, view: v, scripts: script.NewLoader(v, o.SQL), result: &Result{nodes: map[graph.ID]*state{}},
 		columnRanks: map[graph.ID]rank{}, verdicts: map[Flow]*verdict{},
 	}
+	s.result.Scripts = s.scripts
 	searchCtx := ctx
 	if deadline, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
@@ -144,6 +148,7 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 		}
 		s.result.Cut = walk.CutDeadline
 	}
+	s.listFailedTasks()
 	if err := s.collect(ctx); err != nil {
 		return nil, err
 	}

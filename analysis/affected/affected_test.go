@@ -129,6 +129,35 @@ func TestAnalyze(t *testing.T) {
 		{"exclude", "t#c", drop, "CREATE VIEW v AS SELECT * EXCLUDE (c) FROM t", "v NAMES_COLUMN"},
 		{"order by", "t#c", rename, "CREATE VIEW v AS SELECT id FROM t ORDER BY c", "v NAMES_COLUMN"},
 		{"natural join", "t#c", drop, "CREATE VIEW v AS SELECT country FROM t NATURAL JOIN o", "v ROWS"},
+		{"natural join by it alone", "t#c", drop, "CREATE TABLE p (c int)|CREATE VIEW v AS SELECT id FROM t NATURAL JOIN p", "v NAMES_COLUMN?"},
+		{"edits of the table", "t#c", drop, "DELETE FROM t WHERE c < 0|UPDATE t SET id = 1 WHERE c < 0|UPDATE t SET c = 1|" +
+			"INSERT INTO t (id, c) VALUES (1, 2)|INSERT INTO t VALUES (1, 2, 'a')|UPDATE t SET id = c|DELETE FROM t WHERE id = 1",
+			"1 NAMES_COLUMN, 2 NAMES_COLUMN, 3 NAMES_COLUMN, 4 NAMES_COLUMN, 5 COLUMN_COUNT, 6 NAMES_COLUMN"},
+		{"values by position need no name", "t#c", rename, "INSERT INTO t VALUES (1, 2, 'a')|UPDATE t SET c = 1", "2 NAMES_COLUMN"},
+		{"edit of a copy", "t#c", drop, "CREATE TABLE m AS FROM t|DELETE FROM m WHERE c < 0", "2 NAMES_COLUMN, m SCHEMA"},
+		{"writers of a retired table", "t", drop, "INSERT INTO t SELECT id, c, 'a' FROM o|TRUNCATE t|DELETE FROM t",
+			"1 INPUT_GONE, 2 INPUT_GONE, 3 INPUT_GONE"},
+		{"list of aliases", "t#country", drop, "CREATE VIEW v AS SELECT a FROM t x(a, b, d)", "v COLUMN_COUNT?"},
+		{"order by position", "t#c", drop, "CREATE VIEW v AS SELECT * FROM t ORDER BY 3", "v COLUMN_COUNT?"},
+		{"compared star", "t#c", drop, "CREATE VIEW v AS SELECT id FROM o WHERE (id, id, 'a') IN (SELECT * FROM t)", "v COLUMN_COUNT?"},
+		{"star in exists", "t#c", drop, "CREATE VIEW v AS SELECT id FROM o WHERE EXISTS (SELECT * FROM t)", ""},
+		{"distinct star", "t#c", drop, "CREATE VIEW v AS SELECT count(*) n FROM (SELECT DISTINCT * FROM t) x", "v ROWS"},
+		{"variable for a condition", "t#c", drop, "CREATE VIEW v AS SELECT id FROM t WHERE id > 0 AND ${more}", "v NAMES_COLUMN?"},
+		{"variable for a value", "t#c", drop, "CREATE VIEW v AS SELECT id, ${n} AS n, '${m}' AS m FROM t WHERE id > ${n}", ""},
+		{"values and a variable", "t#c", Options{}, "CREATE VIEW v AS SELECT id, ${column} AS x FROM t", "v ROWS?"},
+		{"values and skipped text", "t#c", Options{}, "CREATE VIEW v AS SELECT id FROM t WHERE id > 0 what ever AND c > 0", "v ROWS?"},
+		{"values decide a delete", "t#c", Options{}, "CREATE TABLE m AS FROM t|DELETE FROM m WHERE c < 0|CREATE VIEW v AS SELECT id FROM m",
+			"m VALUES, v ROWS"},
+		{"type passes functions", "t#c", Options{Change: Retype, To: "text"}, "CREATE VIEW a AS SELECT max(c) + 1 n FROM t|" +
+			"CREATE VIEW b AS SELECT sum(CASE WHEN id > 0 THEN c END) n FROM t|CREATE VIEW d AS SELECT id FROM t WHERE c > 5",
+			"a WRONG_TYPE, b WRONG_TYPE, d WRONG_TYPE"},
+		{"scope ends at qualify", "t#c", japan, "CREATE VIEW a AS FROM t QUALIFY row_number() OVER (ORDER BY c) = 1|" +
+			"CREATE VIEW b AS FROM a WHERE country = 'US'", "a ROWS, b ROWS"},
+		{"filter above qualify", "t", japan, "CREATE VIEW v AS FROM (FROM t QUALIFY rank() OVER (ORDER BY c) = 1) WHERE country = 'US'", "v ROWS"},
+		{"scope ends at an update", "t#c", japan, "CREATE TABLE m AS FROM t|UPDATE m SET country = 'US'|CREATE VIEW v AS FROM m WHERE country = 'US'",
+			"m VALUES, v VALUES"},
+		{"scope and times of a day", "t", Options{Scope: []Condition{{Column: "country", From: "2026-03-01", To: "2026-03-07"}}},
+			"CREATE VIEW a AS FROM t WHERE country > '2026-03-07'|CREATE VIEW b AS FROM t WHERE country > '2026-03-08'", "a ROWS?"},
 		{"no output", "t#c", drop, "SELECT max(c) FROM t", "1 NAMES_COLUMN"},
 		{"view with columns", "t#c", drop, "CREATE VIEW v (x, y, z) AS SELECT * FROM t", "v COLUMN_COUNT"},
 		{"by name loses a value", "t#c", drop, "INSERT INTO fixed BY NAME SELECT * FROM t", "fixed VALUES"},
@@ -153,6 +182,33 @@ func TestAnalyze(t *testing.T) {
 		m := newModel(t, append([]string{tables}, strings.Split(c.scripts, "|")...)...)
 		if got := causes(m.analyze(t.Context(), t, c.root, c.options)); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestEachBrokenWriterIsNamed(t *testing.T) {
+	const insert = "INSERT INTO o SELECT id, c FROM t"
+	m := newModel(t, tables, insert, insert, insert)
+	for _, root := range []string{"t", "t#c"} {
+		var tasks []string
+		for _, e := range m.analyze(t.Context(), t, root, Options{Change: Drop}).Entries {
+			tasks = append(tasks, m.nodes[e.Task()].Name.Name)
+		}
+		if slices.Sort(tasks); fmt.Sprint(tasks) != "[1 2 3]" {
+			t.Errorf("%s: got the tasks %v, want each once", root, tasks)
+		}
+	}
+}
+
+func TestColumnsAreChecked(t *testing.T) {
+	m, name := newModel(t, tables), tableName("t#c")
+	for want, o := range map[string]Options{
+		`t has no column "nation"`:    {Scope: []Condition{{Column: "nation", Values: []string{"JP"}}}},
+		`t already has a column "id"`: {Change: Rename, To: "id"},
+	} {
+		o.Roots = []view.Node{{ID: name.ID(), Name: name}}
+		if _, err := Analyze(t.Context(), m, o); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
 		}
 	}
 }

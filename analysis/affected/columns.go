@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
-	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -102,7 +102,7 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 			}
 		}
 	}
-	return cmp.Or(s.fail(ctx, failures), s.breakWriters(ctx, root, at))
+	return cmp.Or(s.fail(ctx, failures), s.breakWriters(ctx, root, altered))
 }
 
 func (s *search) passedReason(column string) string {
@@ -131,6 +131,9 @@ func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (ma
 	return uses, err
 }
 
+// aliasList matches, among other things, a table with names for its columns: t x (a, b).
+var aliasList = regexp.MustCompile(`(from|join|,)\s*[^\s(]+\s+(as\s+)?[^\s(]+\s*\(`)
+
 // inspect returns what altered columns do to the task that has some inputs. The step of the finding has no predecessor if that
 // is nothing.
 func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, altered map[graph.ID][]alteration,
@@ -142,9 +145,8 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 	}
 	// Most readers of a wide table have nothing to do with one of its columns, and need no analysis.
 	text := strings.ToLower(s.scripts.Text(task))
-	if text != "" && len(stored) == 0 && !strings.Contains(text, "*") && !slices.ContainsFunc(own, func(a alteration) bool {
-		return strings.Contains(text, strings.ToLower(lastPart(a.column)))
-	}) {
+	if text != "" && len(stored) == 0 && !strings.ContainsAny(text, "*{") && !aliasList.MatchString(text) &&
+		!slices.ContainsFunc(own, func(a alteration) bool { return strings.Contains(text, strings.ToLower(lastPart(a.column))) }) {
 		return finding{}, nil
 	}
 	code, err := s.scripts.Script(ctx, task)
@@ -184,27 +186,6 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link) 
 		return finding{fails: true, step: step{prev: a.step, cause: NamesColumn, reason: "may read %t#" + a.column, doubt: unknownColumns}}
 	}
 	return finding{}
-}
-
-// breakWriters adds the tasks that insert into a column which is dropped or renamed. Whoever changes the table is expected to
-// change them too, so their failure is not followed.
-func (s *search) breakWriters(ctx context.Context, root *view.Node, at *step) error {
-	if s.Change == Retype {
-		return nil
-	}
-	writers, err := s.links(ctx, []graph.ID{at.node.ID}, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream})
-	for _, l := range writers {
-		var code *script.Script
-		if code, err = s.scripts.Script(ctx, l.to); err != nil {
-			break
-		}
-		if code != nil && !code.Rebuilds(at.node.ID) {
-			if cause, ok := s.writerFails(code, at.node.ID, root.Name.Column); ok {
-				s.reach(l.to, Breaks, step{prev: at, task: l.to, cause: cause, reason: "writes %t#" + root.Name.Column})
-			}
-		}
-	}
-	return err
 }
 
 func lastPart(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }

@@ -99,7 +99,14 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 			if next.task = f.task; id != f.task && !slices.Contains(f.outputs, id) {
 				next.doubt = cmp.Or(next.doubt, "its task breaks at another output, and may still write this one")
 			}
-			if reached := s.reach(id, Breaks, next); reached != nil && id.Kind() != graph.ProcessKind && !reached.node.root {
+			reached := s.reach(id, Breaks, next)
+			if reached == nil || id.Kind() == graph.ProcessKind {
+				continue
+			}
+			if f.task.Kind() == graph.ProcessKind {
+				s.failed = append(s.failed, reached)
+			}
+			if !reached.node.root {
 				broken, nodes, tasks = append(broken, reached), append(nodes, reached.node), append(tasks, f.task)
 			}
 		}

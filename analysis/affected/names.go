@@ -105,6 +105,12 @@ func (s *search) inspectNames(ctx context.Context, code *script.Script, altered 
 		f.step = step{prev: altered[0].step, cause: ColumnCount,
 			reason: "selects * from %t in one branch of a set operation, which then lacks " + altered[0].column}
 	}
+	if !f.fails && s.Change == Drop {
+		old.inspectStars(&f)
+	}
+	if why := code.Placeholder(); !f.fails && why != "" {
+		return fails(altered[0], NamesColumn, "may read %t#"+altered[0].column, why)
+	}
 	return f
 }
 
@@ -259,21 +265,6 @@ func targetColumns(t *sql.Target) (fixed, byName bool) {
 		return len(x.Columns) > 0, false
 	}
 	return false, false
-}
-
-// writerFails reports whether a script that fills a data store fails if a column of that is dropped or renamed.
-func (s *search) writerFails(code *script.Script, store graph.ID, column string) (Cause, bool) {
-	for _, t := range code.Writes(store) {
-		if !slices.ContainsFunc(t.Outputs, func(out sql.Output) bool { return strings.EqualFold(out.Name, column) }) {
-			continue
-		}
-		if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); !ok || len(insert.Columns) > 0 || insert.ByName {
-			return NamesColumn, true
-		} else if s.Change == Drop {
-			return ColumnCount, true
-		}
-	}
-	return 0, false
 }
 
 // excerpt returns the number of the line at which a span begins, and the text around it.

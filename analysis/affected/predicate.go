@@ -113,6 +113,8 @@ func (r interval) compare(op string, e syntax.Expr) truth {
 			return sometimes
 		case !ok || literal.Kind == "STRING" && decimal.MatchString(value) && len(end) != len(value): // '10' < '9'
 			return undecided
+		case o == 0 && strict && side < 0 && !decimal.MatchString(value): // the column may have the times of that day
+			return undecided
 		case o == side || o == 0 && strict:
 			return never
 		}

@@ -24,9 +24,10 @@ func TestEvaluate(t *testing.T) {
 		{japan, "c = 'US' OR c IS NULL", undecided},
 		{japan, "c = 'US' OR current_user = 'ann'", undecided},
 		{japan, "lower(c) = 'us'", undecided},
-		{week, "c > '2026-03-07'", never},
+		{week, "c > '2026-03-07'", undecided}, // it may have times
+		{week, "c > '2026-03-08'", never},
 		{week, "DATE '2026-03-01' > c", never},
-		{week, "c NOT BETWEEN '2026-02-01' AND '2026-03-07'::date", never},
+		{week, "c NOT BETWEEN '2026-02-01' AND '2026-03-08'::date", never},
 		{week, "c >= '2026-03-07'", sometimes},
 		{week, "c <> '2026-03-03'", sometimes},
 		{week, "c > '2026-03-07 10:00:00'", undecided},

@@ -3,7 +3,6 @@ package affected
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -58,6 +57,33 @@ func (c Condition) check(roots []view.Node) error {
 		}
 		if !root.ID.IsColumn() && len(known) > 0 && !slices.ContainsFunc(known, func(f graph.Field) bool { return strings.EqualFold(f.Path, c.Column) }) {
 			return badInput("scope", fmt.Sprintf("%s has no column %.80q", root.Name.Name, c.Column))
+		}
+	}
+	return nil
+}
+
+// checkColumns checks the scope and the new name of a column against the schema of its table, if that is known.
+func (s *search) checkColumns(ctx context.Context) error {
+	renames := s.Change == Rename && s.To != ""
+	if len(s.Scope) == 0 && !renames {
+		return nil
+	}
+	if err := s.describe(ctx, s.reached); err != nil {
+		return err
+	}
+	for _, root := range s.Roots {
+		table := s.result.nodes[root.ID.Base()].node
+		if table == nil || !root.ID.IsColumn() {
+			continue
+		}
+		for _, c := range s.Scope {
+			if err := c.check([]view.Node{*table}); err != nil {
+				return err
+			}
+		}
+		if name := s.newName(root.Name.Column); renames && !strings.EqualFold(name, root.Name.Column) &&
+			slices.ContainsFunc(table.Facts.Columns, func(f graph.Field) bool { return strings.EqualFold(f.Path, name) }) {
+			return badInput("to", fmt.Sprintf("%s already has a column %.80q", table.Name.Name, name))
 		}
 	}
 	return nil
@@ -154,13 +180,10 @@ func (s *search) judge(ctx context.Context, f Flow, scope []Condition) (*verdict
 	if len(arguments) == len(scans) {
 		v.excluded = strings.Join(slices.Compact(arguments), "; ")
 	} else if len(carried) == 1 {
-		v.carried = carried[0]
+		v.carried, err = s.dropUpdated(ctx, f.To, carried[0])
 	}
-	return v, nil
+	return v, err
 }
-
-// dayPattern matches days as schedulers write them into SQL.
-var dayPattern = regexp.MustCompile(`\b(19|20)\d\d-?\d\d-?\d\d`)
 
 // contradiction returns the argument why a scan reads no row of a scope, or else the condition that left it undecided, if any.
 func contradiction(scan script.Scan, scope []Condition) (argument, doubt string) {
@@ -171,7 +194,7 @@ func contradiction(scan script.Scan, scope []Condition) (argument, doubt string)
 			}
 			switch c.evaluate(read.Expr) {
 			case never:
-				if scan.Rendered && dayPattern.MatchString(read.Text) {
+				if scan.Rendered && script.Day.MatchString(read.Text) {
 					doubt = fmt.Sprintf("%s may be the condition of one run only", read.Text)
 					continue
 				}

@@ -28,12 +28,14 @@ type search struct {
 	columnRanks map[graph.ID]rank
 	next        []mark // the frontier of the next level
 	verdicts    map[Flow]*verdict
+	failed      []*step // of the processes that break
 }
 
 // A state is what is known of a data store or a process.
 type state struct {
 	Entry
 	root, described, deleted bool
+	bySQL                    bool // a flow that is derived from SQL has reached it
 	kind                     string
 	node                     *view.Node // nil until it is described
 	// rank is that of the data store as a whole. coarse is the rank with which its flows without columns were followed.
@@ -72,6 +74,7 @@ type mark struct {
 type link struct {
 	from, to, task graph.ID
 	kinds          graph.Kinds
+	bySQL          bool // it is derived from SQL
 }
 
 func (s *search) run(ctx context.Context) error {
@@ -81,6 +84,9 @@ func (s *search) run(ctx context.Context) error {
 			n.root, n.scope, n.step = true, s.Scope, &step{node: n}
 			s.roots++
 		}
+	}
+	if err := s.checkColumns(ctx); err != nil {
+		return err
 	}
 	for _, root := range s.Roots {
 		if err := s.prefetch(ctx, root.ID); err != nil {
@@ -152,6 +158,7 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 		s.mark(root.ID, changed, at)
 	case !root.ID.IsColumn():
 		s.mark(root.ID, missing, at)
+		return s.breakTableWriters(ctx, at)
 	default:
 		if s.Change == Retype {
 			s.mark(root.ID, changed, at)
@@ -221,7 +228,8 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 	gaps, err := s.view.Flows(ctx, from, q, func(flows []view.Flow) error {
 		for i := range flows {
 			if f := &flows[i]; !f.To.IsHub() {
-				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds})
+				_, bySQL := graph.SourceOrigin(f.Contribution.Origin)
+				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds, bySQL})
 			} else if intoHubs == nil {
 				intoHubs = map[graph.ID][]graph.ID{f.To: {f.From}}
 			} else {
@@ -247,97 +255,7 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 		if a.to != b.to {
 			return a.to.Compare(b.to)
 		}
-		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds))
+		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds), graph.CompareBools(a.bySQL, b.bySQL))
 	})
 	return slices.Compact(links), cmp.Or(err, ctx.Err())
-}
-
-// index returns the IDs of marks, and the step of the gravest mark of each.
-func index(marks []mark) (ids []graph.ID, steps map[graph.ID]*step) {
-	steps = make(map[graph.ID]*step, len(marks))
-	for _, m := range marks { // a later mark of a node outranks an earlier one
-		if steps[m.id] == nil {
-			ids = append(ids, m.id)
-		}
-		steps[m.id] = m.step
-	}
-	return ids, steps
-}
-
-// followRows follows the flows of data stores of which any row may change.
-func (s *search) followRows(ctx context.Context, marks []mark) error {
-	ids, steps := index(marks)
-	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.TableLayer, Kinds: s.Kinds})
-	if err != nil {
-		return err
-	}
-	return s.follow(ctx, links, steps, "")
-}
-
-// followColumns follows the flows of columns, and those that leave their data stores without naming a column.
-func (s *search) followColumns(ctx context.Context, marks []mark) error {
-	ids, steps := index(marks)
-	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.ColumnLayer, Kinds: s.Kinds})
-	if err != nil {
-		return err
-	}
-	if err := s.follow(ctx, links, steps, ""); err != nil {
-		return err
-	}
-	var stores []mark
-	for _, m := range marks {
-		if n := m.step.node; n.coarse < m.rank {
-			n.coarse, stores = m.rank, append(stores, mark{n.ID, m.rank, m.step})
-		}
-	}
-	ids, steps = index(stores)
-	for _, q := range []view.FlowQuery{{Layer: graph.ColumnLayer}, {Layer: graph.TableLayer, CoarseOnly: true}} {
-		q.Kinds = s.Kinds
-		if links, err = s.links(ctx, ids, q); err != nil {
-			return err
-		}
-		if err := s.follow(ctx, links, steps, unknownColumns); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-const unknownColumns = "it is not known which columns it reads"
-
-// follow marks the ends of links as changed, unless the scope excludes them.
-func (s *search) follow(ctx context.Context, links []link, steps map[graph.ID]*step, doubt string) error {
-	if err := s.loadScoped(ctx, links); err != nil {
-		return err
-	}
-	for _, l := range links {
-		prev := steps[l.from]
-		if prev == nil {
-			continue
-		}
-		next := step{prev: prev, task: l.task, cause: Rows, doubt: doubt}
-		if l.to.IsColumn() {
-			next.cause = Values
-		} else if prev.prev != nil && (prev.cause <= InputBreaks || prev.cause == Stale) {
-			next.cause = Stale
-		}
-		var carried []Condition
-		if len(prev.node.scope) > 0 {
-			v, err := s.judge(ctx, Flow{prev.node.ID, l.to.Base(), l.task}, prev.node.scope)
-			if err != nil {
-				return err
-			}
-			if v.excluded != "" {
-				continue
-			}
-			carried, next.doubt = v.carried, cmp.Or(doubt, v.doubt)
-		} else if len(s.verdicts) > 0 {
-			delete(s.verdicts, Flow{prev.node.ID, l.to.Base(), l.task})
-		}
-		if reached := s.reach(l.to.Base(), Changes, next); reached != nil {
-			s.narrow(reached.node, carried)
-			s.mark(l.to, changed, reached)
-		}
-	}
-	return nil
 }

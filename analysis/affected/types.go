@@ -38,6 +38,7 @@ func familyOf(typ string) family {
 var allowed = map[string][]family{
 	"+": {number, date}, "-": {number, date}, "*": {number}, "/": {number}, "%": {number},
 	"SUM": {number}, "AVG": {number, date}, "ROUND": {number}, "ABS": {number}, "FLOOR": {number}, "CEIL": {number},
+	"SQRT": {number}, "POWER": {number}, "POW": {number}, "LN": {number}, "EXP": {number}, "STDDEV": {number}, "VARIANCE": {number},
 	"LIKE": {text}, "ILIKE": {text}, "UPPER": {text}, "LOWER": {text}, "TRIM": {text}, "LENGTH": {text}, "SUBSTR": {text},
 	"SUBSTRING": {text}, "EXTRACT": {date}, "YEAR": {date}, "MONTH": {date},
 }
@@ -81,6 +82,35 @@ func inspectTypes(code *script.Script, altered []alteration, was *graph.Field, t
 	return f
 }
 
+// orderings are the comparisons for which a text and a number do not go together.
+var orderings = []string{"<", "<=", ">", ">=", "BETWEEN"}
+
+// typedBy returns the place of a column that gives an expression its type, or nil.
+func typedBy(e syntax.Expr, column string) *syntax.Span {
+	var results []syntax.Expr
+	switch x := e.(type) {
+	case *syntax.Ref:
+		if strings.EqualFold(x.Parts[len(x.Parts)-1].Text, column) {
+			return &x.Span
+		}
+	case *syntax.Call:
+		if slices.Contains([]string{"MIN", "MAX", "COALESCE", "IFNULL", "NVL", "GREATEST", "LEAST", "ANY_VALUE"}, x.Func) {
+			results = x.Args
+		}
+	case *syntax.Case:
+		for _, w := range x.Whens {
+			results = append(results, w.Then)
+		}
+		results = append(results, x.Else)
+	}
+	for _, result := range results {
+		if at := typedBy(result, column); at != nil {
+			return at
+		}
+	}
+	return nil
+}
+
 // misuse returns the first place at which a script applies an operation to a column that a family does not allow, or nil.
 func misuse(code *script.Script, column string, now family) (at *syntax.Span) {
 	if now == unknownFamily {
@@ -94,8 +124,8 @@ func misuse(code *script.Script, column string, now family) (at *syntax.Span) {
 			return
 		}
 		for _, e := range operands {
-			if ref, ok := e.(*syntax.Ref); ok && at == nil && strings.EqualFold(ref.Parts[len(ref.Parts)-1].Text, column) {
-				at = &ref.Span
+			if at == nil {
+				at = typedBy(e, column)
 			}
 		}
 	}
@@ -103,9 +133,13 @@ func misuse(code *script.Script, column string, now family) (at *syntax.Span) {
 		syntax.Inspect(statement, func(n syntax.Node) bool {
 			switch x := n.(type) {
 			case *syntax.Op:
-				check(x.Op, x.Args)
+				if check(x.Op, x.Args); now == text && slices.Contains(orderings, x.Op) && slices.ContainsFunc(x.Args, isNumber) {
+					check("*", x.Args)
+				}
 			case *syntax.Call:
-				check(x.Func, x.Args)
+				if check(x.Func, x.Args); now == text && x.Func == "COALESCE" && slices.ContainsFunc(x.Args, isNumber) {
+					check("*", x.Args)
+				}
 			}
 			return at == nil
 		})

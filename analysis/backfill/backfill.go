@@ -1,8 +1,9 @@
 // Package backfill plans which tasks must run again, for which days and in which order, after data have been corrected.
 //
 // [NewPlan] asks package affected where the changed columns flow. It then carries the range of days along these flows: the SQL
-// of each task shows which days of an input a run reads and which day it writes (window.go). Last it sorts the tasks into waves
-// (order.go). Views are passed through, since nothing needs to run for them.
+// of each task shows which days of an input a run reads and which day it writes (transfer.go, window.go). It adds the other
+// writers of what is overwritten (writers.go), and sorts the tasks into waves (order.go).
+// Views are passed through, since nothing needs to run for them.
 package backfill
 
 import (
@@ -82,6 +83,7 @@ type planner struct {
 	transfers map[affected.Flow]transfer
 	guessed   map[graph.ID]string // for a data store behind an unknown window: the one at which that is
 	steps     map[graph.ID]*Step
+	before    [][2]graph.ID // tasks and data stores that must follow each other although no flow connects them
 }
 
 // NewPlan returns the tasks to run. Options that make no sense give a graph.BadInputError.
@@ -89,18 +91,22 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	if o.Days.From > o.Days.To {
 		return nil, &graph.BadInputError{What: "from: " + o.Days.From.String() + " is after " + o.Days.To.String()}
 	}
-	result, err := affected.Analyze(ctx, v, affected.Options{Roots: o.Roots, Kinds: o.Kinds, Limit: o.Limit})
+	result, err := affected.Analyze(ctx, v, affected.Options{Roots: o.Roots, Kinds: o.Kinds, Limit: o.Limit, SQL: o.SQL})
 	if err != nil {
 		return nil, err
 	}
 	p := &planner{
-		Options: o, view: v, scripts: script.NewLoader(v, o.SQL), result: result, changes: map[graph.ID]change{},
+		Options: o, view: v, scripts: result.Scripts, result: result, changes: map[graph.ID]change{},
 		transfers: map[affected.Flow]transfer{}, guessed: map[graph.ID]string{}, steps: map[graph.ID]*Step{},
 	}
+	p.scripts.Gaps = nil // those so far are in the result
 	if err := p.spread(ctx); err != nil {
 		return nil, err
 	}
 	p.addSteps()
+	if err := p.addWriters(ctx); err != nil {
+		return nil, err
+	}
 	plan := &Plan{Cut: result.Cut}
 	if err := p.order(ctx, plan); err != nil {
 		return nil, err
@@ -201,7 +207,7 @@ func (p *planner) addSteps() {
 	for _, e := range p.result.Entries {
 		entries[e.ID] = e
 	}
-	widest := map[graph.ID]Range{} // the runs that the reason of a step explains
+	reads := map[graph.ID][]affected.Flow{} // by task
 	for _, f := range p.result.Flows {
 		if !p.runs(f) {
 			continue
@@ -218,13 +224,10 @@ func (p *planner) addSteps() {
 		if !slices.Contains(step.Outputs, f.To) {
 			step.Outputs = append(step.Outputs, f.To)
 		}
-		if have, ok := widest[f.Task]; f.From == f.To && !t.once {
+		if f.From == f.To && !t.once && !t.inPlace {
 			step.Sequential = true
-		} else if !ok || have.union(t.runs) != have {
-			widest[f.Task], step.Reason = t.runs, strings.TrimSuffix("reads "+p.name(f.From)+": "+t.reason, ": ")
-			if f.From == f.Task {
-				step.Reason = "has changed"
-			}
+		} else {
+			reads[f.Task] = append(reads[f.Task], f)
 		}
 		switch at := p.guessed[f.From]; {
 		case t.unknown != "":
@@ -238,8 +241,35 @@ func (p *planner) addSteps() {
 		}
 	}
 	for _, step := range p.steps {
-		if step.Sequential {
+		if step.Reason = p.explain(step, reads[step.Task]); step.Sequential {
 			step.Reason = strings.TrimPrefix(step.Reason+"; reads its own earlier output", "; ")
 		}
 	}
+}
+
+// explain returns the reason of a step: the first flow from outside the task, and those that add to its days.
+func (p *planner) explain(step *Step, flows []affected.Flow) string {
+	isOwn := func(f affected.Flow) bool { return slices.Contains(step.Outputs, f.From) }
+	width := func(f affected.Flow) int64 { return int64(p.transfers[f].runs.To) - int64(p.transfers[f].runs.From) }
+	slices.SortStableFunc(flows, func(a, b affected.Flow) int {
+		return cmp.Or(graph.CompareBools(isOwn(a), isOwn(b)), cmp.Compare(width(b), width(a)))
+	})
+	var reasons []string
+	var explained Range
+	for i, f := range flows {
+		t := p.transfers[f]
+		if i > 0 && explained.union(t.runs) == explained {
+			continue
+		}
+		explained = cmp.Or(explained, t.runs).union(t.runs)
+		reason := "reads " + p.name(f.From)
+		if p.changes[f.From].days == AllDays && p.Days != AllDays && !t.once {
+			reason += ", of which any day may change"
+		}
+		if f.From == f.Task {
+			reason = "has changed"
+		}
+		reasons = append(reasons, strings.TrimSuffix(reason+": "+t.reason, ": "))
+	}
+	return strings.Join(reasons, "; ")
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -70,6 +69,9 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 			g.add(f.From, f.To)
 		}
 	}
+	for _, pair := range p.before {
+		g.add(pair[0], pair[1])
+	}
 	tasks := slices.SortedFunc(maps.Keys(p.steps), graph.ID.Compare)
 	skipped, err := p.skip(ctx, g, tasks)
 	if err != nil {
@@ -104,10 +106,8 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 			if !done[next] {
 				waves[next] = max(waves[next], waves[id])
 			} else if closing := cmp.Or(p.steps[next], step); closing != nil {
-				const cycle = "it is in a cycle of tasks, which must run day by day together"
-				if closing.Sequential = true; !strings.Contains(closing.Doubt, cycle) {
-					closing.Doubt = strings.TrimPrefix(closing.Doubt+"; "+cycle, "; ")
-				}
+				closing.Sequential = true
+				closing.doubt("it is in a cycle of tasks, which must run day by day together")
 			}
 		}
 	}

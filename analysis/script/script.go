@@ -5,13 +5,16 @@ package script
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
 	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 )
 
@@ -178,9 +181,26 @@ func (s *Script) Rebuilds(store graph.ID) bool {
 }
 
 // IsRendered reports whether the dates in a write may be those of one run, and so differ in the next: the SQL comes from a run
-// and not from a definition, or it names the partition that it writes by a constant.
+// and not from a definition, or it names the partition that it writes by a constant, or it writes the day by which it selects.
 func (s *Script) IsRendered(write *sql.Target) bool {
-	return s.reported && write.Mode != "VIEW" || slices.ContainsFunc(write.Partitions, func(b sql.Bound) bool { return b.Constant })
+	return s.reported && write.Mode != "VIEW" || slices.ContainsFunc(write.Partitions, func(b sql.Bound) bool { return b.Constant }) ||
+		!Creates(write) && s.writesSelectedDay(write)
+}
+
+// Day matches days as schedulers write them into SQL.
+var Day = regexp.MustCompile(`\b(19|20)\d\d-?\d\d-?\d\d`)
+
+// writesSelectedDay reports whether a write fills a column with a constant day that is also in one of its predicates.
+func (s *Script) writesSelectedDay(write *sql.Target) bool {
+	for i := range write.Outputs {
+		l, ok := s.ComputedBy(write, i).(*syntax.Literal)
+		if ok && Day.MatchString(l.Value) && slices.ContainsFunc(write.Reads, func(r sql.Read) bool {
+			return slices.ContainsFunc(r.Predicates, func(p sql.Predicate) bool { return strings.Contains(p.Text, l.Value) })
+		}) {
+			return true
+		}
+	}
+	return false
 }
 
 // Creates reports whether a write creates its table from a query.

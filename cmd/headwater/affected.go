@@ -106,7 +106,7 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			if *direct {
 				v["dependencies"] = selectOnly
 			}
-			return printAnswer(ctx, connect(), out, *asJSON, affectedQuery, v, &affectedReport{})
+			return printAnswer(ctx, connect(), out, *asJSON, affectedQuery, v, &affectedReport{retyped: *retype != ""})
 		}
 	}
 }
@@ -127,6 +127,8 @@ type affectedReport struct {
 		From, To namedNode
 		Reason   string
 	}
+
+	retyped bool
 }
 
 type affectedEntry struct {
@@ -167,6 +169,10 @@ func (r *affectedReport) print(out io.Writer) error {
 	}
 	for _, x := range r.Excluded {
 		w.line("  %s → %s: %s", x.From.Name, x.To.Name, x.Reason)
+	}
+	if r.retyped {
+		w.line("")
+		w.line("only common types, operators and functions are checked: what changes may break too")
 	}
 	r.printMissing(w)
 	return w.err

@@ -99,7 +99,13 @@ func (r dayRange) String() string {
 
 func (r *backfillReport) print(out io.Writer) error {
 	w := &lineWriter{w: out}
-	if len(r.Steps) == 0 {
+	switch {
+	case len(r.Steps) > 0:
+	case len(r.Gaps) > 0 || r.Truncated != nil:
+		w.line("no task was found, but the answer is incomplete")
+	case len(r.Skipped) > 0:
+		w.line("all tasks that must run again are skipped")
+	default:
 		w.line("no task must run again")
 	}
 	for i, s := range r.Steps {
@@ -111,7 +117,7 @@ func (r *backfillReport) print(out io.Writer) error {
 			when = s.Runs.String()
 		}
 		if s.Runs != nil && *s.Runs != s.Partitions {
-			when += ", which writes " + s.Partitions.String()
+			when += ", which changes " + s.Partitions.String()
 		}
 		if s.Sequential {
 			when += ", one day after the other"

@@ -1,0 +1,140 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// index returns the IDs of marks, and the step of the gravest mark of each.
+func index(marks []mark) (ids []graph.ID, steps map[graph.ID]*step) {
+	steps = make(map[graph.ID]*step, len(marks))
+	for _, m := range marks { // a later mark of a node outranks an earlier one
+		if steps[m.id] == nil {
+			ids = append(ids, m.id)
+		}
+		steps[m.id] = m.step
+	}
+	return ids, steps
+}
+
+// followRows follows the flows of data stores of which any row may change.
+func (s *search) followRows(ctx context.Context, marks []mark) error {
+	ids, steps := index(marks)
+	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.TableLayer, Kinds: s.Kinds})
+	if err != nil {
+		return err
+	}
+	return s.follow(ctx, links, steps, "")
+}
+
+// followColumns follows the flows of columns, and those that leave their data stores without naming a column.
+func (s *search) followColumns(ctx context.Context, marks []mark) error {
+	ids, steps := index(marks)
+	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.ColumnLayer, Kinds: s.Kinds})
+	if err != nil {
+		return err
+	}
+	if err := s.follow(ctx, links, steps, ""); err != nil {
+		return err
+	}
+	var stores []mark
+	for _, m := range marks {
+		if n := m.step.node; n.coarse < m.rank {
+			n.coarse, stores = m.rank, append(stores, mark{n.ID, m.rank, m.step})
+		}
+	}
+	ids, steps = index(stores)
+	for _, q := range []view.FlowQuery{{Layer: graph.ColumnLayer}, {Layer: graph.TableLayer, CoarseOnly: true}} {
+		q.Kinds = s.Kinds
+		if links, err = s.links(ctx, ids, q); err != nil {
+			return err
+		}
+		if err := s.follow(ctx, links, steps, unknownColumns); err != nil {
+			return err
+		}
+	}
+	// What follows needs SQL. A platform that has none pays for it only at the roots.
+	ids = slices.DeleteFunc(ids, func(id graph.ID) bool { return !steps[id].node.bySQL && !steps[id].node.root })
+	if links, err = s.links(ctx, ids, view.FlowQuery{Layer: graph.TableLayer}); err != nil {
+		return err
+	}
+	if err := s.followOpaque(ctx, links, steps); err != nil {
+		return err
+	}
+	return s.followEdits(ctx, marks)
+}
+
+const unknownColumns = "it is not known which columns it reads"
+
+// follow marks the ends of links as changed, unless the scope excludes them.
+func (s *search) follow(ctx context.Context, links []link, steps map[graph.ID]*step, doubt string) error {
+	if err := s.loadScoped(ctx, links); err != nil {
+		return err
+	}
+	for _, l := range links {
+		prev := steps[l.from]
+		if prev == nil {
+			continue
+		}
+		next := step{prev: prev, task: l.task, cause: Rows, doubt: doubt}
+		if l.to.IsColumn() {
+			next.cause = Values
+		} else if prev.prev != nil && (prev.cause <= InputBreaks || prev.cause == Stale) {
+			next.cause = Stale
+		}
+		var carried []Condition
+		if len(prev.node.scope) > 0 {
+			v, err := s.judge(ctx, Flow{prev.node.ID, l.to.Base(), l.task}, prev.node.scope)
+			if err != nil {
+				return err
+			}
+			if v.excluded != "" {
+				continue
+			}
+			carried, next.doubt = v.carried, cmp.Or(doubt, v.doubt)
+		} else if len(s.verdicts) > 0 {
+			delete(s.verdicts, Flow{prev.node.ID, l.to.Base(), l.task})
+		}
+		if reached := s.reach(l.to.Base(), Changes, next); reached != nil {
+			reached.node.bySQL = reached.node.bySQL || l.bySQL
+			s.narrow(reached.node, carried)
+			s.mark(l.to, changed, reached)
+		}
+	}
+	return nil
+}
+
+// followOpaque follows the flows of tasks whose SQL may read more columns than the graph shows. tables are flows between data
+// stores.
+func (s *search) followOpaque(ctx context.Context, tables []link, steps map[graph.ID]*step) error {
+	var tasks []graph.ID
+	tables = slices.DeleteFunc(tables, func(l link) bool {
+		n := s.result.nodes[l.to]
+		return !l.bySQL || n != nil && n.rank > 0
+	})
+	for _, l := range tables {
+		tasks = append(tasks, l.task)
+	}
+	if err := s.scripts.Load(ctx, tasks); err != nil {
+		return err
+	}
+	for _, l := range tables {
+		code, err := s.scripts.Script(ctx, l.task)
+		if err != nil {
+			return err
+		}
+		if code == nil {
+			continue
+		}
+		if why := code.Opaque(); why != "" {
+			if err := s.follow(ctx, []link{l}, steps, why); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
