@@ -91,7 +91,7 @@ func (s *scanner) analyzeJob(j *job) {
 		for _, p := range script.problems {
 			j.report(p)
 		}
-		if len(script.reads)+len(script.writes) == 0 {
+		if !script.isWork(j) {
 			continue
 		}
 		a, names, derived := analyzeStep(&script.Step, s.catalog.allColumns)

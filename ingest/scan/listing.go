@@ -82,7 +82,7 @@ func (s *scanner) tasks() map[*job]bool {
 	}
 	for _, j := range s.jobs {
 		moves := slices.ContainsFunc(j.steps, func(step task.Step) bool { return len(step.Inputs)+len(step.Outputs) > 0 }) ||
-			slices.ContainsFunc(j.scripts, func(c *script) bool { return len(c.reads)+len(c.writes) > 0 })
+			slices.ContainsFunc(j.scripts, func(c *script) bool { return c.isWork(j) })
 		if moves || j.defined {
 			add(j)
 		}

@@ -24,11 +24,18 @@ type script struct {
 	derived *graph.Content
 }
 
+// isWork reports whether a script makes its job a task. A migration that only edits rows has run once and for all.
+func (c *script) isWork(j *job) bool {
+	return len(c.reads)+len(c.writes) > 0 || c.edits && !migration.MatchString(j.File)
+}
+
 // A summary is what a script does, as far as that is known without schemas. It is shared, and must not be modified.
 type summary struct {
 	// tables are all that it names. writes are those that get rows of others.
 	tables, reads, writes []graph.Name
 	changes               []change
+	// edits is set if it updates or deletes rows and does nothing else.
+	edits bool
 	// loads has the tables into which files are loaded as they are, by the path of the files.
 	loads map[string]graph.Name
 	// foreignDrops are the statements that drop tables which the script has not made. A scan does not know when they run, and the
@@ -121,6 +128,8 @@ func summarize(step *task.Step) *summary {
 			m.writes = append(m.writes, n)
 		}
 	}
+	m.edits = len(a.Targets) > 0 && len(a.Changes) == 0 &&
+		!slices.ContainsFunc(a.Targets, func(t *sql.Target) bool { return t.Mode != "UPDATE" && t.Mode != "DELETE" })
 	lineOf := step.LineFinder()
 	made := map[*sql.Table]bool{}
 	for _, t := range a.Targets {
