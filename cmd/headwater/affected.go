@@ -89,7 +89,7 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			if len(args) != 2 {
 				return errUsage
 			}
-			of := nodeArgument(args[0], args[1], *region)
+			of := columnArgument(args[0], args[1], *region)
 			v := map[string]any{"of": of, "change": "DATA", "scope": scope, "limit": *limit}
 			switch {
 			case *drop && *rename+*retype != "" || *rename != "" && *retype != "":

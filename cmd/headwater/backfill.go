@@ -51,15 +51,15 @@ func backfillCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			}
 			var of []map[string]any
 			for _, name := range args[1:] {
-				of = append(of, nodeArgument(args[0], name, *region))
+				of = append(of, columnArgument(args[0], name, *region))
 			}
 			for key, names := range ends {
 				var refs []map[string]any
 				for _, name := range names {
 					if namespace, rest, ok := strings.Cut(name, " "); ok {
-						refs = append(refs, nodeArgument(namespace, rest, ""))
+						refs = append(refs, columnArgument(namespace, rest, ""))
 					} else {
-						refs = append(refs, nodeArgument(args[0], name, *region))
+						refs = append(refs, columnArgument(args[0], name, *region))
 					}
 				}
 				v[key] = refs
