@@ -125,6 +125,9 @@ func (p *planner) planWriters(store graph.ID, writers []*writer) {
 			continue
 		}
 		step := p.steps[w.task]
+		if w.code != nil {
+			step.doubt(w.code.Opaque())
+		}
 		for _, other := range writers[:i] {
 			if other.planned && (other.role < w.role || w.role == edits) {
 				p.before = append(p.before, [2]graph.ID{other.task, w.task})
@@ -259,7 +262,7 @@ func editsRowByRow(code *script.Script, write *sql.Target, store graph.ID, colum
 	return ok
 }
 
-// doubt adds a reason for doubt, unless the step has it already.
+// doubt adds a reason for doubt, unless it is empty or the step has it already.
 func (s *Step) doubt(reason string) {
 	if !strings.Contains(s.Doubt, reason) {
 		s.Doubt = strings.TrimPrefix(s.Doubt+"; "+reason, "; ")

@@ -46,7 +46,14 @@ func (p *parser) transform() *Transform {
 		case p.take("AS"):
 			col := func() { t.Columns = append(t.Columns, p.fieldDef()) }
 			if !p.inParens(func() { p.list(col) }) {
-				p.list(col)
+				p.list(func() {
+					if p.d.classes[p.ahead(1).word]&clauseWord == 0 {
+						col()
+						return
+					}
+					id := p.ident() // the word that follows is no type
+					t.Columns = append(t.Columns, ColumnDef{Span: id.Span, Name: Name{Span: id.Span, Parts: []Ident{id}}})
+				})
 			}
 		default:
 			t.Span = p.spanFrom(start)
