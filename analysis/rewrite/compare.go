@@ -51,10 +51,10 @@ func copyTable(d *syntax.Dialect, from, to tableName, empty bool) string {
 	switch d.Name {
 	case "hive":
 		create, rows = "CREATE TABLE %[1]s LIKE %[2]s;\n", "SET hive.exec.dynamic.partition.mode=nonstrict;\n"+fill
-	case "spark", "mysql", "doris", "snowflake", "bigquery", "vertica":
+	case "spark", "mysql", "doris", "bigquery": // in Snowflake and Vertica, LIKE would share sequences
 		create = "CREATE TABLE %[1]s LIKE %[2]s;\n"
 	case "postgres":
-		create = "CREATE TABLE %[1]s (LIKE %[2]s INCLUDING DEFAULTS INCLUDING INDEXES);\n"
+		return dropTable(d, "TABLE", to) + copyPostgresTable(from, to, empty)
 	case "redshift":
 		create = "CREATE TABLE %[1]s (LIKE %[2]s INCLUDING DEFAULTS);\n"
 	case "clickhouse": // a copy of a Distributed table would write to the same shards
@@ -68,4 +68,74 @@ func copyTable(d *syntax.Dialect, from, to tableName, empty bool) string {
 		rows = ""
 	}
 	return dropTable(d, "TABLE", to) + fmt.Sprintf(create+rows, to, from)
+}
+
+// postgresCopy creates a table like another, and gives it sequences of its own that continue where those of the original are.
+// It is one statement, so that no failure can leave a table whose defaults advance the original's sequences.
+const postgresCopy = `DECLARE
+  original regclass := %[4]s;
+  shadow regclass;
+  c record;
+  own text;
+BEGIN
+  CREATE TABLE %[1]s (LIKE %[2]s
+    INCLUDING DEFAULTS INCLUDING CONSTRAINTS INCLUDING INDEXES INCLUDING IDENTITY INCLUDING GENERATED);
+  shadow := %[3]s;
+  FOR c IN
+    SELECT a.attname, s.*, t.relnamespace::regnamespace AS namespace
+    FROM pg_attrdef f
+    JOIN pg_class t ON t.oid = f.adrelid
+    JOIN pg_attribute a ON a.attrelid = f.adrelid AND a.attnum = f.adnum
+    JOIN pg_depend d ON d.classid = 'pg_attrdef'::regclass AND d.objid = f.oid AND d.refclassid = 'pg_class'::regclass
+    JOIN pg_sequence s ON s.seqrelid = d.refobjid
+    WHERE f.adrelid = shadow
+  LOOP
+    own := format('%%s.shadow_%%s_%%s_seq', c.namespace, shadow::oid, c.seqrelid);
+    EXECUTE format('CREATE SEQUENCE IF NOT EXISTS %%s INCREMENT %%s MINVALUE %%s MAXVALUE %%s START %%s OWNED BY %%s.%%I',
+      own, c.seqincrement, c.seqmin, c.seqmax, c.seqstart, shadow, c.attname);
+    EXECUTE format('SELECT setval(%%L, last_value, is_called) FROM %%s', own, c.seqrelid::regclass);
+    EXECUTE format('ALTER TABLE %%s ALTER %%I SET DEFAULT %%s', shadow, c.attname, (
+      SELECT replace(pg_get_expr(adbin, adrelid), quote_literal(c.seqrelid::regclass), quote_literal(own))
+      FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
+      WHERE adrelid = shadow AND attname = c.attname));
+  END LOOP;
+  FOR c IN SELECT attname FROM pg_attribute WHERE attrelid = shadow AND attidentity <> '' LOOP
+    EXECUTE format('SELECT setval(%%L, last_value, is_called) FROM %%s',
+      pg_get_serial_sequence(shadow::text, c.attname), pg_get_serial_sequence(original::text, c.attname));
+  END LOOP;
+`
+
+// postgresFill copies the rows in the block of postgresCopy. Generated columns accept no values.
+const postgresFill = `  EXECUTE (
+    SELECT format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s', shadow, list, list, original)
+    FROM (SELECT string_agg(quote_ident(attname), ', ') AS list FROM pg_attribute
+      WHERE attrelid = shadow AND attnum > 0 AND attgenerated = '') l);
+`
+
+func copyPostgresTable(from, to tableName, empty bool) string {
+	body := fmt.Sprintf(postgresCopy, to, from, stringLiteral(to.String()), stringLiteral(from.String()))
+	if !empty {
+		body += postgresFill
+	}
+	tag := "$$"
+	for strings.Contains(body, tag) {
+		tag = "$q" + tag[1:]
+	}
+	return "DO " + tag + "\n" + body + "END " + tag + ";\n"
+}
+
+// compareColumns returns a query for the columns of a table that its shadow lacks, or has with another type or position. It
+// returns "" for dialects in which no such query is known.
+func compareColumns(d *syntax.Dialect, from, to tableName) string {
+	var side string
+	switch d.Name {
+	case "duckdb":
+		side = "SELECT name AS changed_column, type AS old_type, cid + 1 AS old_position FROM pragma_table_info(%s)"
+	case "postgres":
+		side = "SELECT attname AS changed_column, format_type(atttypid, atttypmod) AS old_type, rank() OVER (ORDER BY attnum) AS old_position\n" +
+			"FROM pg_attribute WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped"
+	default:
+		return ""
+	}
+	return fmt.Sprintf(side+"\nEXCEPT\n"+side+";\n", stringLiteral(from.String()), stringLiteral(to.String()))
 }

@@ -3,10 +3,11 @@
 //
 // Three invariants hold for every plan:
 //
-//  1. A script is edited only at the spans of names and stars, so its formatting, comments and variables stay.
+//  1. A script is edited only at the spans of names and stars, so its formatting, comments and variables stay. The
+//     exception is that a shadow run omits the bare declarations of tables downstream, with a note.
 //  2. A task is rewritten wholly or not at all. One that is not has a Problem and no file.
-//  3. A shadow script writes only shadow tables and its own temporary ones. Statements are admitted by a list of what is known
-//     to be safe, and the result is checked again by package ingest/sql, which resolves names independently.
+//  3. A shadow script writes only under new names, even its temporary tables. Statements are admitted by a list of what is
+//     known to be safe, and the result is checked again by package ingest/sql, which resolves names independently.
 package rewrite
 
 import (

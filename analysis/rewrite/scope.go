@@ -32,6 +32,8 @@ type source struct {
 	// written is set if the statement writes, creates, alters or drops it; defined if it does so without needing it to exist.
 	written, defined bool
 	temporary        bool
+	// removed is set if the statement drops it or renames it away, and renamedTo if it is the new name of the source before it.
+	removed, renamedTo bool
 }
 
 func (s *source) hasAlias() bool { return s.node == nil || s.node.Alias.Name.Text != "" }
@@ -97,11 +99,21 @@ type statement struct {
 
 	writes map[*syntax.Table]bool // tables that are written, and whether they are defined
 	seen   map[*syntax.Table]bool
+	// moves has the tables that are dropped, with nil, or renamed, with their new names.
+	moves map[*syntax.Table]*syntax.Table
 }
 
 func newStatement(tree *syntax.Statement, d *syntax.Dialect) *statement {
 	s := &statement{Statement: tree, dialect: d, writes: map[*syntax.Table]bool{}, seen: map[*syntax.Table]bool{}}
+	s.moves = map[*syntax.Table]*syntax.Table{}
 	s.walk(tree, place{scope: &scope{}})
+	targets := slices.Collect(maps.Values(s.moves))
+	for _, src := range s.sources {
+		if src.node != nil {
+			_, src.removed = s.moves[src.node]
+			src.renamedTo = slices.Contains(targets, src.node)
+		}
+	}
 	return s
 }
 

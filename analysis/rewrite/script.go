@@ -1,7 +1,6 @@
 package rewrite
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -61,7 +60,9 @@ func parse(t *Task) (*script, *refusal) {
 			s.tables = append(s.tables, table)
 		}
 	}
-	s.followSession()
+	if r := s.followSession(); r != nil {
+		return nil, r
+	}
 	s.resolve()
 	return s, nil
 }
@@ -106,58 +107,6 @@ func (s *script) sources() (all []*source) {
 	}
 	return all
 }
-
-var searchPath = regexp.MustCompile(`(?i)^set\s+(?:session\s+|local\s+)?(?:search_path|schema)\s*(?:to\b|=)?\s*['"]?(\w+)['"]?\s*$`)
-
-// followSession completes names by the current schema, and marks the tables that are temporary when a statement runs.
-func (s *script) followSession() {
-	var current []string
-	temporary := map[string]bool{}
-	for _, st := range s.statements {
-		if use, ok := st.Body.(*syntax.Use); ok {
-			// Whether one name is a catalog or a schema differs by dialect; resolve tries the name without it as well.
-			if current = texts(use.Name.Parts); use.Object == "CATALOG" {
-				current = nil
-			}
-			if isDialect(s.dialect, "mysql", "doris", "hive", "snowflake") { // their temporary tables belong to a schema
-				clear(temporary)
-			}
-		} else if m := searchPath.FindStringSubmatch(st.In(s.SQL)); m != nil {
-			current = m[1:]
-		}
-		var created, removed []string
-		for _, src := range st.sources {
-			if src.node == nil {
-				continue
-			}
-			src.path = texts(src.node.Name.Parts)
-			name := strings.ToLower(strings.Join(src.path, "."))
-			switch st.Body.(type) {
-			case *syntax.Drop, *syntax.Rename, *syntax.Alter:
-				removed = append(removed, name)
-			}
-			if src.temporary {
-				created = append(created, name)
-			}
-			// A permanent table can be created under the name of a temporary one.
-			_, drops := st.Body.(*syntax.Drop)
-			src.temporary = src.temporary || temporary[name] && (!src.defined || drops) || strings.HasPrefix(name, "#")
-			if len(src.path) == 1 {
-				src.path = slices.Concat(current, src.path)
-			}
-		}
-		for _, name := range removed {
-			if alter, ok := st.Body.(*syntax.Alter); !ok || slices.ContainsFunc(alter.Actions, hasSecondTable) {
-				delete(temporary, name)
-			}
-		}
-		for _, name := range created {
-			temporary[name] = true
-		}
-	}
-}
-
-func hasSecondTable(a syntax.AlterAction) bool { return a.To != nil }
 
 func named(tables []*Table, path []string) []*Table {
 	return slices.DeleteFunc(slices.Clone(tables), func(t *Table) bool { return !t.isNamed(path) })

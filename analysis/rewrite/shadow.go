@@ -49,7 +49,13 @@ func Shadow(root *Task, downstream []*Task, o ShadowOptions) (*Plan, error) {
 		return nil, err
 	}
 	c := &chain{ShadowOptions: o, plan: newPlan(), missing: map[string]*Task{}, schemas: map[string]bool{}, changed: root.File != ""}
-	ordered, cyclic := order(root, downstream)
+	c.notes = map[*Task][]string{}
+	trimmed := make([]*Task, len(downstream))
+	for i, t := range downstream {
+		rest, notes := withoutDeclarations(t)
+		trimmed[i], c.notes[rest] = rest, notes
+	}
+	ordered, cyclic := order(root, trimmed)
 	for _, t := range ordered {
 		if r := c.add(t); r != nil {
 			c.plan.leaveOut(t, r)
@@ -112,78 +118,40 @@ type chain struct {
 	ShadowOptions
 	plan        *Plan
 	comparisons []File
-	changed     bool             // the root has new SQL, which may add columns
-	shadowed    []*Table         // tables whose shadows the files so far write
-	views       []string         // the names of the views that they create, without schemas
-	missing     map[string]*Task // by the ID of a table, a writer that is left out
-	schemas     map[string]bool  // shadow schemas that the files so far create
+	changed     bool               // the root has new SQL, which may add columns
+	shadowed    []*Table           // tables whose shadows the files so far write
+	views       []string           // the names of the views that they create, without schemas
+	missing     map[string]*Task   // by the ID of a table, a writer that is left out
+	schemas     map[string]bool    // the statements by which the files so far create shadow schemas
+	notes       map[*Task][]string // on the statements that are omitted from a task
 }
 
 // maxPostgresName is the length at which PostgreSQL silently cuts a name, which could remove the suffix.
 const maxPostgresName = 63
 
 // shadowName returns the name of a table's shadow.
-func (c *chain) shadowName(d *syntax.Dialect, n tableName) tableName {
+func (o ShadowOptions) shadowName(d *syntax.Dialect, n tableName) tableName {
 	name, spelled := last(n.parts), last(n.spelled)
 	if spelled == name {
-		spelled += c.Suffix
+		spelled += o.Suffix
 	} else { // before the closing quote
-		spelled = spelled[:len(spelled)-1] + c.suffixInQuotes(d, name) + spelled[len(spelled)-1:]
+		spelled = spelled[:len(spelled)-1] + o.suffixInQuotes(d, name) + spelled[len(spelled)-1:]
 	}
-	if n = n.replace(0, name+c.Suffix, spelled); c.Schema != "" {
-		n = n.replace(1, c.Schema, quote(d, c.Schema))
+	if n = n.replace(0, name+o.Suffix, spelled); o.Schema != "" {
+		n = n.replace(1, o.Schema, quote(d, o.Schema))
 	}
 	return n
 }
 
 // suffixInQuotes returns the suffix in the case that it gets without quotes, so that "T" and t have the same shadow.
-func (c *chain) suffixInQuotes(d *syntax.Dialect, name string) string {
+func (o ShadowOptions) suffixInQuotes(d *syntax.Dialect, name string) string {
 	switch {
 	case d.Fold == syntax.FoldUpper && name == strings.ToUpper(name):
-		return strings.ToUpper(c.Suffix)
+		return strings.ToUpper(o.Suffix)
 	case d.Fold == syntax.FoldLower:
-		return strings.ToLower(c.Suffix)
+		return strings.ToLower(o.Suffix)
 	}
-	return c.Suffix
-}
-
-// An output is a table that a script writes.
-type output struct {
-	*Table
-	name   tableName // complete
-	copied bool      // the script expects it to exist
-	gone   bool      // the script drops it in the end
-}
-
-// outputs returns the tables that a script writes, in the order of their first use.
-func (s *script) outputs() (list []*output) {
-	if s.model() != nil {
-		return []*output{{Table: s.Writes[0], name: tableName{}.complete(s.dialect, s.Writes[0].parts())}}
-	}
-	all := map[*Table]*output{}
-	for _, st := range s.statements {
-		first := map[*Table]bool{}
-		for _, src := range st.sources {
-			if src.table == nil {
-				continue
-			}
-			out := all[src.table]
-			if out == nil {
-				out = &output{Table: src.table, name: s.nameOf(src.node).complete(s.dialect, src.table.parts())}
-				all[src.table], first[src.table] = out, true
-			}
-			// A table that the graph does not know may not exist, and CREATE TABLE IF NOT EXISTS then makes its shadow.
-			_, creates := st.Body.(*syntax.CreateTable)
-			out.copied = out.copied || first[src.table] && !src.defined && !(creates && src.written && src.table.ID == "")
-			if src.written {
-				_, out.gone = st.Body.(*syntax.Drop)
-				if !slices.Contains(list, out) {
-					list = append(list, out)
-				}
-			}
-		}
-	}
-	return list
+	return o.Suffix
 }
 
 // add adds the files of a task to the plan, or else returns the reason why not.
@@ -215,6 +183,11 @@ func (c *chain) add(t *Task) *refusal {
 	if r := s.checkNames(renamed); r != nil {
 		return r
 	}
+	for _, st := range s.statements {
+		if r := st.checkDefaults(s.SQL, renamed); r != nil {
+			return r
+		}
+	}
 	for _, out := range outs {
 		switch {
 		case !slices.Contains([]string{"", "TABLE", "VIEW", "MATERIALIZED_VIEW"}, out.Kind):
@@ -233,7 +206,7 @@ func (c *chain) add(t *Task) *refusal {
 	if create := c.addOutputs(s, outs); create != "" {
 		c.plan.Files = append(c.plan.Files, newFile(Create, t.Name, create))
 	}
-	c.plan.Files = append(c.plan.Files, newFile(Run, t.Name, text, s.sessionNotes()...))
+	c.plan.Files = append(c.plan.Files, newFile(Run, t.Name, text, slices.Concat(s.sessionNotes(), c.notes[t])...))
 	for _, table := range t.Writes {
 		if !renamed(table) {
 			c.missing[table.ID] = t
@@ -266,12 +239,20 @@ func (c *chain) rewrite(s *script, outs []*output, renamed func(*Table) bool) (s
 	var shadows [][]string
 	for _, st := range s.statements {
 		for _, src := range st.sources {
-			if src.table == nil || !renamed(src.table) {
+			var to tableName
+			var r *refusal
+			switch {
+			case src.temporary && src.node != nil && !strings.HasPrefix(last(src.path), "#"): // no permanent table has a #
+				to, r = c.temporaryName(s, src)
+			case src.table == nil || !renamed(src.table):
 				continue
+			case c.Schema != "" && len(src.node.Name.Parts) == 1 && isRenameTarget(st, src):
+				r = refuse(src.node.Start, "the new name of a table cannot have a schema in all dialects; use a suffix")
+			default:
+				to = c.shadowName(s.dialect, s.nameOf(src.node))
 			}
-			to := c.shadowName(s.dialect, s.nameOf(src.node))
-			if c.Schema != "" && len(src.node.Name.Parts) == 1 && isRenameTarget(st, src) {
-				return "", refuse(src.node.Start, "the new name of a table cannot have a schema in all dialects; use a suffix")
+			if r != nil {
+				return "", r
 			}
 			more, r := s.rename(st, src, to)
 			if r != nil {
@@ -279,6 +260,11 @@ func (c *chain) rewrite(s *script, outs []*output, renamed func(*Table) bool) (s
 			}
 			edits, shadows = append(edits, more...), append(shadows, to.parts)
 		}
+		more, r := c.renameInGuards(s, st, renamed)
+		if r != nil {
+			return "", r
+		}
+		edits = append(edits, more...)
 	}
 	if q := s.model(); q != nil {
 		if slices.ContainsFunc(s.sources(), func(src *source) bool { return outs[0].is(src.table) }) {
@@ -330,43 +316,4 @@ func (s *script) terminator() []edit {
 		return nil
 	}
 	return []edit{insertAt(end, ";")}
-}
-
-// addOutputs records the shadows of a script with their comparisons, and returns the SQL that must run before it.
-func (c *chain) addOutputs(s *script, outs []*output) (create string) {
-	for _, out := range outs {
-		if slices.ContainsFunc(c.shadowed, out.is) {
-			continue
-		}
-		to := c.shadowName(s.dialect, out.name)
-		c.shadowed = append(c.shadowed, out.Table)
-		shadow := c.shadowName(s.dialect, tableName{}.complete(s.dialect, out.parts()))
-		c.plan.Shadows = append(c.plan.Shadows, ShadowTable{out.Name, strings.Join(shadow.parts, "."), s.Task})
-		if schema := strings.Join(to.spelled[:len(to.spelled)-1], "."); c.Schema != "" && !c.schemas[schema] {
-			c.schemas[schema] = true
-			create += createSchema(s.dialect, schema)
-		}
-		if out.copied {
-			create += copyTable(s.dialect, out.name, to, c.Empty)
-		}
-		if out.gone || out.ID == "" && s.File == "" {
-			continue
-		}
-		if query := comparison(s.dialect, out.name.String(), to.String(), out.Columns, c.changed); query != "" {
-			c.comparisons = append(c.comparisons, newFile(Compare, out.Name, query))
-		} else {
-			c.plan.Problems = append(c.plan.Problems, Problem{Subject: out.Name, Reason: unknownColumns})
-		}
-	}
-	return create
-}
-
-func createSchema(d *syntax.Dialect, schema string) string {
-	switch {
-	case isDialect(d, "tsql", "oracle", "db2", "teradata", "sqlite"):
-		return "-- The schema " + commentText(schema) + " must exist.\n"
-	case isDialect(d, "clickhouse", "doris"):
-		return "CREATE DATABASE IF NOT EXISTS " + schema + ";\n"
-	}
-	return "CREATE SCHEMA IF NOT EXISTS " + schema + ";\n"
 }

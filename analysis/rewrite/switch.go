@@ -150,7 +150,7 @@ func Switch(from, to *Table, mappings []Mapping, readers []*Task) (*Plan, error)
 	}
 	if first != nil {
 		if query := m.compareTables(first); query != "" {
-			p.Files = append(p.Files, newFile(Compare, from.Name, query))
+			p.Files = append(p.Files, newFile(Compare, from.Name, query, m.mergeNotes()...))
 		} else {
 			p.Problems = append(p.Problems, Problem{Subject: from.Name, Reason: "no query compares it with " + to.Name + ": its columns are not known"})
 		}
@@ -158,6 +158,21 @@ func Switch(from, to *Table, mappings []Mapping, readers []*Task) (*Plan, error)
 	p.Files = append(p.Files, comparisons...)
 	p.nameFiles()
 	return p, nil
+}
+
+// mergeNotes returns a note for each old column that maps to the same new column as an earlier one.
+func (m *migration) mergeNotes() (notes []string) {
+	first := map[string]string{}
+	kept, _ := m.remaining()
+	for _, c := range kept {
+		name, _ := m.newName(c)
+		if other, ok := first[strings.ToLower(name)]; ok {
+			notes = append(notes, fmt.Sprintf("Both %s and %s are mapped to %s.", other, c, name))
+		} else {
+			first[strings.ToLower(name)] = c
+		}
+	}
+	return notes
 }
 
 // compareTables returns the comparison of the two tables in the dialect of one of their readers, or "".

@@ -58,15 +58,22 @@ func (s *statement) body(b syntax.Body, p place) {
 	case *syntax.Alter:
 		s.write(false, x.Table)
 		for _, a := range x.Actions {
-			s.write(a.Verb == "RENAME", a.To)
+			if s.write(a.Verb == "RENAME", a.To); a.Verb == "RENAME" && a.To != nil {
+				s.moves[x.Table] = a.To
+			}
 		}
 	case *syntax.Rename:
 		for _, pair := range x.Pairs {
 			s.write(false, pair[0])
-			s.write(!x.Swap, pair[1])
+			if s.write(!x.Swap, pair[1]); !x.Swap {
+				s.moves[pair[0]] = pair[1]
+			}
 		}
 	case *syntax.Drop:
 		s.write(x.IfExists || x.Object != "TABLE", x.Tables...)
+		for _, t := range x.Tables {
+			s.moves[t] = nil
+		}
 	case *syntax.Truncate:
 		s.write(false, x.Tables...)
 	case *syntax.Other:
@@ -140,6 +147,12 @@ var (
 	storageClause = regexp.MustCompile(`(?i)\b(stored\s+by|location\s*=?\s*['"]|inherits\b)`)
 	// logsErrors matches a clause of Oracle and Exasol that the parser skips.
 	logsErrors = regexp.MustCompile(`\berrors into\b`)
+	// namesConstraint matches a reference to a constraint, whose name a copy of the table does not keep.
+	namesConstraint = regexp.MustCompile(`(?i)\bon conflict on constraint\b`)
+	// advancesSequence matches the ways to take a number from a sequence, also in a default, which the parser skips.
+	advancesSequence = regexp.MustCompile(`(?i)\bnextval ?\(|\. ?nextval\b|\b(next value|nextval) for\b`)
+	// copiesDefaults matches the options with which PostgreSQL's LIKE copies defaults.
+	copiesDefaults = regexp.MustCompile(`(?i)\bincluding (all|defaults)\b`)
 	// writingFunctions change something although a query calls them.
 	writingFunctions = regexp.MustCompile(`(?i)^(setval|nextval|dblink.*|openquery|.*_execute|system\$.*|.*_partitions_.*|` +
 		`pg_(terminate|cancel)_backend|lo_(unlink|export|import))$`)
@@ -148,8 +161,16 @@ var (
 // checkContained returns why a statement could change something else than the tables that are marked as written, or nil.
 func (s *statement) checkContained(text string) *refusal {
 	found := s.unsafe
-	if found == nil && logsErrors.MatchString(tokens(text, s.dialect, s.Span)) {
+	switch normal := tokens(text, s.dialect, s.Span); {
+	case found != nil:
+	case logsErrors.MatchString(normal):
 		return refuse(s.Start, "it logs errors into a table that has no shadow")
+	case namesConstraint.MatchString(normal):
+		return refuse(s.Start, "ON CONFLICT names a constraint, which has another name on a shadow; list its columns instead")
+	case advancesSequence.MatchString(normal):
+		return refuse(s.Start, "it advances a sequence, which has no shadow")
+	case slices.ContainsFunc(s.sources, func(src *source) bool { return src.written && strings.HasPrefix(last(src.path), "##") }):
+		return refuse(s.Start, "it writes a global temporary table, which production shares")
 	}
 	syntax.Inspect(s.Statement, func(n syntax.Node) bool {
 		if found == nil {
@@ -160,6 +181,25 @@ func (s *statement) checkContained(text string) *refusal {
 		return found == nil
 	})
 	return found
+}
+
+// checkDefaults refuses a table that gets the defaults of a production table, since they may advance its sequences.
+func (s *statement) checkDefaults(text string, renamed func(*Table) bool) (r *refusal) {
+	syntax.Inspect(s.Statement, func(n syntax.Node) bool {
+		x, ok := n.(*syntax.CreateTable)
+		if !ok {
+			return true
+		}
+		copies := s.dialect.Name == "postgres" && copiesDefaults.MatchString(tokens(text, s.dialect, x.Span)) ||
+			x.Like != nil && isDialect(s.dialect, "snowflake", "vertica")
+		if copies && !slices.ContainsFunc(s.sources, func(src *source) bool {
+			return x.Like != nil && src.node == x.Like && (src.temporary || src.table != nil && renamed(src.table))
+		}) {
+			r = refuse(x.Start, "it copies the defaults of a table that has no shadow, which may advance its sequences")
+		}
+		return true
+	})
+	return r
 }
 
 func isEngine(o syntax.Option) bool { return strings.EqualFold(o.Key, "engine") }
