@@ -256,7 +256,7 @@ test('a search that failed does not say that there is nothing', () => withAnswer
   expect(await page.getByText('Nothing is called').count()).toBe(0)
 }), patience)
 
-test('the lineage of a column that was cut is marked, also as CSV', () => withAnswers('COLUMN',
+test('the lineage of a column that was cut is marked, also as CSV', () => withAnswers('limit: ',
   route => route.continue({postData: route.request().postData()!.replace(/limit: \d+/, 'limit: 3')}), async () => {
     await search('email', 'crm.users')
     await page.locator('.drawing .notes .cut').waitFor()

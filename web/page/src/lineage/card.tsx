@@ -54,7 +54,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
   const quiet = [c.system, c.owners[0]].filter(Boolean).join(' · ')
   const parent = c.path.split(/(?<=[./])/).at(-1) ?? ''
   const count = c.kind === 'GROUP' ? c.count.toLocaleString(language) : ''
-  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0) + (c.problems ? 23 : 0)
+  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0)
   return (
     <div className={`card ${c.tone} ${c.status}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
@@ -68,7 +68,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
       <button className="head" onClick={() => actions.select(c)} aria-pressed={c.tone === 'selected'}>
         <KindIcon kind={c.kind} />
         <Name
-          text={c.name} before={parent} width={c.width - 58 - marks - textWidth(count, 12)}
+          text={c.name} before={parent} width={c.width - 58 - marks - (c.problems ? 23 : 0) - textWidth(count, 12)}
           farWidth={c.width - 26 - marks - textWidth(count, farCountSize)} farSize={count ? farGroupSize : 21}
         />
         <span className="marks">
