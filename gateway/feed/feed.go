@@ -45,7 +45,7 @@ type Feed struct {
 type Stats struct {
 	// Scans counts the scans that reached their end, and Events the events of scans and of changes.
 	Scans, Events atomic.Uint64
-	// Gaps and Resets count how often consumers were told of a missing region, or of a cursor that is no longer valid.
+	// Gaps and Resets count how often the feed has reported a missing region, or a cursor that is no longer valid.
 	Gaps, Resets atomic.Uint64
 	// Followers is the number of consumers that follow changes now.
 	Followers atomic.Int64

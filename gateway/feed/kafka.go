@@ -100,7 +100,7 @@ func (p *Publisher) publish(ctx context.Context) (err error) {
 		if p.cursor, err = p.Feed.Now(ctx); err != nil {
 			return err
 		}
-		p.Log.Warn("the change feed in Kafka starts anew; its consumers need a new export", "topic", p.Topic, "why", reset.Reason)
+		p.Log.Warn("the change feed in Kafka restarts; its consumers need a new export", "topic", p.Topic, "why", reset.Reason)
 		err = p.write(ctx, []Event{{Type: Reset, Reason: reset.Error()}})
 	}
 }
