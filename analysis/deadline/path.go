@@ -3,6 +3,8 @@ package deadline
 import (
 	"slices"
 	"time"
+
+	"headwater/analysis/health"
 )
 
 // forward predicts when each task that is not done starts and finishes. Tasks are sorted so that each follows those it waits for.
@@ -12,14 +14,13 @@ func forward(tasks []*Task, now time.Time) {
 		case Done:
 		case Running:
 			// One that takes longer than usual is not about to end.
-			t.Finish = latest(t.Start.Add(t.Usual), now.Add(t.Usual/overrunShare))
-			if now.Before(t.Start.Add(t.Usual)) {
-				t.Finish = t.Start.Add(t.Usual)
+			if t.Finish = t.Start.Add(t.Usual); !now.Before(t.Finish) {
+				t.Finish = now.Add(t.Usual / overrunShare)
 			}
 		default:
-			t.Start = latest(now, t.notBefore)
+			t.Start = health.Later(now, t.notBefore)
 			for _, before := range t.After {
-				t.Start = latest(t.Start, before.Finish)
+				t.Start = health.Later(t.Start, before.Finish)
 			}
 			t.Finish = t.Start.Add(t.Usual)
 		}
@@ -51,11 +52,4 @@ func criticalPath(last []*Task) (path []*Task) {
 	}
 	slices.Reverse(path)
 	return path
-}
-
-func latest(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }

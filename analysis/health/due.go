@@ -147,7 +147,7 @@ func byDeadline(deadline, schedule *Schedule, done []delivery) *Expectation {
 		}
 		for due := deadline.tickAfter(t); !due.early.IsZero(); due = deadline.tickAfter(due.late) {
 			if begin := due.late.Add(-Window(due.early.Sub(deadline.Previous(due.early.Add(-1))), usual)); begin.After(t) {
-				return Period{begin, later(begin, due.late.Add(-usual)), due.late}
+				return Period{begin, Later(begin, due.late.Add(-usual)), due.late}
 			}
 		}
 		return Period{}

@@ -119,7 +119,7 @@ func lateness(node graph.ID, h *runs.History) (all []Problem) {
 	}
 	slices.SortStableFunc(done, func(a, b delivery) int { return e.mark(a).Compare(e.mark(b)) })
 	for i := 0; i < len(done); {
-		period := e.Next(later(e.mark(done[i]), timeOf(h.Plan.Changed)))
+		period := e.Next(Later(e.mark(done[i]), timeOf(h.Plan.Changed)))
 		if period.Due.IsZero() {
 			break
 		}

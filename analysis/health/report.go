@@ -57,14 +57,15 @@ func (s Source) Reports(ctx context.Context, v view.View, nodes []*view.Node, de
 			if done := deliveries(r.History); len(done) > 0 {
 				last = r.Expectation.mark(done[len(done)-1])
 			}
-			r.Next = r.Expectation.Next(later(last, timeOf(r.History.Plan.Changed)))
+			r.Next = r.Expectation.Next(Later(last, timeOf(r.History.Plan.Changed)))
 		}
 		reports[n.ID] = r
 	}
 	return reports, gaps, err
 }
 
-func later(a, b time.Time) time.Time {
+// Later returns the later of two times.
+func Later(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b
 	}

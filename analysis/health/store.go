@@ -159,7 +159,7 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 		case q.Through.IsZero():
 			a.Found = append(a.Found, Found{Index: i, History: e.history})
 		default:
-			a.Found = append(a.Found, Found{Index: i, History: e.history.Between(later(q.From, time.Unix(0, 0)).UnixNano(), q.Through.UnixNano())})
+			a.Found = append(a.Found, Found{Index: i, History: e.history.Between(Later(q.From, time.Unix(0, 0)).UnixNano(), q.Through.UnixNano())})
 		}
 	}
 	return a, nil
