@@ -178,7 +178,7 @@ func isFixed(b sql.Bound) bool {
 	return !isDay && !strings.ContainsAny(b.Values[0], "${")
 }
 
-// repeat plans a writer for the days that another one has written anew.
+// repeat plans a writer for the days that another one has overwritten.
 func (p *planner) repeat(store graph.ID, w, first *writer) {
 	in := change{cmp.Or(p.changes[store].column, guessColumn(w.code, store)), first.days}
 	step := p.steps[w.task]
@@ -186,7 +186,7 @@ func (p *planner) repeat(store graph.ID, w, first *writer) {
 		t := repeatTransfer(w.code, write, in)
 		if step == nil {
 			step = &Step{Task: w.task, Partitions: t.days, Runs: t.runs, Once: true, Path: p.steps[first.task].Path}
-			step.Reason = "writes to " + p.name(store) + ", which " + first.name.Name + " writes anew"
+			step.Reason = "writes to " + p.name(store) + ", which " + first.name.Name + " overwrites"
 			p.steps[w.task] = step
 		}
 		step.Partitions, step.Runs, step.Once = step.Partitions.union(t.days), step.Runs.union(t.runs), step.Once && t.once

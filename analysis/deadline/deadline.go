@@ -52,7 +52,7 @@ type Prediction struct {
 	State State
 	// Reason is a sentence for people, without the core as its subject: "will miss 06:00 by 25m, because load failed".
 	Reason string
-	// Outlook and Delay are the halves of Reason if a deadline is at risk or missed: "will miss 06:00 by 25m", and what is said of
+	// Outlook and Delay are the halves of Reason if a deadline is at risk or missed: "will miss 06:00 by 25m", and the state of
 	// Blame, such as "failed at 02:10".
 	Outlook, Delay string
 	// Due is the time of the deadline, and zero if the core has none. Zone is its time zone.

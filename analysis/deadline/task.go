@@ -86,7 +86,7 @@ func newTask(n *view.Node, all []runs.Run, periods []period) *Task {
 	return t
 }
 
-// isExpected reports whether a task has to run in a period: its schedule says so, or it has started, or it has run in most of the
+// isExpected reports whether a task has to run in a period: it is scheduled then, or it has started, or it has run in most of the
 // earlier ones. It sets notBefore by the schedule.
 func (t *Task) isExpected(plan runs.Plan, p period) bool {
 	if s, err := health.ParseSchedule(plan.Schedule, plan.TimeZone); err == nil {
