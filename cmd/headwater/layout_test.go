@@ -90,6 +90,10 @@ var layout = map[string][]string{
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
+	// Reports on the whole graph.
+	"graph/snapshot":  {"graph", "graph/view"},
+	"analysis/report": {"graph", "graph/snapshot", "graph/view"},
+
 	// A region.
 	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log"},
 	"region/lifetime":     {"graph", "graph/plan", "graph/view"},
@@ -156,6 +160,8 @@ var layout = map[string][]string{
 	"internal/spantext":   {},
 	"internal/statetest":  {},
 	"internal/synthetic":  {"graph"},
+	// Snapshots for tests of reports.
+	"internal/snapshottest": {"graph", "graph/snapshot", "graph/view"},
 	// It runs the broker of the tests by hand.
 	"internal/kafkatest/serve": {"broker", "internal/kafkatest"},
 }
@@ -164,7 +170,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{

@@ -1,0 +1,244 @@
+package snapshot
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Builder collects nodes and flows. The zero value is ready for use. It is not safe for concurrent use.
+//
+// A node must be added before its flows: a flow with an unknown end is dropped.
+type Builder struct {
+	nodes   []record
+	aliases []alias
+	names   strings.Builder
+	classes []class
+	classOf map[classKey]uint32
+	index   map[[16]byte]Node
+
+	// hubs numbers the reported hubs from 0. Until Build, hub i is the node -2-i.
+	hubs           map[graph.ID]Node
+	flows          []edge
+	uses, controls []edge
+
+	// columns has a range of columnKeys for each node, sorted.
+	columns lists[columnKey]
+	// recent caches the lookups of the two ends of a flow and of its reporter, which successive flows mostly share.
+	recent [3]struct {
+		id   [16]byte
+		node Node
+	}
+}
+
+type classKey struct{ region, namespace, kind, platform, owners string }
+
+// An edge is a flow, a use or a control flow.
+type edge struct {
+	from, to, by Node
+	coarse       bool
+}
+
+// A columnKey is a part of the hash of a column's path, with flags in its lowest bits. Two columns of a table of a hundred
+// have the same key in one of 200,000 such tables, and then count as one.
+type columnKey uint32
+
+const (
+	hasSource columnKey = 1 << iota
+	isRead
+	columnFlags = hasSource | isRead
+)
+
+func keyOf(column graph.ID) columnKey { return columnKey(column.ColumnHash()) &^ columnFlags }
+
+// AddNode adds a data store or process, unless it has been added. It keeps no reference to n.
+func (b *Builder) AddNode(n *view.Node) {
+	if b.index == nil {
+		b.index, b.classOf, b.hubs = map[[16]byte]Node{}, map[classKey]uint32{}, map[graph.ID]Node{}
+		b.columns.starts = []int32{0}
+	}
+	key, node := [16]byte(n.ID[:16]), Node(len(b.nodes))
+	if _, ok := b.index[key]; ok {
+		return
+	}
+	b.index[key] = node
+	r := record{label: b.label(n.ID, n.Name, &n.Facts), updated: n.Updated}
+	r.deleted = n.Deleted != 0
+	b.nodes = append(b.nodes, r)
+	for _, name := range n.Aliases {
+		b.aliases = append(b.aliases, alias{b.label(name.ID(), name, &graph.Facts{}), node})
+	}
+
+	start := len(b.columns.items)
+	for i := range n.Facts.Columns {
+		b.columns.items = append(b.columns.items, keyOf(n.ID.Column(n.Facts.Columns[i].Path)))
+	}
+	slices.Sort(b.columns.items[start:])
+	b.columns.items = b.columns.items[:start+len(slices.Compact(b.columns.items[start:]))]
+	b.columns.starts = append(b.columns.starts, int32(len(b.columns.items)))
+}
+
+func (b *Builder) label(id graph.ID, name graph.Name, f *graph.Facts) label {
+	key := classKey{name.Region, name.Namespace, f.Kind, f.Platform, strings.Join(f.Owners, "\x00")}
+	c, ok := b.classOf[key]
+	if !ok {
+		c = uint32(len(b.classes))
+		b.classOf[key] = c
+		b.classes = append(b.classes, class{key.region, key.namespace, key.kind, key.platform, slices.Clone(f.Owners)})
+	}
+	l := label{id: [16]byte(id[:16]), offset: uint32(b.names.Len()), length: uint16(len(name.Name)), class: c}
+	b.names.WriteString(name.Name[:l.length])
+	return l
+}
+
+// AddFlow adds a flow of a layer between nodes, their columns or hubs. by is the subject that reports it. A flow may be added
+// several times.
+func (b *Builder) AddFlow(layer graph.Layer, from, to, by graph.ID, coarse bool) {
+	e := edge{from: b.find(0, from), to: b.find(1, to), coarse: coarse}
+	if e.from == None || e.to == None {
+		return
+	}
+	switch layer {
+	case graph.TableLayer:
+		e.by = b.find(2, by)
+		b.flows = append(b.flows, e)
+	case graph.ColumnLayer:
+		b.markColumn(e.from, from, isRead)
+		b.markColumn(e.to, to, hasSource)
+	case graph.UseLayer:
+		b.uses = append(b.uses, e)
+	case graph.ControlLayer:
+		b.controls = append(b.controls, e)
+	}
+}
+
+func (b *Builder) find(slot int, id graph.ID) Node {
+	if id.IsHub() && b.hubs != nil {
+		hub, ok := b.hubs[id]
+		if !ok {
+			hub = Node(len(b.hubs))
+			b.hubs[id] = hub
+		}
+		return -2 - hub
+	}
+	key, recent := [16]byte(id[:16]), &b.recent[slot]
+	if recent.id != key || id.IsZero() {
+		node, ok := b.index[key]
+		if !ok {
+			return None
+		}
+		recent.id, recent.node = key, node
+	}
+	return recent.node
+}
+
+func (b *Builder) markColumn(n Node, id graph.ID, flag columnKey) {
+	if !id.IsColumn() {
+		return
+	}
+	keys := b.columns.of(n)
+	if i, _ := slices.BinarySearch(keys, keyOf(id)); i < len(keys) && keys[i]&^columnFlags == keyOf(id) {
+		keys[i] |= flag
+	}
+}
+
+// Build returns the snapshot, in which the caller may still set the time, marks and gaps. It empties the builder.
+func (b *Builder) Build() *Snapshot {
+	for n := range b.nodes {
+		c := &b.nodes[n].columns
+		for _, key := range b.columns.of(Node(n)) {
+			c.All, c.WithSource, c.Read = c.All+1, c.WithSource+int32(key&hasSource), c.Read+int32(key&isRead/isRead)
+		}
+	}
+	b.index, b.columns = nil, lists[columnKey]{}
+	b.sortNodes()
+
+	s := &Snapshot{nodes: b.nodes, aliases: b.aliases, names: b.names.String(), classes: b.classes}
+	for s.dataStores < len(s.nodes) && s.ID(Node(s.dataStores)).Kind() == graph.DataStoreKind {
+		s.dataStores++
+	}
+	slices.SortStableFunc(s.aliases, func(a, b alias) int { return cmp.Compare(a.node, b.node) })
+	for i := range s.aliases {
+		s.aliasOrder = append(s.aliasOrder, int32(i))
+	}
+	slices.SortFunc(s.aliasOrder, func(i, j int32) int { return compareKeys(&s.aliases[i].id, &s.aliases[j].id) })
+
+	s.outOf, s.into = nodeLists(s.Len(), b.uses)
+	s.next, s.before = nodeLists(s.Len(), b.controls)
+	flows, hubs := b.flows, len(b.hubs)
+	*b = Builder{}
+	s.setFlows(flows, hubs)
+	return s
+}
+
+// sortNodes sorts the nodes by ID, so that a snapshot does not depend on the order of a scan, and puts the hubs behind them.
+func (b *Builder) sortNodes() {
+	for n := range b.nodes {
+		b.nodes[n].position = Node(n)
+	}
+	slices.SortFunc(b.nodes, func(x, y record) int { return compareKeys(&x.id, &y.id) })
+	moved := make([]Node, len(b.nodes))
+	for n := range b.nodes {
+		moved[b.nodes[n].position] = Node(n)
+	}
+	move := func(n *Node) {
+		if *n >= 0 {
+			*n = moved[*n]
+		} else if *n != None {
+			*n = Node(len(moved)) - 2 - *n
+		}
+	}
+	for i := range b.aliases {
+		move(&b.aliases[i].node)
+	}
+	for _, edges := range [][]edge{b.flows, b.uses, b.controls} {
+		for i := range edges {
+			move(&edges[i].from)
+			move(&edges[i].to)
+			move(&edges[i].by)
+		}
+	}
+}
+
+func compareKeys(a, b *[16]byte) int { return bytes.Compare(a[:], b[:]) }
+
+// group returns the lists of n nodes. item says to which list an edge belongs, and as what. tidy puts a list in order, in
+// place, and may shorten it.
+func group[T any](n int, edges []edge, item func(edge) (Node, T), tidy func([]T) []T) lists[T] {
+	l := lists[T]{make([]int32, n+1), make([]T, len(edges))}
+	for _, e := range edges {
+		at, _ := item(e)
+		l.starts[at]++
+	}
+	for i := range n {
+		l.starts[i+1] += l.starts[i]
+	}
+	// Each start is now the end of its list, and moves down to its place as the list is filled.
+	for _, e := range edges {
+		at, value := item(e)
+		l.starts[at]--
+		l.items[l.starts[at]] = value
+	}
+	var used int32
+	for i := range n {
+		list := tidy(l.of(Node(i)))
+		l.starts[i] = used
+		used += int32(copy(l.items[used:], list))
+	}
+	l.starts[n], l.items = used, l.items[:used]
+	return l
+}
+
+// nodeLists returns for each node where its edges lead to, and where they come from.
+func nodeLists(n int, edges []edge) (forward, backward lists[Node]) {
+	tidy := func(list []Node) []Node {
+		slices.Sort(list)
+		return slices.Compact(list)
+	}
+	return group(n, edges, func(e edge) (Node, Node) { return e.from, e.to }, tidy),
+		group(n, edges, func(e edge) (Node, Node) { return e.to, e.from }, tidy)
+}
