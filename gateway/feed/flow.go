@@ -16,6 +16,8 @@ type flowConverter struct {
 	paths  map[uint64]string
 	// ref returns a reference to a data store or process.
 	ref func(name graph.ID) Ref
+	// own is the memory of what ends returns, which is valid until its next call.
+	own [2]border.Member
 }
 
 // append appends the events of a flow. There are several if an end is a global table: as in a walk, the flow then leaves
@@ -29,13 +31,8 @@ func (c *flowConverter) append(events []Event, f *plan.EditedFlow, at int64) []E
 		Layer: layerOf(f), Kinds: f.To.Kinds.Names(), Coarse: f.To.Coarse,
 		By: c.ref(f.Contribution.Subject), Origin: f.Contribution.Origin,
 	}
-	sources, targets := []border.Member{{ID: f.From.Base()}}, []border.Member{{ID: f.To.ID.Base()}}
-	if t := c.table(f.From.Base()); t != nil {
-		sources, flow.Via = t.ReadBy(c.region), t.Name
-	}
-	if t := c.table(f.To.ID.Base()); t != nil {
-		targets, flow.Via = t.WrittenBy(c.region), t.Name
-	}
+	var sources, targets []border.Member
+	sources, targets, flow.Via = c.ends(f)
 	for _, from := range sources {
 		for _, to := range targets {
 			flow.ID, flow.From, flow.To = flowID(f, from.ID, to.ID), c.end(from.ID, f.From), c.end(to.ID, f.To.ID)
@@ -44,6 +41,19 @@ func (c *flowConverter) append(events []Event, f *plan.EditedFlow, at int64) []E
 		}
 	}
 	return events
+}
+
+// ends returns the names that a flow leaves and enters, and the global table that was reported in place of some, if any.
+func (c *flowConverter) ends(f *plan.EditedFlow) (sources, targets []border.Member, via string) {
+	c.own = [2]border.Member{{ID: f.From.Base()}, {ID: f.To.ID.Base()}}
+	sources, targets = c.own[:1], c.own[1:]
+	if t := c.table(f.From.Base()); t != nil {
+		sources, via = t.ReadBy(c.region), t.Name
+	}
+	if t := c.table(f.To.ID.Base()); t != nil {
+		targets, via = t.WrittenBy(c.region), t.Name
+	}
+	return sources, targets, via
 }
 
 // end returns a reference to a name, or to the same column of it if reported is a column.

@@ -9,6 +9,7 @@ import (
 
 	"headwater/gateway/federation"
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/region/cdc"
 )
@@ -30,12 +31,56 @@ const lookupTries = 3
 // Scan calls emit with all nodes and flows, each once, and with a Gap for each region that is missing in whole or in part.
 // The last event is an End. emit may keep the events. A scan takes memory for the IDs of nodes, but none for flows.
 func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) error) error {
-	g, err := f.Graph()
+	emit = f.counted(emit)
+	cursor, err := f.scan(ctx, what, eventSink{emit, what.Columns})
 	if err != nil {
 		return err
 	}
+	f.Stats.Scans.Add(1)
+	return emit([]Event{{Type: End, Cursor: cursor}})
+}
+
+// A sink receives what a scan finds. The nodes of a region come before its flows.
+type sink interface {
+	gap(region, reason string) error
+	nodes([]*view.Node) error
+	flows(*flowConverter, []plan.EditedFlow) error
+}
+
+// An eventSink emits a scan as events.
+type eventSink struct {
+	emit    func([]Event) error
+	columns bool
+}
+
+func (s eventSink) gap(region, reason string) error {
+	return s.emit([]Event{{Type: Gap, Region: region, Reason: reason}})
+}
+
+func (s eventSink) nodes(nodes []*view.Node) error {
+	var events []Event
+	for _, n := range nodes {
+		events = append(events, Event{Type: NodeSet, Node: newNode(n, s.columns)})
+	}
+	return s.emit(events)
+}
+
+func (s eventSink) flows(c *flowConverter, flows []plan.EditedFlow) error {
+	events := make([]Event, 0, len(flows))
+	for i := range flows {
+		events = c.append(events, &flows[i], 0)
+	}
+	return s.emit(events)
+}
+
+// scan reads all regions into a sink. It returns their cursor, or "" if there were gaps.
+func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string, _ error) {
+	g, err := f.Graph()
+	if err != nil {
+		return "", err
+	}
 	s := &scan{
-		feed: f, what: what, emit: f.counted(emit), cursor: f.newCursor(g),
+		feed: f, what: what, sink: to, cursor: f.newCursor(g),
 		resolver: resolver{g.Index, map[graph.ID]graph.ID{}}, emitted: map[[16]byte]struct{}{},
 		gaps: map[string]bool{}, stop: map[string]context.CancelFunc{},
 	}
@@ -69,7 +114,7 @@ func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) erro
 		select {
 		case r = <-results:
 		case <-ctx.Done():
-			return ctx.Err()
+			return "", ctx.Err()
 		}
 		if r.batch != nil {
 			err = s.add(ctx, r.region, r.batch)
@@ -77,18 +122,13 @@ func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) erro
 			err = s.addGap(r.region, federation.GapReason(r.err))
 		}
 		if err != nil {
-			return err
+			return "", err
 		}
 	}
-	end := Event{Type: End}
 	if len(s.gaps) == 0 {
-		end.Cursor = s.cursor.String()
+		cursor = s.cursor.String()
 	}
-	if err := ctx.Err(); err != nil {
-		return err // regions have failed only because of it
-	}
-	f.Stats.Scans.Add(1)
-	return s.emit([]Event{end})
+	return cursor, ctx.Err() // if it has ended, regions have failed only because of that
 }
 
 // A result is a batch of a region, or why there is none.
@@ -121,7 +161,7 @@ func (r Region) scan(ctx context.Context, layers []graph.Layer, opened func(), e
 type scan struct {
 	feed   *Feed
 	what   Selection
-	emit   func([]Event) error
+	sink   sink
 	cursor *cursor
 	// resolver has all names of a region before its flows arrive, so those need no lookups.
 	resolver
@@ -139,13 +179,13 @@ func (s *scan) addGap(region, reason string) error {
 	if stop := s.stop[region]; stop != nil {
 		stop()
 	}
-	return s.emit([]Event{{Type: Gap, Region: region, Reason: reason}})
+	return s.sink.gap(region, reason)
 }
 
 // add emits the nodes and flows of a batch.
 func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 	s.cursor.Regions[region] = b.Cursor
-	flows := flowConverter{&s.resolver, region, b.Paths, func(name graph.ID) Ref {
+	flows := flowConverter{resolver: &s.resolver, region: region, paths: b.Paths, ref: func(name graph.ID) Ref {
 		return Ref{Node: ID(s.resolve(name)), Reported: ID(name)}
 	}}
 	for i := range b.Entries {
@@ -158,11 +198,7 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 		if len(edits.Flows) == 0 || s.gaps[region] {
 			continue
 		}
-		events := make([]Event, 0, len(edits.Flows))
-		for j := range edits.Flows {
-			events = flows.append(events, &edits.Flows[j], 0)
-		}
-		if err := s.emit(events); err != nil {
+		if err := s.sink.flows(&flows, edits.Flows); err != nil {
 			return err
 		}
 	}
@@ -197,13 +233,13 @@ func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (e
 		}
 	}
 	maps.Copy(s.targets, l.targets)
-	var events []Event
+	var nodes []*view.Node
 	for _, id := range ids {
 		if n := l.nodes[id]; n != nil && s.markEmitted(n) {
-			events = append(events, Event{Type: NodeSet, Node: newNode(n, s.what.Columns)})
+			nodes = append(nodes, n)
 		}
 	}
-	return s.emit(events)
+	return s.sink.nodes(nodes)
 }
 
 // markEmitted notes that a node is emitted, and reports whether it is for the first time.

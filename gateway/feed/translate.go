@@ -58,7 +58,7 @@ func (t *translation) read(ctx context.Context, l *lookup) error {
 	if err := t.addNodes(ctx, l); err != nil {
 		return err
 	}
-	flows := flowConverter{&l.resolver, t.region, t.batch.Paths, l.ref}
+	flows := flowConverter{resolver: &l.resolver, region: t.region, paths: t.batch.Paths, ref: l.ref}
 	for i := range t.batch.Entries {
 		e := &t.batch.Entries[i]
 		for j := range e.Schemas {

@@ -229,6 +229,34 @@ func (s *Snapshot) neighbours(list []Node, n Node, flows *lists[Flow]) []Node {
 	return slices.Compact(list)
 }
 
+// InputCount returns the number of Inputs without listing them. One that is behind a hub counts once for each way to it.
+func (s *Snapshot) InputCount(n Node) int { return s.count(n, &s.sources) }
+
+// OutputCount is like InputCount for Outputs.
+func (s *Snapshot) OutputCount(n Node) int { return s.count(n, &s.targets) }
+
+func (s *Snapshot) count(n Node, flows *lists[Flow]) (count int) {
+	for end := range Ends(flows.of(n)) {
+		if s.IsHub(end) {
+			count += len(flows.of(end))
+		} else {
+			count++
+		}
+	}
+	return count
+}
+
+// Ends iterates over the distinct ends of a node's flows.
+func Ends(flows []Flow) iter.Seq[Node] {
+	return func(yield func(Node) bool) {
+		for i, f := range flows {
+			if (i == 0 || flows[i-1].Node != f.Node) && !yield(f.Node) {
+				return
+			}
+		}
+	}
+}
+
 // Reads returns the data stores that a process reads.
 func (s *Snapshot) Reads(process Node) []Node { return s.into.of(process) }
 
