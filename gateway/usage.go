@@ -39,11 +39,24 @@ func (g *Gateway) Usage(ctx context.Context, q usage.Question) (all usage.Answer
 				gaps = append(gaps, view.Gap{Region: r.Name, Reason: federation.GapReason(err)})
 				return
 			}
+			for i := range a.Covered {
+				a.Covered[i].Region = r.Name
+			}
 			all.Add(a)
 		})
 	}
 	asking.Wait()
 	return all, gaps, nil
+}
+
+// UsageNames returns the names under which the logs of all regions count the reads of a node that has some names.
+func (g *Gateway) UsageNames(names []graph.Name) (all []graph.Name) {
+	index := g.BorderIndex()
+	names = withMembers(index, names)
+	for r := range index.Catalog().Regions() {
+		all = append(all, namesIn(index, r.Name, names)...)
+	}
+	return all
 }
 
 var errNotFollowed = errors.New("the gateway is not connected to the region")

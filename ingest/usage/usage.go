@@ -57,6 +57,7 @@ const (
 	Reads         Topic = "reads"
 	Views         Topic = "views"
 	Disagreements Topic = "disagreements"
+	Totals        Topic = "totals"
 )
 
 // A Question asks a region about the time from From to before To. Only reads are selected by less than whole days.
@@ -66,6 +67,7 @@ type Question struct {
 	// Names are those of one data store. They select counts, and reads unless they are empty.
 	Names []graph.Name
 	// User and Tag select reads, unless they are empty. First is how many are listed, of those after the position After.
+	// For totals, After is Answer.Next of the page before.
 	User, Tag string
 	First     int
 	After     string
@@ -87,6 +89,12 @@ type Answer struct {
 	Readers []Reader
 	Views   []View
 	Check   Check
+
+	// Totals are a page of the sums of all names that were read, sorted by ID. Next is empty on the last page.
+	Totals []Total `json:",omitempty"`
+	Next   string  `json:",omitempty"`
+	// Covered comes with the first page of Totals.
+	Covered []Coverage `json:",omitempty"`
 }
 
 // MaxList is the length of the longest list of an answer.
@@ -104,6 +112,8 @@ func (a *Answer) Add(o Answer) {
 	a.Reads, a.Readers, a.Views = append(a.Reads, o.Reads...), append(a.Readers, o.Readers...), append(a.Views, o.Views...)
 	a.Check.Jobs, a.Check.UnknownFolders = a.Check.Jobs+o.Check.Jobs, a.Check.UnknownFolders+o.Check.UnknownFolders
 	a.Check.Disagreements = append(a.Check.Disagreements, o.Check.Disagreements...)
+	a.addTotals(o.Totals, o.Next)
+	a.Covered = append(a.Covered, o.Covered...)
 	a.sort()
 }
 
@@ -165,6 +175,8 @@ func (s *Store) Answer(ctx context.Context, q Question, now time.Time) (a Answer
 		err = s.views(ctx, days, &a)
 	case Disagreements:
 		err = s.check(ctx, days, &a)
+	case Totals:
+		err = s.totals(ctx, q.After, days, &a)
 	default:
 		err = &graph.BadInputError{What: "the region does not know this question about usage; upgrade it"}
 	}
