@@ -67,6 +67,8 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	RemoveNotificationRule{}.kind(): decode[RemoveNotificationRule],
 	Announce{}.kind():               decode[Announce],
 	LedgerWrite{}.kind():            decode[LedgerWrite],
+
+	SetLayers{}.kind(): decode[SetLayers],
 }
 
 // codecVersion is the first byte of an encoded command.

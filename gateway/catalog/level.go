@@ -16,13 +16,15 @@ import (
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
-const knownLevel = 1
+const knownLevel = 2
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
 	switch c.(type) {
 	case SetDeadline, RemoveDeadline, SignDeadline, SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return 1
+	case SetLayers:
+		return 2
 	}
 	return 0
 }

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/naming"
+	"headwater/internal/wildcard"
 )
 
 // Matches reports whether the pattern matches a node with the given name and
@@ -38,27 +39,7 @@ func foldLike(n graph.Name, text string) string {
 
 // glob reports whether text matches pattern, in which each * matches any
 // number of characters.
-func glob(pattern, text string) bool {
-	head, rest, star := strings.Cut(pattern, "*")
-	if !star {
-		return pattern == text
-	}
-	text, ok := strings.CutPrefix(text, head)
-	if !ok {
-		return false
-	}
-	for {
-		part, more, star := strings.Cut(rest, "*")
-		if !star {
-			return strings.HasSuffix(text, part)
-		}
-		i := strings.Index(text, part)
-		if i < 0 {
-			return false
-		}
-		text, rest = text[i+len(part):], more
-	}
-}
+func glob(pattern, text string) bool { return wildcard.Match(pattern, text) }
 
 // matchesAll reports whether the pattern matches every node.
 func (p Pattern) matchesAll() bool {

@@ -53,6 +53,7 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "filter", s.filters)
 	writeRows(out, "notice", s.notices)
 	writeRows(out, "generation", s.generations)
+	writeRows(out, "layers", s.layerings)
 	writeRows(out, "deadline", s.deadlines)
 	writeRows(out, "notification", s.notifications)
 	writeRows(out, "announcement", s.announcements)
@@ -191,6 +192,8 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.notices, func(n Notice) string { return n.Name })
 	case "generation":
 		return readRow(l.Value, &s.generations, func(g Generation) string { return g.Region })
+	case "layers":
+		return readRow(l.Value, &s.layerings, func(Layering) string { return layeringKey })
 	case "deadline":
 		return readRow(l.Value, &s.deadlines, func(d Deadline) string { return d.Name })
 	case "notification":

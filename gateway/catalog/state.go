@@ -77,6 +77,9 @@ type State struct {
 	announcements list[Announcement]
 	ledger        Ledger
 
+	// layerings has at most one entry.
+	layerings list[Layering]
+
 	// memberships is derived from tables: the table of each member, by the key
 	// of the name that the member resolves to.
 	memberships list[*membership]
