@@ -38,6 +38,8 @@ type Kind struct {
 	Name, Description string
 	// Finding is set if such a row is something to fix, and not just a measurement.
 	Finding bool
+	// Partial is like Report.Partial for the rows of this kind.
+	Partial bool
 }
 
 // A Type is the type of a column or figure.

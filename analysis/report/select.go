@@ -69,7 +69,10 @@ func (r *Report) Select(q Query) (Page, error) {
 			p.Findings += r.Omitted[kind]
 		}
 	}
-	p.Complete = p.Omitted == 0 && !r.Partial && len(r.Gaps) == 0
+	p.Complete = p.Omitted == 0 && !r.Partial && len(r.Gaps) == 0 && !slices.ContainsFunc(r.Kinds, func(k Kind) bool {
+		_, selected := isFinding[k.Name]
+		return selected && k.Partial
+	})
 	if compare != nil {
 		selected = Least(selected, q.Offset+q.Limit, compare)
 	}

@@ -81,6 +81,14 @@ func (l *Loader) Text(subject graph.ID) string {
 	return ""
 }
 
+// Dialect returns the dialect that is reported for the SQL of a subject that has been loaded, or "".
+func (l *Loader) Dialect(subject graph.ID) string {
+	if r := l.reports[subject]; r != nil {
+		return r.Content.Dialect
+	}
+	return ""
+}
+
 // Script returns the analysis of a subject's SQL, or nil if it has none or the analysis exceeds its own time limit. It returns
 // the error of ctx if that ends first.
 func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) {

@@ -2,8 +2,16 @@
 package snapshottest
 
 import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"math"
+	"os"
+	"path/filepath"
 	"strings"
+	"testing"
 
+	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
@@ -68,4 +76,26 @@ func (g *Graph) Build() *snapshot.Snapshot {
 		add(&b)
 	}
 	return b.Build()
+}
+
+// Input returns a file of the shared inputs, for a test in a package two folders deep. It skips the test if there is none.
+func Input(t *testing.T, path string) []byte {
+	t.Helper()
+	b, err := os.ReadFile(filepath.Join(cmp.Or(os.Getenv("HEADWATER_INPUTS"), "../../../shared/inputs"), path))
+	if errors.Is(err, fs.ErrNotExist) {
+		t.Skipf("the shared inputs lack %s; set HEADWATER_INPUTS", path)
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+// Rows returns the rows of some kinds of a report, or of all.
+func Rows(t *testing.T, r *report.Report, kinds ...string) []report.Row {
+	t.Helper()
+	page, err := r.Select(report.Query{Kinds: kinds, Limit: math.MaxInt32})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return page.Rows
 }

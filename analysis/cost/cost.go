@@ -1,0 +1,162 @@
+// Package cost shares the cost of tasks among what they feed, and finds what is not worth its cost.
+//
+// Cost flows with the data: from a task to the data stores that it writes, and from a data store to the tasks and views that
+// read it. A cycle counts as one node.
+package cost
+
+import (
+	"slices"
+	"time"
+
+	"headwater/analysis/dag"
+	"headwater/graph/snapshot"
+	"headwater/ingest/runs"
+)
+
+// The measures of cost. They are never added to each other.
+const (
+	// Reported is the cost that runs or the definitions of their tasks report, in the producers' unit.
+	Reported = iota
+	// RunTime is the duration of the runs that have no such cost, in seconds.
+	RunTime
+	measures
+)
+
+// An Amount has a value for each measure.
+type Amount [measures]float64
+
+func (a *Amount) add(o Amount) {
+	a[Reported], a[RunTime] = a[Reported]+o[Reported], a[RunTime]+o[RunTime]
+}
+
+func (a Amount) split(parts int) Amount {
+	return Amount{a[Reported] / float64(parts), a[RunTime] / float64(parts)}
+}
+
+// partOf returns the larger of the parts that an amount has of a total in either measure.
+func (a Amount) partOf(total Amount) (part float64) {
+	for m := range a {
+		if total[m] > 0 {
+			part = max(part, a[m]/total[m])
+		}
+	}
+	return part
+}
+
+// OfRuns returns the cost of the runs in a history that have ended since a time.
+func OfRuns(h *runs.History, since time.Time) (a Amount) {
+	for _, r := range h.Runs {
+		switch {
+		case r.End == 0 || r.End < since.UnixNano():
+		case r.Cost > 0:
+			a[Reported] += r.Cost
+		default:
+			a[RunTime] += time.Duration(max(r.End-r.Start, 0)).Seconds()
+		}
+	}
+	return a
+}
+
+// A Model is a snapshot with the costs of its tasks.
+type Model struct {
+	graph *snapshot.Snapshot
+	dag   *dag.DAG
+	// spent has the cost of each process, by node.
+	spent []Amount
+	total Amount
+	// tasks counts the processes that move data or have a cost, and costed the latter.
+	tasks, costed int
+}
+
+// NewModel returns the model of a snapshot. It takes ownership of spent, which has an element for each node.
+func NewModel(s *snapshot.Snapshot, spent []Amount) *Model {
+	m := &Model{graph: s, spent: spent}
+	for n := range s.Processes() {
+		// Such a process is mostly the parent of others, such as a DAG, and takes its time by waiting for them.
+		isolated := len(s.Reads(n))+len(s.Writes(n))+len(s.Before(n))+len(s.After(n)) == 0
+		if isolated {
+			spent[n][RunTime] = 0
+		}
+		if m.total.add(spent[n]); spent[n] != (Amount{}) {
+			m.costed++
+		} else if isolated {
+			continue
+		}
+		m.tasks++
+	}
+	m.dag = dag.New(s.Len()+s.Hubs(), func(list []snapshot.Node, n snapshot.Node) []snapshot.Node {
+		if list = m.fed(list, n); s.IsProcess(n) {
+			list = m.waiting(list, n)
+		}
+		return list
+	})
+	return m
+}
+
+// fed appends the nodes that get data from one.
+func (m *Model) fed(list []snapshot.Node, n snapshot.Node) []snapshot.Node {
+	s := m.graph
+	if s.IsProcess(n) {
+		for _, store := range s.Writes(n) {
+			if !s.Deleted(store) || len(s.Readers(store)) > 0 {
+				list = append(list, store)
+			}
+		}
+		return list
+	}
+	if s.IsDataStore(n) {
+		list = append(list, s.Readers(n)...)
+	}
+	// A flow that a process reports is among its reads and writes.
+	withoutProcess := func(f snapshot.Flow) bool { return !s.IsProcess(f.By) }
+	for _, f := range s.Targets(n) {
+		if s.IsHub(f.Node) && slices.ContainsFunc(s.Targets(f.Node), withoutProcess) || !s.IsHub(f.Node) && withoutProcess(f) {
+			list = append(list, f.Node)
+		}
+	}
+	return list
+}
+
+// waiting appends the processes that run after one.
+func (m *Model) waiting(list []snapshot.Node, process snapshot.Node) []snapshot.Node {
+	for _, n := range m.graph.After(process) {
+		if !m.graph.Deleted(n) {
+			list = append(list, n)
+		}
+	}
+	return list
+}
+
+// spentIn returns the cost of the tasks of a component.
+func (m *Model) spentIn(c int32) (a Amount) {
+	for _, n := range m.dag.Members(c) {
+		if m.graph.IsProcess(n) {
+			a.add(m.spent[n])
+		}
+	}
+	return a
+}
+
+// own returns the cost of a task, or the part that a data store has of the costs of its writers.
+func (m *Model) own(n snapshot.Node) (a Amount) {
+	if m.graph.IsProcess(n) {
+		return m.spent[n]
+	}
+	for _, writer := range m.graph.Writers(n) {
+		a.add(m.spent[writer].split(len(m.graph.Writes(writer))))
+	}
+	return a
+}
+
+// exists reports whether a node is a data store or process that is not deleted.
+func (m *Model) exists(n snapshot.Node) bool { return !m.graph.IsHub(n) && !m.graph.Deleted(n) }
+
+// storesIn appends the data stores of a component that exist.
+func (m *Model) storesIn(list []snapshot.Node, c int32) []snapshot.Node {
+	for _, n := range m.dag.Members(c) {
+		if m.graph.IsDataStore(n) && m.exists(n) {
+			list = append(list, n)
+		}
+	}
+	return list
+}

@@ -1,0 +1,283 @@
+package cost
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"headwater/analysis/report"
+	"headwater/graph/snapshot"
+)
+
+// The kinds of rows of the report on cost.
+const (
+	kindEnd   = "end"
+	kindStore = "data-store"
+	kindTask  = "task"
+)
+
+// shares are the rows of the report on cost.
+type shares struct {
+	*Model
+	// rows has the nodes with a cost upstream, those with the largest share first.
+	rows []snapshot.Node
+	// The other slices are by component.
+	share, chain []Amount
+	ends         []ends
+	exact        []bool
+}
+
+// ends counts the nodes of a component that feeds no other. Its data stores keep its share, or if it has none its tasks.
+type ends struct{ stores, tasks int32 }
+
+// Report returns the report on cost. It returns an error if ctx ends.
+func (m *Model) Report(ctx context.Context) (*report.Report, error) {
+	return m.report(ctx, exactBudget)
+}
+
+func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) {
+	n := m.dag.Len()
+	rows := &shares{Model: m, share: make([]Amount, n), chain: make([]Amount, n), ends: make([]ends, n), exact: make([]bool, n)}
+	rows.passOn()
+	estimated, err := rows.sumChains(ctx, budget)
+	if err != nil {
+		return nil, err
+	}
+	r := &report.Report{
+		Columns: slices.Concat(columnsOf("own", "Own"), columnsOf("share", "Share"), columnsOf("chain", "Chain")),
+		Kinds: []report.Kind{
+			{Name: kindEnd, Description: "A data store or task that feeds nothing. The shares of all ends add up to the total."},
+			{Name: kindStore, Description: "A data store that passes its share on."},
+			{Name: kindTask, Description: "A task that passes its share on."},
+		},
+		Rows:    rows,
+		Summary: append(m.figures("Total", m.total), report.Count("Tasks with a cost", m.costed)),
+		Notes:   m.notes(),
+	}
+	if estimated {
+		r.Notes = append(r.Notes, "The chains of the rows with the largest shares are exact. The others are estimates with a standard error of 13%.")
+	}
+	return r, nil
+}
+
+// columnsOf returns a column for each measure.
+func columnsOf(key, title string) []report.Column {
+	return []report.Column{
+		Reported: {Key: key + "_cost", Title: title + " cost", Type: report.Number},
+		RunTime:  {Key: key + "_time", Title: title + " time", Type: report.Seconds},
+	}
+}
+
+// cell returns one measure of an amount, which is unknown if no task has that measure. It rounds away the errors that depend on
+// the order of a sum.
+func (m *Model) cell(a Amount, measure int) report.Cell {
+	return report.Cell{Number: round(a[measure]), Known: m.total[measure] > 0}
+}
+
+func round(x float64) float64 { return math.Round(x*1e6) / 1e6 }
+
+// figures returns a figure for each measure that some task has.
+func (m *Model) figures(label string, a Amount) (figures []report.Figure) {
+	for measure, c := range columnsOf("", label) {
+		if cell := m.cell(a, measure); cell.Known {
+			figures = append(figures, report.Figure{Label: c.Title, Type: c.Type, Value: cell})
+		}
+	}
+	return figures
+}
+
+func (m *Model) notes() (notes []string) {
+	switch {
+	case m.costed == 0:
+		notes = append(notes, "No run with a cost or a duration is known in these days, so no cost is.")
+	case m.costed < m.tasks:
+		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d tasks: they have no run with a cost or a duration in these days.",
+			m.tasks-m.costed, m.tasks))
+	}
+	if m.total[Reported] > 0 && m.total[RunTime] > 0 {
+		notes = append(notes, "Runs that report a cost count as cost, and the others as time. The two are never added.")
+	}
+	return notes
+}
+
+// passOn computes the shares, from the sources to the ends, and the rows.
+func (r *shares) passOn() {
+	s := r.graph
+	var nodes []snapshot.Node
+	var exits []int32
+	reached := make([]bool, len(r.share)) // by a cost, if only over a control flow
+	for c := int32(len(r.share)) - 1; c >= 0; c-- {
+		if r.share[c].add(r.spentIn(c)); r.share[c] == (Amount{}) && !reached[c] {
+			continue
+		}
+		for _, next := range r.dag.Next(c) {
+			reached[next] = true
+		}
+		nodes, exits = nodes[:0], exits[:0]
+		for _, n := range r.dag.Members(c) {
+			before := len(nodes)
+			// A task that writes nothing works for those that wait for it.
+			if nodes = r.fed(nodes, n); len(nodes) == before && s.IsProcess(n) {
+				nodes = r.waiting(nodes, n)
+			}
+			if r.exists(n) {
+				r.rows = append(r.rows, n)
+			}
+		}
+		for _, n := range nodes {
+			if r.dag.Component[n] != c {
+				exits = append(exits, r.dag.Component[n])
+			}
+		}
+		slices.Sort(exits)
+		exits = slices.Compact(exits)
+		for _, next := range exits {
+			r.share[next].add(r.share[c].split(len(exits)))
+		}
+		if len(exits) == 0 {
+			r.ends[c] = r.countEnds(c)
+		}
+	}
+	parts := make([]float32, s.Len())
+	for _, n := range r.rows {
+		parts[n] = float32(r.shareOf(n).partOf(r.total))
+	}
+	slices.SortFunc(r.rows, func(a, b snapshot.Node) int {
+		if order := cmp.Compare(parts[b], parts[a]); order != 0 {
+			return order
+		}
+		return report.CompareNames(s, a, b)
+	})
+}
+
+func (r *shares) countEnds(c int32) (e ends) {
+	for _, n := range r.dag.Members(c) {
+		if r.exists(n) && r.graph.IsDataStore(n) {
+			e.stores++
+		} else if r.exists(n) {
+			e.tasks++
+		}
+	}
+	return e
+}
+
+func (r *shares) isEnd(n snapshot.Node) bool {
+	e := r.ends[r.dag.Component[n]]
+	return e != ends{} && (e.stores == 0 || r.graph.IsDataStore(n))
+}
+
+func (r *shares) shareOf(n snapshot.Node) Amount {
+	c := r.dag.Component[n]
+	if r.isEnd(n) {
+		return r.share[c].split(int(cmp.Or(r.ends[c].stores, r.ends[c].tasks)))
+	}
+	return r.share[c]
+}
+
+// sumChains computes the chains of the rows, and reports whether some are estimates.
+func (r *shares) sumChains(ctx context.Context, budget int) (estimated bool, err error) {
+	limit := 64 * max(minPasses, budget/(1+r.dag.Len()+r.dag.Edges()))
+	var exact []int32
+	for _, n := range r.rows {
+		if c := r.dag.Component[n]; !r.exact[c] {
+			if estimated = len(exact) == limit; estimated {
+				break
+			}
+			r.exact[c], exact = true, append(exact, c)
+		}
+	}
+	for measure, total := range r.total {
+		if !estimated || total == 0 {
+			continue
+		}
+		chains, err := r.estimateChains(ctx, measure)
+		if err != nil {
+			return false, err
+		}
+		for c, chain := range chains {
+			r.chain[c][measure] = max(min(float64(chain), total), r.share[c][measure])
+		}
+	}
+	masks := make([]uint64, r.dag.Len())
+	for batch := range slices.Chunk(exact, 64) {
+		if err := ctx.Err(); err != nil {
+			return false, err
+		}
+		chains := r.exactChains(batch, masks)
+		for i, c := range batch {
+			r.chain[c] = chains[i]
+		}
+	}
+	return estimated, nil
+}
+
+// Len implements report.Rows.
+func (r *shares) Len() int { return len(r.rows) }
+
+// Subject implements report.Rows.
+func (r *shares) Subject(row int) report.Subject {
+	n, kind := r.rows[row], kindTask
+	if r.isEnd(n) {
+		kind = kindEnd
+	} else if r.graph.IsDataStore(n) {
+		kind = kindStore
+	}
+	return report.About(r.graph, n, kind)
+}
+
+// Cell implements report.Rows.
+func (r *shares) Cell(row, column int) report.Cell {
+	n, measure := r.rows[row], column%measures
+	switch column / measures {
+	case 0:
+		return r.cell(r.own(n), measure)
+	case 1:
+		return r.cell(r.shareOf(n), measure)
+	}
+	c := r.dag.Component[n]
+	cell := r.cell(r.chain[c], measure)
+	cell.Estimated = cell.Known && !r.exact[c]
+	return cell
+}
+
+// Explain implements report.Rows.
+func (r *shares) Explain(row int) (e report.Explanation) {
+	s, n := r.graph, r.rows[row]
+	e.Reason = "It bears " + r.percent(r.shareOf(n))
+	switch members := len(r.dag.Members(r.dag.Component[n])); {
+	case r.isEnd(n):
+		e.Reason += ", and feeds nothing else"
+	case members > 1:
+		e.Reason += fmt.Sprintf(", together with a cycle of %d nodes", members)
+	default:
+		fed := r.fed(nil, n)
+		if len(fed) == 0 {
+			fed = r.waiting(nil, n)
+		}
+		slices.Sort(fed)
+		if fed = slices.Compact(fed); slices.ContainsFunc(fed, s.IsHub) {
+			e.Reason += ", and passes that on"
+		} else {
+			e.Reason += ", and passes that on to " + e.Mention(s, fed...)
+		}
+	}
+	if s.IsDataStore(n) && len(s.Writers(n)) > 0 {
+		e.Reason += "; it is written by " + e.Mention(s, s.Writers(n)...)
+	}
+	e.Reason += "."
+	return e
+}
+
+// percent returns the part that an amount has of the total, in words.
+func (m *Model) percent(a Amount) string {
+	part := func(measure int) string { return fmt.Sprintf("%.3g%%", round(100*a[measure]/m.total[measure])) }
+	switch {
+	case m.total[RunTime] == 0:
+		return part(Reported) + " of the cost"
+	case m.total[Reported] == 0:
+		return part(RunTime) + " of the time"
+	}
+	return part(Reported) + " of the cost and " + part(RunTime) + " of the time"
+}

@@ -1,0 +1,277 @@
+package cost
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"headwater/analysis/report"
+	"headwater/graph/snapshot"
+)
+
+// An unusedKind is an index of unusedKinds.
+type unusedKind uint8
+
+const (
+	unusedTable unusedKind = iota
+	idleView
+	littleUsed
+	unusedColumns
+	noReader
+	noColumnReader
+)
+
+var unusedKinds = []report.Kind{
+	unusedTable:    {Name: "unused-table", Finding: true, Description: "It feeds nothing, and its query log has no read of it."},
+	idleView:       {Name: "idle-view", Finding: true, Description: "A materialized view that feeds nothing, and that no query has read or been answered from."},
+	littleUsed:     {Name: "little-used", Finding: true, Description: "It is costly, feeds nothing, and is seldom read."},
+	unusedColumns:  {Name: "unused-columns", Finding: true, Description: "Columns that feed nothing, and that the query log has no read of."},
+	noReader:       {Name: "no-known-reader", Description: "It feeds nothing in the lineage. No query log says whether people read it."},
+	noColumnReader: {Name: "columns-without-known-reader", Description: "Columns that feed nothing in the lineage. No query log says whether people read them."},
+}
+
+// An UnusedQuery has what decides whether something is unused.
+type UnusedQuery struct {
+	Demand *report.Demand
+	// Gaps is set if a region is missing, which may use anything.
+	Gaps bool
+	// FewReads is up to how many reads and calls are little use.
+	FewReads int
+	// UnreadColumns returns, for some data stores, the columns that no flow leaves and no logged query has read. It leaves out
+	// those for which that is not known. It is called once.
+	UnreadColumns func([]snapshot.Node) (map[snapshot.Node][]string, error)
+}
+
+const (
+	// costlyPart is the part of the total from which something is costly. So is anything that costs costlyFactor average tasks.
+	costlyPart, costlyFactor = 0.05, 10
+	// maxExamined is of how many data stores the columns are read.
+	maxExamined = 5000
+)
+
+// A saving is what exists only for a data store, that included.
+type saving struct {
+	Amount
+	stores, tasks int32
+}
+
+type unusedRow struct {
+	node snapshot.Node
+	kind unusedKind
+	saving
+}
+
+// unused are the rows of the report on what is unused.
+type unused struct {
+	*Model
+	UnusedQuery
+	rows    []unusedRow
+	columns map[snapshot.Node][]string
+}
+
+// Unused returns the report on what is unused. It has no rows if there are gaps.
+func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
+	u := &unused{Model: m, UnusedQuery: q}
+	r := &report.Report{
+		Columns: append(columnsOf("saving", "Saves"),
+			report.Column{Key: "data_stores", Title: "Data stores", Type: report.Number}, report.Column{Key: "tasks", Title: "Tasks", Type: report.Number},
+			report.Column{Key: "reads", Title: "Reads", Type: report.Number}, report.Column{Key: "columns", Title: "Columns", Type: report.Number}),
+		Kinds: slices.Clone(unusedKinds),
+	}
+	if q.Gaps {
+		r.Notes = []string{"Nothing is called unused while a region is missing: that region may use it."}
+		return r, nil
+	}
+	all := u.findEnds()
+	unexamined, err := u.findColumns()
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(u.rows, u.compare)
+	r.Rows, r.Notes = u, append(u.coverageNotes(), m.notes()...)
+	r.Summary = append([]report.Figure{
+		report.Count("Unused data stores, with those that only they need", int(all.stores)), report.Count("Tasks that only they need", int(all.tasks)),
+	}, m.figures("Saved", all.Amount)...)
+	if q.Demand.LoggedDays == nil {
+		r.Summary = []report.Figure{report.Count("Data stores without a known reader", len(u.rows)-len(u.columns))}
+	}
+	if unexamined > 0 {
+		r.Kinds[unusedColumns].Partial, r.Kinds[noColumnReader].Partial = true, true
+		r.Notes = append(r.Notes, fmt.Sprintf("The columns of %d data stores were examined. %d more may have some that nothing reads.", maxExamined, unexamined))
+	}
+	return r, nil
+}
+
+func (u *unused) coverageNotes() []string {
+	all, logged := 0, 0
+	for n := range u.graph.DataStores() {
+		if u.isStorage(n) {
+			all, logged = all+1, logged+min(u.Demand.Logged(n), 1)
+		}
+	}
+	switch {
+	case logged == all:
+		return nil
+	case logged == 0:
+		return []string{"No query log covers these days, so only lineage was considered. People may well read what has no known reader."}
+	}
+	return []string{fmt.Sprintf("No query log covers %d of %d data stores. For those only lineage was considered, and people may well read them.", all-logged, all)}
+}
+
+// isStorage reports whether a data store is there to be read by others. A global table is not: its members have its flows.
+func (u *unused) isStorage(n snapshot.Node) bool {
+	_, hasRegion := u.graph.Marks[u.graph.Name(n).Region]
+	return report.IsStorage(u.graph.Kind(n)) && (hasRegion || len(u.graph.Marks) == 0)
+}
+
+// isWanted reports whether a node has a purpose besides what it feeds. needLog is set if a data store has one unless a log shows
+// otherwise.
+func (u *unused) isWanted(n snapshot.Node, needLog bool) bool {
+	switch s := u.graph; {
+	case !u.exists(n):
+		return false
+	case s.IsProcess(n):
+		return s.Kind(n) == "SERVICE"
+	default:
+		return !u.isStorage(n) || u.Demand.Uses(n) > 0 || needLog && u.Demand.Logged(n) == 0
+	}
+}
+
+// isMade reports whether something writes a data store.
+func (u *unused) isMade(n snapshot.Node) bool {
+	return len(u.graph.Writers(n))+len(u.graph.Sources(n)) > 0
+}
+
+// findEnds adds the rows of data stores that feed nothing, and returns what all that are unused would save together.
+func (u *unused) findEnds() saving {
+	var stores []snapshot.Node
+	for c := range int32(u.dag.Len()) {
+		// A table that only its own task reads is in a cycle with that.
+		if stores = u.storesIn(stores[:0], c); len(u.dag.Next(c)) > 0 || len(stores) != 1 || !u.isStorage(stores[0]) ||
+			slices.ContainsFunc(u.dag.Members(c), func(n snapshot.Node) bool { return n != stores[0] && u.isWanted(n, false) }) {
+			continue
+		}
+		n := stores[0]
+		switch uses, logged := u.Demand.Uses(n), u.Demand.Logged(n) > 0; {
+		case uses > 0 && uses <= float64(u.FewReads) && logged:
+			u.rows = append(u.rows, unusedRow{node: n, kind: littleUsed})
+		case uses > 0:
+		case logged && u.graph.Kind(n) == "MATERIALIZED_VIEW":
+			u.rows = append(u.rows, unusedRow{node: n, kind: idleView})
+		case logged:
+			u.rows = append(u.rows, unusedRow{node: n, kind: unusedTable})
+		case u.isMade(n):
+			u.rows = append(u.rows, unusedRow{node: n, kind: noReader})
+		}
+	}
+	u.addSavings(false)
+	all := u.addSavings(true)
+	u.rows = slices.DeleteFunc(u.rows, func(row unusedRow) bool {
+		return row.kind == littleUsed && row.partOf(u.total) < min(costlyPart, costlyFactor/float64(u.costed))
+	})
+	return all
+}
+
+// addSavings adds to the rows of findings, or to the others, what only they need. It returns what only unused data stores need.
+func (u *unused) addSavings(findings bool) (all saving) {
+	// only has the row to which all paths from a component lead, and unneeded whether they all lead to unused data stores.
+	const several = -1
+	only, unneeded := slices.Repeat([]int32{several}, u.dag.Len()), make([]bool, u.dag.Len())
+	for i, row := range u.rows {
+		if c := u.dag.Component[row.node]; unusedKinds[row.kind].Finding == findings {
+			only[c], unneeded[c] = int32(i), row.kind != littleUsed
+		}
+	}
+	for c := range int32(u.dag.Len()) {
+		members, next := u.dag.Members(c), u.dag.Next(c)
+		if len(next) > 0 && !slices.ContainsFunc(members, func(n snapshot.Node) bool { return u.isWanted(n, findings) }) {
+			only[c], unneeded[c] = only[next[0]], true
+			for _, to := range next {
+				if unneeded[c] = unneeded[c] && unneeded[to]; only[to] != only[c] {
+					only[c] = several
+				}
+			}
+		}
+		for _, n := range members {
+			if only[c] != several {
+				u.save(&u.rows[only[c]].saving, n, len(next) == 0)
+			}
+			if unneeded[c] {
+				u.save(&all, n, len(next) == 0)
+			}
+		}
+	}
+	return all
+}
+
+// save adds a node to a saving. A source is left out: what fills it is not known.
+func (u *unused) save(to *saving, n snapshot.Node, isEnd bool) {
+	switch {
+	case !u.exists(n):
+	case u.graph.IsProcess(n):
+		to.add(u.spent[n])
+		to.tasks++
+	case isEnd || u.isMade(n):
+		to.stores++
+	}
+}
+
+// findColumns adds the rows of columns, and returns how many data stores were not examined.
+func (u *unused) findColumns() (unexamined int, err error) {
+	s := u.graph
+	var candidates []snapshot.Node
+	for n := range s.DataStores() {
+		if c := s.Columns(n); c.Read < c.All && u.isStorage(n) && u.isMade(n) && u.isReadByColumn(n) {
+			candidates = append(candidates, n)
+		}
+	}
+	unread := func(n snapshot.Node) int32 { return s.Columns(n).All - s.Columns(n).Read }
+	examined := report.Least(candidates, maxExamined, func(a, b snapshot.Node) int {
+		return cmp.Or(min(u.Demand.Logged(b), 1)-min(u.Demand.Logged(a), 1), cmp.Compare(unread(b), unread(a)), report.CompareNames(s, a, b))
+	})
+	if u.columns, err = u.UnreadColumns(examined); err != nil {
+		return 0, err
+	}
+	for _, n := range examined {
+		switch {
+		case len(u.columns[n]) == 0:
+			delete(u.columns, n)
+		case u.Demand.Logged(n) > 0:
+			u.rows = append(u.rows, unusedRow{node: n, kind: unusedColumns})
+		default:
+			u.rows = append(u.rows, unusedRow{node: n, kind: noColumnReader})
+		}
+	}
+	return len(candidates) - len(examined), nil
+}
+
+// isReadByColumn reports whether a data store is read, and nothing in the graph reads it without saying which columns.
+func (u *unused) isReadByColumn(n snapshot.Node) bool {
+	s := u.graph
+	flows := s.Targets(n)
+	if len(flows) == 0 && u.Demand.Reads[n] == 0 || u.Demand.Calls[n] > 0 {
+		return false
+	}
+	var reporters []snapshot.Node
+	for _, f := range flows {
+		if reporters = append(reporters, f.By); f.Coarse {
+			return false
+		}
+	}
+	slices.Sort(reporters)
+	return !slices.ContainsFunc(s.Readers(n), func(reader snapshot.Node) bool {
+		_, reports := slices.BinarySearch(reporters, reader)
+		return !reports
+	})
+}
+
+// compare puts findings first, and among them what saves the most.
+func (u *unused) compare(a, b unusedRow) int {
+	if order := cmp.Or(
+		cmp.Compare(max(a.kind, unusedColumns), max(b.kind, unusedColumns)), cmp.Compare(float32(b.partOf(u.total)), float32(a.partOf(u.total))),
+		cmp.Compare(b.stores, a.stores),
+	); order != 0 {
+		return order
+	}
+	return cmp.Or(cmp.Compare(len(u.columns[b.node]), len(u.columns[a.node])), report.CompareNames(u.graph, a.node, b.node))
+}

@@ -1,0 +1,73 @@
+package cost
+
+import (
+	"fmt"
+
+	"headwater/analysis/report"
+)
+
+func (k unusedKind) isOfColumns() bool { return k == unusedColumns || k == noColumnReader }
+
+// Len implements report.Rows.
+func (u *unused) Len() int { return len(u.rows) }
+
+// Subject implements report.Rows.
+func (u *unused) Subject(row int) report.Subject {
+	return report.About(u.graph, u.rows[row].node, unusedKinds[u.rows[row].kind].Name)
+}
+
+// Cell implements report.Rows.
+func (u *unused) Cell(i, column int) report.Cell {
+	const stores, tasks, reads, columns = measures, measures + 1, measures + 2, measures + 3
+	switch row := &u.rows[i]; {
+	case column == reads:
+		return u.Demand.ReadsCell(row.node)
+	case row.kind.isOfColumns() != (column == columns):
+		return report.Cell{}
+	case column == columns:
+		return report.NumberCell(len(u.columns[row.node]))
+	case column == stores:
+		return report.NumberCell(row.stores)
+	case column == tasks:
+		return report.NumberCell(row.tasks)
+	default:
+		return u.cell(row.Amount, column)
+	}
+}
+
+// Explain implements report.Rows.
+func (u *unused) Explain(i int) (e report.Explanation) {
+	row := &u.rows[i]
+	period := fmt.Sprintf("in the %s that its log covers", report.Plural(u.Demand.Logged(row.node), "day"))
+	columns := u.columns[row.node]
+	some := fmt.Sprintf("%d of its %d columns", len(columns), max(len(columns), int(u.graph.Columns(row.node).All)))
+	switch row.kind {
+	case unusedTable:
+		e.Reason = "It feeds nothing, and no query has read it " + period + "."
+	case idleView:
+		e.Reason = "It feeds nothing, and no query has read it or been answered from it " + period + "."
+	case littleUsed:
+		e.Reason = fmt.Sprintf("It feeds nothing, and was read only %s %s.", report.Plural(max(int(u.Demand.Uses(row.node)), 1), "time"), period)
+	case noReader:
+		e.Reason = "It feeds nothing in the lineage; no query log says whether people read it."
+	case unusedColumns:
+		e.Reason = fmt.Sprintf("No flow leaves %s, and no query has read them %s: %s.", some, period, report.Enumerate(columns))
+	case noColumnReader:
+		e.Reason = fmt.Sprintf("No flow leaves %s: %s. No query log says whether people read them.", some, report.Enumerate(columns))
+	}
+	var only []string
+	if row.stores > 1 {
+		only = append(only, report.Plural(int(row.stores)-1, "other data store"))
+	}
+	if row.tasks > 0 {
+		only = append(only, report.Plural(int(row.tasks), "task"))
+	}
+	if len(only) > 0 {
+		e.Reason += " Only it needs " + report.Enumerate(only)
+		if row.Amount != (Amount{}) {
+			e.Reason += ", with " + u.percent(row.Amount)
+		}
+		e.Reason += "."
+	}
+	return e
+}

@@ -1,0 +1,176 @@
+package layers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"headwater/analysis/report"
+	"headwater/graph/snapshot"
+)
+
+// A rule is an index of rules. The most serious come first.
+type rule uint8
+
+const (
+	backward rule = iota
+	redundant
+	skip
+	directJoin
+	stagingOnStaging
+	longChain
+	chainedViews
+	rejoin
+	rootModel
+	multipleSources
+	sourceFanOut
+	modelFanOut
+	manyInputs
+	unusedSource
+)
+
+var rules = []report.Kind{
+	backward:         {Name: "backward", Finding: true, Description: "A model reads a later layer."},
+	redundant:        {Name: "redundant", Finding: true, Description: "A data store has the same inputs as another, and equivalent SQL."},
+	skip:             {Name: "skip", Finding: true, Description: "A model reads past a layer that is not optional."},
+	directJoin:       {Name: "direct-join-to-source", Finding: true, Description: "A model reads both a source and another model."},
+	stagingOnStaging: {Name: "staging-on-staging", Finding: true, Description: "A model of the first layer reads another of that layer."},
+	longChain:        {Name: "long-chain", Finding: true, Description: "A data store is at the end of an overlong chain."},
+	chainedViews:     {Name: "chained-views", Finding: true, Description: "A data store is at the end of an overlong chain of views."},
+	rejoin:           {Name: "rejoin", Description: "A model reads another both directly and through one that nothing else reads."},
+	rootModel:        {Name: "root-model", Description: "A model after the first layer has no known input."},
+	multipleSources:  {Name: "multiple-sources", Description: "A model reads several sources."},
+	sourceFanOut:     {Name: "source-fan-out", Description: "Several models read a source."},
+	modelFanOut:      {Name: "model-fan-out", Description: "Many models that feed no other read a model."},
+	manyInputs:       {Name: "many-inputs", Description: "A model has many inputs."},
+	unusedSource:     {Name: "unused-source", Description: "Nothing in the lineage reads a table, although models read others of its schema."},
+}
+
+// Options say what a check allows.
+type Options struct {
+	// Scheme may be empty. Only the rules that need no layers then apply.
+	Scheme Scheme
+	// MaxChain and MaxViews are the most flows in a chain, and in a chain of views. MaxInputs is the most inputs of a model, and
+	// MaxLeaves the most models that read it and feed no other.
+	MaxChain, MaxViews, MaxInputs, MaxLeaves int
+	// Definitions returns a Definition for those of some data stores that have one. It is called once.
+	Definitions func([]snapshot.Node) (map[snapshot.Node]Definition, error)
+}
+
+// A finding is a row. Its texts are made on demand.
+type finding struct {
+	node snapshot.Node
+	rule rule
+	// count is the number of the other nodes that take part, or of the flows of a chain.
+	count int32
+}
+
+// A checker holds the findings of a snapshot, and implements report.Rows.
+type checker struct {
+	Options
+	graph    *snapshot.Snapshot
+	layer    []int8 // by node
+	findings []finding
+	// chains and views have the node before each one on its longest chain.
+	chains, views []snapshot.Node
+	// twins has the other data stores that are like a redundant one.
+	twins map[snapshot.Node][]snapshot.Node
+}
+
+// Check returns the report on layers. It returns an error if ctx ends.
+//
+// A model is a data store in a layer. A source is one in no layer, without inputs.
+func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report, error) {
+	c := &checker{Options: o, graph: s, layer: o.Scheme.assign(s)}
+	r := &report.Report{
+		Columns: []report.Column{{Key: "layer", Title: "Layer", Type: report.Text}, {Key: "count", Title: "Count", Type: report.Number}},
+		Kinds:   slices.Clone(rules), Rows: c,
+	}
+	sizes, others := make([]int, len(o.Scheme)), 0
+	var inputs, outputs []snapshot.Node
+	for n := range s.DataStores() {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if c.isModel(n) {
+			sizes[c.layer[n]]++
+		} else if others++; len(o.Scheme) == 0 || !c.isSource(n) {
+			continue
+		}
+		inputs, outputs = s.Inputs(inputs, n), s.Outputs(outputs, n)
+		for rule := range rule(len(rules)) {
+			if involved, broken := c.apply(rule, n, inputs, outputs); broken {
+				c.findings = append(c.findings, finding{n, rule, int32(len(involved))})
+			}
+		}
+	}
+	c.findUnusedSources()
+	c.chains = c.findChains(longChain, o.MaxChain, func(snapshot.Node) bool { return true })
+	c.views = c.findChains(chainedViews, o.MaxViews, func(n snapshot.Node) bool { return s.Kind(n) == "VIEW" })
+	uncompared, err := c.findRedundant()
+	if err != nil {
+		return nil, err
+	}
+
+	if len(s.Gaps) > 0 {
+		c.findings = slices.DeleteFunc(c.findings, func(f finding) bool { return f.rule.needsAllFlows() })
+		r.Notes = append(r.Notes, "While a region is missing, the rules that depend on the absence of a flow are not applied.")
+	}
+	slices.SortFunc(c.findings, func(a, b finding) int {
+		if order := cmp.Or(cmp.Compare(a.rule, b.rule), cmp.Compare(b.count, a.count)); order != 0 {
+			return order
+		}
+		return report.CompareNames(s, a.node, b.node)
+	})
+	for i, l := range o.Scheme {
+		r.Summary = append(r.Summary, report.Count("In layer "+l.Name, sizes[i]))
+	}
+	r.Summary = append(r.Summary, report.Count("In no layer", others))
+	if len(sizes) == 0 || slices.Max(sizes) == 0 {
+		for _, rule := range []rule{backward, skip, directJoin, stagingOnStaging} {
+			r.Kinds[rule].Partial = true
+		}
+		r.Notes = append(r.Notes, "No data store is in a layer, so only chains and redundancy were checked. `headwater admin layers set` defines layers.")
+	}
+	if uncompared > 0 {
+		r.Kinds[redundant].Partial = true
+		r.Notes = append(r.Notes, fmt.Sprintf("The SQL of %d more data stores that share their inputs with others was not compared.", uncompared))
+	}
+	return r, nil
+}
+
+// needsAllFlows reports whether a missing flow can make a data store seem to break the rule.
+func (r rule) needsAllFlows() bool {
+	return r != backward && r != stagingOnStaging && r != longChain && r != chainedViews && r != manyInputs
+}
+
+func (c *checker) isModel(n snapshot.Node) bool { return c.layer[n] != noLayer }
+
+func (c *checker) isSource(n snapshot.Node) bool {
+	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n))
+}
+
+// Len implements report.Rows.
+func (c *checker) Len() int { return len(c.findings) }
+
+// Subject implements report.Rows.
+func (c *checker) Subject(row int) report.Subject {
+	return report.About(c.graph, c.findings[row].node, rules[c.findings[row].rule].Name)
+}
+
+// Cell implements report.Rows.
+func (c *checker) Cell(row, column int) report.Cell {
+	f := c.findings[row]
+	if column == 0 {
+		return report.TextCell(c.layerName(f.node))
+	}
+	return report.Cell{Number: float64(f.count), Known: f.count > 0}
+}
+
+func (c *checker) layerName(n snapshot.Node) string {
+	if !c.isModel(n) {
+		return ""
+	}
+	return c.Scheme[c.layer[n]].Name
+}
