@@ -20,6 +20,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
 	"headwater/gateway/notify"
+	"headwater/gateway/reports"
 	"headwater/ingest/derive"
 	"headwater/member"
 	"headwater/region/rpc"
@@ -42,6 +43,7 @@ type Gateway struct {
 	// publisher is nil unless the change feed is published to Kafka.
 	publisher *feed.Publisher
 	notifier  *notify.Notifier
+	reports   *reports.Service
 	// serving ends when the gateway stops, and subscriptions with it.
 	serving     context.Context
 	stopServing context.CancelFunc
@@ -118,6 +120,7 @@ func (s *Gateway) close() error {
 			errs = append(errs, err)
 		}
 	}
+	s.reports.Close()
 	if s.Gateway != nil {
 		errs = append(errs, s.Gateway.Close())
 	}
@@ -130,10 +133,11 @@ func (s *Gateway) routes() (http.Handler, error) {
 	if err := s.openNotifier(); err != nil {
 		return nil, err
 	}
+	s.openReports()
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Notifier: s.notifier,
-		Delete:   s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
+		Notifier: s.notifier, Reports: s.reports,
+		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
 	}

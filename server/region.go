@@ -23,6 +23,7 @@ import (
 	"headwater/gateway"
 	"headwater/gateway/api"
 	"headwater/gateway/cache"
+	"headwater/gateway/reports"
 	"headwater/graph"
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
@@ -60,6 +61,7 @@ type Region struct {
 	splicer *temporary.Splicer
 	queries *audit.Decoder
 	history *health.Store
+	reports *reports.Service
 	cache   *cache.Cache
 	intake  *source.HTTP
 	Traces  *trace.Receiver
@@ -247,6 +249,7 @@ func (s *Region) close() error {
 		errs = append(errs, s.partialWalks.Close())
 	}
 	s.stopServing()
+	s.reports.Close()
 	s.backups.Lock()
 	defer s.backups.Unlock()
 	if s.Log != nil {

@@ -97,6 +97,11 @@ func adminVerbs() []adminVerb {
 			})},
 		{"notice remove NOTICE", "id", 1, 1, mutation("removeNotice", "$name: String!", nameVariable)},
 
+		{"layers list", "", 0, 0, listLayers},
+		{"layers set PRESET | LAYER[?]=PATTERN[,PATTERN...] ...", "id", 1, -1,
+			mutation("setLayers", "$preset: String, $layers: [LayerInput!]", layerVariables)},
+		{"layers remove", "id", 0, 0, mutation("setLayers", "$preset: String, $layers: [LayerInput!]", layerVariables)},
+
 		{"gateway list", "", 0, 0, list("gateways", "name raft url leads", "GATEWAY name, RAFT raft, URL url, LEADS leads")},
 		{"gateway join NAME RAFT_ADDRESS URL", "", 3, 3, func(ctx context.Context, a *admin, args []string) error {
 			return a.mutate(ctx, "joinGateway", "$name: String!, $raft: String!, $url: String!", map[string]any{"name": args[0], "raft": args[1], "url": args[2]})

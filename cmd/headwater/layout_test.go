@@ -93,6 +93,13 @@ var layout = map[string][]string{
 	// Reports on the whole graph.
 	"graph/snapshot":  {"graph", "graph/view"},
 	"analysis/report": {"graph", "graph/snapshot", "graph/view"},
+	"analysis/dag":    {"graph/snapshot"},
+	"analysis/heat":   {"analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"analysis/cost":   {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "graph/view", "ingest/runs"},
+	"analysis/layers": {"analysis/dag", "analysis/report", "graph/snapshot", "ingest/sql", "internal/wildcard"},
+	"gateway/reports": {"analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	// Patterns with *.
+	"internal/wildcard": {},
 
 	// A region.
 	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log"},
@@ -123,12 +130,12 @@ var layout = map[string][]string{
 	"gateway":            {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":     {"gateway/catalog", "graph", "ingest/naming"},
 	"gateway/cache":      {"graph", "graph/view"},
-	"gateway/catalog":    {"graph", "ingest/naming", "member"},
+	"gateway/catalog":    {"graph", "ingest/naming", "internal/wildcard", "member"},
 	"gateway/export":     {"gateway/feed", "graph"},
 	"gateway/notify":     {"analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view"},
-	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/view", "region/bus", "region/cdc"},
+	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/core", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
+	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 
@@ -161,7 +168,7 @@ var layout = map[string][]string{
 	"internal/statetest":  {},
 	"internal/synthetic":  {"graph"},
 	// Snapshots for tests of reports.
-	"internal/snapshottest": {"graph", "graph/snapshot", "graph/view"},
+	"internal/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	// It runs the broker of the tests by hand.
 	"internal/kafkatest/serve": {"broker", "internal/kafkatest"},
 }

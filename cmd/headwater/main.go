@@ -45,6 +45,7 @@ func commands(out, log io.Writer) []command {
 		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
+		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused or layers; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
 		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
@@ -74,7 +75,8 @@ func main() {
 }
 
 // run runs a command line and returns the exit code: 0 for success, 1 for failure, 2 for wrong usage, 3 if something
-// was not found, 4 if there are changes that --fail-on names, 5 if shadow or switch left something out.
+// was not found, 4 if there are changes that --fail-on names or a checked report has findings, 5 if shadow or switch left
+// something out or a checked report is incomplete.
 func run(ctx context.Context, args []string, out, log io.Writer) int {
 	list := commands(out, log)
 	if len(args) == 0 || args[0] == "-h" || args[0] == "--help" || args[0] == "-help" || args[0] == "help" {
@@ -117,10 +119,10 @@ func run(ctx context.Context, args []string, out, log io.Writer) int {
 		case errors.Is(err, errNotFound):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 3
-		case errors.Is(err, errChanges):
+		case errors.Is(err, errChanges), errors.Is(err, errFindings):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 4
-		case errors.Is(err, errPartial):
+		case errors.Is(err, errPartial), errors.Is(err, errIncomplete):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 5
 		default:

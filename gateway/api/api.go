@@ -14,6 +14,7 @@
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
 //	usage.go                                        what query logs show
 //	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
+//	reports.go, layers.go, hotsearch.go             reports on the whole graph; heat in searches
 //	notifications.go                                rules for notifications, their receivers and messages
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names
@@ -46,6 +47,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/cache"
 	"headwater/gateway/notify"
+	"headwater/gateway/reports"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -77,6 +79,8 @@ type Options struct {
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)
 	// Runs has the history of runs. If it is nil, nothing is known about them.
 	Runs health.Source
+	// Reports computes the reports on the whole graph, and heat. If it is nil, there are none, and searches rank by name.
+	Reports *reports.Service
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.
 	Catalog Catalog
 	// Notifier has the receivers of notifications and their messages. If it is nil, no rules for them can be set.

@@ -68,6 +68,9 @@ func setComplexity(c *ComplexityRoot) {
 	}
 	c.Query.MaterializedViewUsage = func(child, _ int) int { return call(multiply(child, usage.MaxList)) }
 	c.Query.LineageCheck = c.Query.MaterializedViewUsage
+	c.Query.Report = func(child int, _ string, _ []*ReportOptionInput, _ []string, _, _, _ *string, _ bool, first int, _ *string) int {
+		return call(multiply(child, first))
+	}
 	c.Query.AliasConflicts = paged
 	c.Catalog.ProbableDuplicates = func(child int, _ string, first int) int {
 		return call(multiply(child, max(first, comparedPage)))

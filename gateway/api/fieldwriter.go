@@ -85,6 +85,17 @@ func orNull[T any](write fieldWriter[T]) fieldWriter[T] {
 	return func(w *jsonWriter, object T) { w.nullable(func() { write(w, object) }) }
 }
 
+// interfaceOrNull is pointerOrNull for an interface.
+func interfaceOrNull[T any](write func(*jsonWriter, T)) func(*jsonWriter, T) {
+	return func(w *jsonWriter, v T) {
+		if any(v) == nil {
+			w.null()
+		} else {
+			write(w, v)
+		}
+	}
+}
+
 // pointerOrNull returns a function that writes null for nil.
 func pointerOrNull[T any](write func(*jsonWriter, *T)) func(*jsonWriter, *T) {
 	return func(w *jsonWriter, v *T) {

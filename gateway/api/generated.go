@@ -143,6 +143,7 @@ type ComplexityRoot struct {
 		Gateways           func(childComplexity int) int
 		GlobalTable        func(childComplexity int, name string) int
 		GlobalTables       func(childComplexity int, first *int, after *string) int
+		Layering           func(childComplexity int) int
 		Leader             func(childComplexity int) int
 		NamespaceRules     func(childComplexity int) int
 		NamingRules        func(childComplexity int) int
@@ -469,6 +470,17 @@ type ComplexityRoot struct {
 		Truncated func(childComplexity int) int
 	}
 
+	Layer struct {
+		Name     func(childComplexity int) int
+		Optional func(childComplexity int) int
+		Patterns func(childComplexity int) int
+	}
+
+	Layering struct {
+		Layers func(childComplexity int) int
+		Preset func(childComplexity int) int
+	}
+
 	Lineage struct {
 		Changed   func(childComplexity int) int
 		Complete  func(childComplexity int) int
@@ -536,6 +548,7 @@ type ComplexityRoot struct {
 		SetAlias                 func(childComplexity int, from catalog.Name, to catalog.Name, why string, clientMutationID *string) int
 		SetDeadline              func(childComplexity int, name string, of NodeRef, at *string, timeZone string, priority string, why string, clientMutationID *string) int
 		SetFilter                func(childComplexity int, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) int
+		SetLayers                func(childComplexity int, preset *string, layers []*LayerInput, clientMutationID *string) int
 		SetNamespaceRule         func(childComplexity int, namespace string, region string, apart bool, was string, why string, clientMutationID *string) int
 		SetNamingRule            func(childComplexity int, region string, namespace string, prefix string, toRegion string, toNamespace string, toPrefix string, why string, clientMutationID *string) int
 		SetNotice                func(childComplexity int, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) int
@@ -762,6 +775,8 @@ type ComplexityRoot struct {
 		Reads                 func(childComplexity int, user *string, of *NodeRef, tag *string, from *string, to *string, first int, after *string) int
 		RecentChanges         func(childComplexity int, first int) int
 		Regions               func(childComplexity int) int
+		Report                func(childComplexity int, name string, options []*ReportOptionInput, kinds []string, namespace *string, owner *string, sort *string, descending bool, first int, after *string) int
+		Reports               func(childComplexity int) int
 		RootCause             func(childComplexity int, of NodeRef, symptom *Symptom, at *string, since *string, first int, limit int) int
 		Runs                  func(childComplexity int, of NodeRef, first int, at *string) int
 		SQLChain              func(childComplexity int, of NodeRef, depth int, dependencies []graph.Kinds, limit int) int
@@ -823,6 +838,72 @@ type ComplexityRoot struct {
 		Problem    func(childComplexity int) int
 		Revision   func(childComplexity int) int
 		Sources    func(childComplexity int) int
+	}
+
+	Report struct {
+		AgeSeconds   func(childComplexity int) int
+		Columns      func(childComplexity int) int
+		Complete     func(childComplexity int) int
+		Computing    func(childComplexity int) int
+		FindingCount func(childComplexity int) int
+		Gaps         func(childComplexity int) int
+		Kinds        func(childComplexity int) int
+		Next         func(childComplexity int) int
+		Notes        func(childComplexity int) int
+		OmittedCount func(childComplexity int) int
+		Ready        func(childComplexity int) int
+		Rows         func(childComplexity int) int
+		Summary      func(childComplexity int) int
+		Time         func(childComplexity int) int
+		TotalCount   func(childComplexity int) int
+	}
+
+	ReportColumn struct {
+		Key   func(childComplexity int) int
+		Title func(childComplexity int) int
+		Type  func(childComplexity int) int
+	}
+
+	ReportFigure struct {
+		Label func(childComplexity int) int
+		Type  func(childComplexity int) int
+		Value func(childComplexity int) int
+	}
+
+	ReportInfo struct {
+		Description func(childComplexity int) int
+		Name        func(childComplexity int) int
+		Options     func(childComplexity int) int
+		Title       func(childComplexity int) int
+	}
+
+	ReportKind struct {
+		Description func(childComplexity int) int
+		Finding     func(childComplexity int) int
+		Name        func(childComplexity int) int
+	}
+
+	ReportOption struct {
+		Choices     func(childComplexity int) int
+		Default     func(childComplexity int) int
+		Description func(childComplexity int) int
+		Name        func(childComplexity int) int
+	}
+
+	ReportRow struct {
+		Cells     func(childComplexity int) int
+		Kind      func(childComplexity int) int
+		Name      func(childComplexity int) int
+		Namespace func(childComplexity int) int
+		Node      func(childComplexity int) int
+		Path      func(childComplexity int) int
+		Reason    func(childComplexity int) int
+	}
+
+	ReportValue struct {
+		Estimated func(childComplexity int) int
+		Number    func(childComplexity int) int
+		Text      func(childComplexity int) int
 	}
 
 	ReportedName struct {
@@ -1569,6 +1650,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Catalog.GlobalTables(childComplexity, args["first"].(*int), args["after"].(*string)), true
+	case "Catalog.layering":
+		if e.ComplexityRoot.Catalog.Layering == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Catalog.Layering(childComplexity), true
 	case "Catalog.leader":
 		if e.ComplexityRoot.Catalog.Leader == nil {
 			break
@@ -2854,6 +2941,38 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.Impact.Truncated(childComplexity), true
 
+	case "Layer.name":
+		if e.ComplexityRoot.Layer.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Layer.Name(childComplexity), true
+	case "Layer.optional":
+		if e.ComplexityRoot.Layer.Optional == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Layer.Optional(childComplexity), true
+	case "Layer.patterns":
+		if e.ComplexityRoot.Layer.Patterns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Layer.Patterns(childComplexity), true
+
+	case "Layering.layers":
+		if e.ComplexityRoot.Layering.Layers == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Layering.Layers(childComplexity), true
+	case "Layering.preset":
+		if e.ComplexityRoot.Layering.Preset == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Layering.Preset(childComplexity), true
+
 	case "Lineage.changed":
 		if e.ComplexityRoot.Lineage.Changed == nil {
 			break
@@ -3270,6 +3389,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetFilter(childComplexity, args["name"].(string), args["match"].(catalog.Pattern), args["reason"].(string), args["owner"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.setLayers":
+		if e.ComplexityRoot.Mutation.SetLayers == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setLayers_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetLayers(childComplexity, args["preset"].(*string), args["layers"].([]*LayerInput), args["clientMutationId"].(*string)), true
 	case "Mutation.setNamespaceRule":
 		if e.ComplexityRoot.Mutation.SetNamespaceRule == nil {
 			break
@@ -4339,6 +4469,23 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Regions(childComplexity), true
+	case "Query.report":
+		if e.ComplexityRoot.Query.Report == nil {
+			break
+		}
+
+		args, err := ec.field_Query_report_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Report(childComplexity, args["name"].(string), args["options"].([]*ReportOptionInput), args["kinds"].([]string), args["namespace"].(*string), args["owner"].(*string), args["sort"].(*string), args["descending"].(bool), args["first"].(int), args["after"].(*string)), true
+	case "Query.reports":
+		if e.ComplexityRoot.Query.Reports == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Query.Reports(childComplexity), true
 	case "Query.rootCause":
 		if e.ComplexityRoot.Query.RootCause == nil {
 			break
@@ -4616,6 +4763,266 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Region.Sources(childComplexity), true
+
+	case "Report.ageSeconds":
+		if e.ComplexityRoot.Report.AgeSeconds == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.AgeSeconds(childComplexity), true
+	case "Report.columns":
+		if e.ComplexityRoot.Report.Columns == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Columns(childComplexity), true
+	case "Report.complete":
+		if e.ComplexityRoot.Report.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Complete(childComplexity), true
+	case "Report.computing":
+		if e.ComplexityRoot.Report.Computing == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Computing(childComplexity), true
+	case "Report.findingCount":
+		if e.ComplexityRoot.Report.FindingCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.FindingCount(childComplexity), true
+	case "Report.gaps":
+		if e.ComplexityRoot.Report.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Gaps(childComplexity), true
+	case "Report.kinds":
+		if e.ComplexityRoot.Report.Kinds == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Kinds(childComplexity), true
+	case "Report.next":
+		if e.ComplexityRoot.Report.Next == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Next(childComplexity), true
+	case "Report.notes":
+		if e.ComplexityRoot.Report.Notes == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Notes(childComplexity), true
+	case "Report.omittedCount":
+		if e.ComplexityRoot.Report.OmittedCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.OmittedCount(childComplexity), true
+	case "Report.ready":
+		if e.ComplexityRoot.Report.Ready == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Ready(childComplexity), true
+	case "Report.rows":
+		if e.ComplexityRoot.Report.Rows == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Rows(childComplexity), true
+	case "Report.summary":
+		if e.ComplexityRoot.Report.Summary == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Summary(childComplexity), true
+	case "Report.time":
+		if e.ComplexityRoot.Report.Time == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.Time(childComplexity), true
+	case "Report.totalCount":
+		if e.ComplexityRoot.Report.TotalCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Report.TotalCount(childComplexity), true
+
+	case "ReportColumn.key":
+		if e.ComplexityRoot.ReportColumn.Key == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportColumn.Key(childComplexity), true
+	case "ReportColumn.title":
+		if e.ComplexityRoot.ReportColumn.Title == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportColumn.Title(childComplexity), true
+	case "ReportColumn.type":
+		if e.ComplexityRoot.ReportColumn.Type == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportColumn.Type(childComplexity), true
+
+	case "ReportFigure.label":
+		if e.ComplexityRoot.ReportFigure.Label == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportFigure.Label(childComplexity), true
+	case "ReportFigure.type":
+		if e.ComplexityRoot.ReportFigure.Type == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportFigure.Type(childComplexity), true
+	case "ReportFigure.value":
+		if e.ComplexityRoot.ReportFigure.Value == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportFigure.Value(childComplexity), true
+
+	case "ReportInfo.description":
+		if e.ComplexityRoot.ReportInfo.Description == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportInfo.Description(childComplexity), true
+	case "ReportInfo.name":
+		if e.ComplexityRoot.ReportInfo.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportInfo.Name(childComplexity), true
+	case "ReportInfo.options":
+		if e.ComplexityRoot.ReportInfo.Options == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportInfo.Options(childComplexity), true
+	case "ReportInfo.title":
+		if e.ComplexityRoot.ReportInfo.Title == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportInfo.Title(childComplexity), true
+
+	case "ReportKind.description":
+		if e.ComplexityRoot.ReportKind.Description == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportKind.Description(childComplexity), true
+	case "ReportKind.finding":
+		if e.ComplexityRoot.ReportKind.Finding == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportKind.Finding(childComplexity), true
+	case "ReportKind.name":
+		if e.ComplexityRoot.ReportKind.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportKind.Name(childComplexity), true
+
+	case "ReportOption.choices":
+		if e.ComplexityRoot.ReportOption.Choices == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportOption.Choices(childComplexity), true
+	case "ReportOption.default":
+		if e.ComplexityRoot.ReportOption.Default == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportOption.Default(childComplexity), true
+	case "ReportOption.description":
+		if e.ComplexityRoot.ReportOption.Description == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportOption.Description(childComplexity), true
+	case "ReportOption.name":
+		if e.ComplexityRoot.ReportOption.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportOption.Name(childComplexity), true
+
+	case "ReportRow.cells":
+		if e.ComplexityRoot.ReportRow.Cells == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Cells(childComplexity), true
+	case "ReportRow.kind":
+		if e.ComplexityRoot.ReportRow.Kind == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Kind(childComplexity), true
+	case "ReportRow.name":
+		if e.ComplexityRoot.ReportRow.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Name(childComplexity), true
+	case "ReportRow.namespace":
+		if e.ComplexityRoot.ReportRow.Namespace == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Namespace(childComplexity), true
+	case "ReportRow.node":
+		if e.ComplexityRoot.ReportRow.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Node(childComplexity), true
+	case "ReportRow.path":
+		if e.ComplexityRoot.ReportRow.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Path(childComplexity), true
+	case "ReportRow.reason":
+		if e.ComplexityRoot.ReportRow.Reason == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportRow.Reason(childComplexity), true
+
+	case "ReportValue.estimated":
+		if e.ComplexityRoot.ReportValue.Estimated == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportValue.Estimated(childComplexity), true
+	case "ReportValue.number":
+		if e.ComplexityRoot.ReportValue.Number == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportValue.Number(childComplexity), true
+	case "ReportValue.text":
+		if e.ComplexityRoot.ReportValue.Text == nil {
+			break
+		}
+
+		return e.ComplexityRoot.ReportValue.Text(childComplexity), true
 
 	case "ReportedName.id":
 		if e.ComplexityRoot.ReportedName.ID == nil {
@@ -5649,11 +6056,13 @@ func (e *executableSchema) Exec(ctx context.Context) graphql.ResponseHandler {
 		return graphql.NewInputUnmarshalerIndex(
 			graphql.NewInputUnmarshaler("BackfillFilter", ec.unmarshalInputBackfillFilter),
 			graphql.NewInputUnmarshaler("DeclarationInput", ec.unmarshalInputDeclarationInput),
+			graphql.NewInputUnmarshaler("LayerInput", ec.unmarshalInputLayerInput),
 			graphql.NewInputUnmarshaler("LineageFilter", ec.unmarshalInputLineageFilter),
 			graphql.NewInputUnmarshaler("NodePattern", ec.unmarshalInputNodePattern),
 			graphql.NewInputUnmarshaler("NodeRef", ec.unmarshalInputNodeRef),
 			graphql.NewInputUnmarshaler("NotificationRuleInput", ec.unmarshalInputNotificationRuleInput),
 			graphql.NewInputUnmarshaler("RegionalName", ec.unmarshalInputRegionalName),
+			graphql.NewInputUnmarshaler("ReportOptionInput", ec.unmarshalInputReportOptionInput),
 			graphql.NewInputUnmarshaler("RowCondition", ec.unmarshalInputRowCondition),
 		)
 	}
@@ -7306,6 +7715,178 @@ type PageInfo {
   endCursor: String
 }
 
+"A report that can be asked for."
+type ReportInfo {
+  "The name for ` + "`" + `Query.report` + "`" + `."
+  name: String!
+  "The title, for people."
+  title: String!
+  "What it shows."
+  description: String!
+  "Its options."
+  options: [ReportOption!]!
+}
+
+"A setting of a report."
+type ReportOption {
+  "The name of the option."
+  name: String!
+  "What it does."
+  description: String!
+  "The value that it has unless it is set."
+  default: String!
+  "The values that it can have. If the list is empty, it is a whole number."
+  choices: [String!]!
+}
+
+"A value for an option of a report."
+input ReportOptionInput {
+  "The name of the option."
+  name: String!
+  "The value."
+  value: String!
+}
+
+"A table about the whole graph."
+type Report {
+  """
+  Whether there is a result. If not, the first one is being computed: all lists are empty, ` + "`" + `complete` + "`" + ` is false, and the
+  client should ask again.
+  """
+  ready: Boolean!
+  "Whether a newer result is being computed."
+  computing: Boolean!
+  "The time of the state of the graph that the result describes. It is null unless ` + "`" + `ready` + "`" + `."
+  time: DateTime
+  "The seconds since ` + "`" + `time` + "`" + `."
+  ageSeconds: Float
+  "A few figures about the whole report, regardless of filters."
+  summary: [ReportFigure!]!
+  "What could not be known, in sentences."
+  notes: [String!]!
+  "The kinds of rows that the report can have."
+  kinds: [ReportKind!]!
+  "The columns, in the order of ` + "`" + `ReportRow.cells` + "`" + `."
+  columns: [ReportColumn!]!
+  "A page of the rows that the filters select."
+  rows: [ReportRow!]!
+  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  next: String
+  "The number of rows on all pages."
+  totalCount: Int!
+  "The number of further rows of the selected kinds that were found, but are too many to be listed."
+  omittedCount: Int!
+  "The number of selected rows that are findings. Omitted ones count unless a namespace or an owner is selected."
+  findingCount: Int!
+  "Whether everything was examined, no row is omitted, and all regions responded."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A kind of row, such as the rule that found it."
+type ReportKind {
+  "The name, in lower case."
+  name: String!
+  "What such a row means."
+  description: String!
+  "Whether such a row is something to fix, and not just a measurement."
+  finding: Boolean!
+}
+
+"The type of a value in a report."
+enum ReportValueType {
+  "A text."
+  TEXT
+  "A number."
+  NUMBER
+  "A number from 0 to 1."
+  PERCENT
+  "A number of seconds."
+  SECONDS
+  "A time, as the number of seconds since 1970."
+  TIME
+}
+
+"A column of a report."
+type ReportColumn {
+  "The value for ` + "`" + `sort` + "`" + `."
+  key: String!
+  "The title, for people."
+  title: String!
+  "The type of its values."
+  type: ReportValueType!
+}
+
+"A value in a report. If it is not known, it has neither a text nor a number."
+type ReportValue {
+  "The value, if its type is TEXT."
+  text: String
+  "The value, if it has another type."
+  number: Float
+  "Whether the value is an estimate."
+  estimated: Boolean!
+}
+
+"A figure about a whole report."
+type ReportFigure {
+  "What it measures."
+  label: String!
+  "The type of the value."
+  type: ReportValueType!
+  "The value."
+  value: ReportValue!
+}
+
+"A row of a report."
+type ReportRow {
+  "The name of one of ` + "`" + `Report.kinds` + "`" + `."
+  kind: String!
+  "The node that the row is about, or null if it is about a group, such as the nodes of one owner."
+  node: Node
+  "The name of the node, followed by # and the path for a column, or the name of the group."
+  name: String!
+  "The namespace of the node or the group, if it has one."
+  namespace: String
+  "Why the row is in the report, as a sentence."
+  reason: String!
+  "The nodes that lead to the finding, in the direction of the data. It may be empty."
+  path: [Node!]!
+  "A value for each of ` + "`" + `Report.columns` + "`" + `."
+  cells: [ReportValue!]!
+}
+
+"The layers of the warehouse, for the report ` + "`" + `layers` + "`" + `. It has either a preset or layers."
+type Layering {
+  "The name of the preset, or null."
+  preset: String
+  "The layers, in the direction of the data."
+  layers: [Layer!]!
+}
+
+"A layer of a warehouse."
+type Layer {
+  "The name of the layer."
+  name: String!
+  "The patterns for the names of its data stores."
+  patterns: [String!]!
+  "Whether data may skip the layer."
+  optional: Boolean!
+}
+
+"A layer for ` + "`" + `setLayers` + "`" + `."
+input LayerInput {
+  "The name of the layer."
+  name: String!
+  """
+  Patterns for the names of its data stores, in which * matches any text and case is ignored. A pattern matches the whole
+  name, or the rest after any dot or slash: ` + "`" + `stg_*` + "`" + ` and ` + "`" + `staging.*` + "`" + ` both match ` + "`" + `shop.staging.stg_orders` + "`" + `.
+  """
+  patterns: [String!]!
+  "Whether data may skip the layer."
+  optional: Boolean! = false
+}
+
 "Reads the graph and the catalog."
 type Query {
   "Returns one node, or null if there is no node with that name or ID."
@@ -7317,6 +7898,9 @@ type Query {
   Searches names of data stores and processes, and paths of columns, for a text. Exact matches come first, then names
   that begin with the text, then names with a word that begins with it, then all others that contain it. Deleted nodes
   are not found.
+
+  Within each of these classes the hottest data stores come first (see the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the
+  other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
   """
   search(
     "The text to search for. Case is ignored. An empty text matches all nodes."
@@ -7338,6 +7922,32 @@ type Query {
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): NodeConnection!
+  "Lists the reports on the whole graph."
+  reports: [ReportInfo!]!
+  """
+  Returns a report on the whole graph. For a small graph it is computed for the request. For a large one the answer has
+  the last result with its age, and the next one is computed in the background.
+  """
+  report(
+    "The name of one of ` + "`" + `reports` + "`" + `."
+    name: String!
+    "Values for the report's options."
+    options: [ReportOptionInput!]
+    "Only rows of these kinds. Default: all."
+    kinds: [String!]
+    "Only rows in this namespace, which must match exactly."
+    namespace: String
+    "Only rows with this owner. Case is ignored."
+    owner: String
+    "The key of a column, ` + "`" + `name` + "`" + ` or ` + "`" + `kind` + "`" + `. Unknown values come last. Default: the most important row first."
+    sort: String
+    "Whether to reverse the order."
+    descending: Boolean! = false
+    "The length of the page, 1 to 10000."
+    first: Int! = 100
+    "The ` + "`" + `next` + "`" + ` of the previous page. It is BAD_INPUT if that result is gone and the rows have changed since."
+    after: String
+  ): Report!
   """
   Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
   server's time limit is reached, the answer has the nodes found until then, and ` + "`" + `truncated` + "`" + ` is set.
@@ -7804,6 +8414,15 @@ type Mutation {
     priority: String! = "P2"
     "Why the node matters, for people."
     why: String! = ""
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Sets the layers of the warehouse: a preset, or a list. With neither, the report ` + "`" + `layers` + "`" + ` detects a preset again."
+  setLayers(
+    "` + "`" + `ods` + "`" + ` for ods, dwd, dws and ads, or ` + "`" + `dbt` + "`" + ` for staging, intermediate and marts."
+    preset: String
+    "From 2 to 20 layers, in the direction of the data."
+    layers: [LayerInput!]
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange!
@@ -8297,6 +8916,8 @@ type Catalog {
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): CatalogAliasConnection!
+  "The layers of the warehouse, or null if none are set."
+  layering: Layering
   "The naming rules, sorted by region, namespace and prefix."
   namingRules: [NamingRule!]!
   "The global tables, sorted by name."
@@ -9003,6 +9624,8 @@ func (ec *executionContext) childFields_Catalog(ctx context.Context, field graph
 		return ec.fieldContext_Catalog_probableDuplicates(ctx, field)
 	case "aliases":
 		return ec.fieldContext_Catalog_aliases(ctx, field)
+	case "layering":
+		return ec.fieldContext_Catalog_layering(ctx, field)
 	case "namingRules":
 		return ec.fieldContext_Catalog_namingRules(ctx, field)
 	case "globalTables":
@@ -9651,6 +10274,28 @@ func (ec *executionContext) childFields_Impact(ctx context.Context, field graphq
 	return nil, fmt.Errorf("no field named %q was found under type Impact", field.Name)
 }
 
+func (ec *executionContext) childFields_Layer(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_Layer_name(ctx, field)
+	case "patterns":
+		return ec.fieldContext_Layer_patterns(ctx, field)
+	case "optional":
+		return ec.fieldContext_Layer_optional(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Layer", field.Name)
+}
+
+func (ec *executionContext) childFields_Layering(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "preset":
+		return ec.fieldContext_Layering_preset(ctx, field)
+	case "layers":
+		return ec.fieldContext_Layering_layers(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Layering", field.Name)
+}
+
 func (ec *executionContext) childFields_Lineage(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "root":
@@ -10243,6 +10888,138 @@ func (ec *executionContext) childFields_Region(ctx context.Context, field graphq
 		return ec.fieldContext_Region_sources(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Region", field.Name)
+}
+
+func (ec *executionContext) childFields_Report(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "ready":
+		return ec.fieldContext_Report_ready(ctx, field)
+	case "computing":
+		return ec.fieldContext_Report_computing(ctx, field)
+	case "time":
+		return ec.fieldContext_Report_time(ctx, field)
+	case "ageSeconds":
+		return ec.fieldContext_Report_ageSeconds(ctx, field)
+	case "summary":
+		return ec.fieldContext_Report_summary(ctx, field)
+	case "notes":
+		return ec.fieldContext_Report_notes(ctx, field)
+	case "kinds":
+		return ec.fieldContext_Report_kinds(ctx, field)
+	case "columns":
+		return ec.fieldContext_Report_columns(ctx, field)
+	case "rows":
+		return ec.fieldContext_Report_rows(ctx, field)
+	case "next":
+		return ec.fieldContext_Report_next(ctx, field)
+	case "totalCount":
+		return ec.fieldContext_Report_totalCount(ctx, field)
+	case "omittedCount":
+		return ec.fieldContext_Report_omittedCount(ctx, field)
+	case "findingCount":
+		return ec.fieldContext_Report_findingCount(ctx, field)
+	case "complete":
+		return ec.fieldContext_Report_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Report_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Report", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportColumn(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "key":
+		return ec.fieldContext_ReportColumn_key(ctx, field)
+	case "title":
+		return ec.fieldContext_ReportColumn_title(ctx, field)
+	case "type":
+		return ec.fieldContext_ReportColumn_type(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportColumn", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportFigure(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "label":
+		return ec.fieldContext_ReportFigure_label(ctx, field)
+	case "type":
+		return ec.fieldContext_ReportFigure_type(ctx, field)
+	case "value":
+		return ec.fieldContext_ReportFigure_value(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportFigure", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportInfo(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_ReportInfo_name(ctx, field)
+	case "title":
+		return ec.fieldContext_ReportInfo_title(ctx, field)
+	case "description":
+		return ec.fieldContext_ReportInfo_description(ctx, field)
+	case "options":
+		return ec.fieldContext_ReportInfo_options(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportInfo", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportKind(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_ReportKind_name(ctx, field)
+	case "description":
+		return ec.fieldContext_ReportKind_description(ctx, field)
+	case "finding":
+		return ec.fieldContext_ReportKind_finding(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportKind", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportOption(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_ReportOption_name(ctx, field)
+	case "description":
+		return ec.fieldContext_ReportOption_description(ctx, field)
+	case "default":
+		return ec.fieldContext_ReportOption_default(ctx, field)
+	case "choices":
+		return ec.fieldContext_ReportOption_choices(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportOption", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportRow(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "kind":
+		return ec.fieldContext_ReportRow_kind(ctx, field)
+	case "node":
+		return ec.fieldContext_ReportRow_node(ctx, field)
+	case "name":
+		return ec.fieldContext_ReportRow_name(ctx, field)
+	case "namespace":
+		return ec.fieldContext_ReportRow_namespace(ctx, field)
+	case "reason":
+		return ec.fieldContext_ReportRow_reason(ctx, field)
+	case "path":
+		return ec.fieldContext_ReportRow_path(ctx, field)
+	case "cells":
+		return ec.fieldContext_ReportRow_cells(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportRow", field.Name)
+}
+
+func (ec *executionContext) childFields_ReportValue(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "text":
+		return ec.fieldContext_ReportValue_text(ctx, field)
+	case "number":
+		return ec.fieldContext_ReportValue_number(ctx, field)
+	case "estimated":
+		return ec.fieldContext_ReportValue_estimated(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type ReportValue", field.Name)
 }
 
 func (ec *executionContext) childFields_ReportedName(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -11647,6 +12424,36 @@ func (ec *executionContext) field_Mutation_setFilter_args(ctx context.Context, r
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_setLayers_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "preset",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["preset"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "layers",
+		func(ctx context.Context, v any) ([]*LayerInput, error) {
+			return ec.unmarshalOLayerInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐLayerInputᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["layers"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg2
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_setNamespaceRule_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -12586,6 +13393,84 @@ func (ec *executionContext) field_Query_recentChanges_args(ctx context.Context, 
 		return nil, err
 	}
 	args["first"] = arg0
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_report_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "options",
+		func(ctx context.Context, v any) ([]*ReportOptionInput, error) {
+			return ec.unmarshalOReportOptionInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportOptionInputᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["options"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "kinds",
+		func(ctx context.Context, v any) ([]string, error) {
+			return ec.unmarshalOString2ᚕstringᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["kinds"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "namespace",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["namespace"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "owner",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["owner"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "sort",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["sort"] = arg5
+	arg6, err := graphql.ProcessArgField(ctx, rawArgs, "descending",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["descending"] = arg6
+	arg7, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg7
+	arg8, err := graphql.ProcessArgField(ctx, rawArgs, "after",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["after"] = arg8
 	return args, nil
 }
 
@@ -14799,6 +15684,38 @@ func (ec *executionContext) fieldContext_Catalog_aliases(ctx context.Context, fi
 	if fc.Args, err = ec.field_Catalog_aliases_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Catalog_layering(ctx context.Context, field graphql.CollectedField, obj *catalogState) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Catalog_layering(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Layering(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Layering) graphql.Marshaler {
+			return ec.marshalOLayering2ᚖheadwaterᚋgatewayᚋapiᚐLayering(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Catalog_layering(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Catalog",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Layering(ctx, field)
+		},
 	}
 	return fc, nil
 }
@@ -20178,6 +21095,130 @@ func (ec *executionContext) fieldContext_Impact_gaps(_ context.Context, field gr
 	return fc, nil
 }
 
+func (ec *executionContext) _Layer_name(ctx context.Context, field graphql.CollectedField, obj *Layer) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Layer_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Layer_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Layer", field, false, false, "String")
+}
+
+func (ec *executionContext) _Layer_patterns(ctx context.Context, field graphql.CollectedField, obj *Layer) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Layer_patterns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Patterns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Layer_patterns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Layer", field, false, false, "String")
+}
+
+func (ec *executionContext) _Layer_optional(ctx context.Context, field graphql.CollectedField, obj *Layer) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Layer_optional(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Optional, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Layer_optional(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Layer", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Layering_preset(ctx context.Context, field graphql.CollectedField, obj *Layering) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Layering_preset(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Preset, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Layering_preset(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Layering", field, false, false, "String")
+}
+
+func (ec *executionContext) _Layering_layers(ctx context.Context, field graphql.CollectedField, obj *Layering) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Layering_layers(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Layers, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Layer) graphql.Marshaler {
+			return ec.marshalNLayer2ᚕᚖheadwaterᚋgatewayᚋapiᚐLayerᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Layering_layers(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Layering",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Layer(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Lineage_root(ctx context.Context, field graphql.CollectedField, obj *lineage) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -21586,6 +22627,50 @@ func (ec *executionContext) fieldContext_Mutation_setDeadline(ctx context.Contex
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Mutation_setDeadline_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_setLayers(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setLayers(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetLayers(ctx, fc.Args["preset"].(*string), fc.Args["layers"].([]*LayerInput), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setLayers(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setLayers_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -25479,6 +26564,82 @@ func (ec *executionContext) fieldContext_Query_search(ctx context.Context, field
 	return fc, nil
 }
 
+func (ec *executionContext) _Query_reports(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_reports(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return ec.Resolvers.Query().(*query).Reports(ctx)
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportInfo) graphql.Marshaler {
+			return ec.marshalNReportInfo2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportInfoᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_reports(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportInfo(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_report(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_report(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Report(ctx, fc.Args["name"].(string), fc.Args["options"].([]*ReportOptionInput), fc.Args["kinds"].([]string), fc.Args["namespace"].(*string), fc.Args["owner"].(*string), fc.Args["sort"].(*string), fc.Args["descending"].(bool), fc.Args["first"].(int), fc.Args["after"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Report) graphql.Marshaler {
+			return ec.marshalNReport2ᚖheadwaterᚋgatewayᚋapiᚐReport(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_report(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Report(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_report_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Query_lineage(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -27480,6 +28641,1062 @@ func (ec *executionContext) fieldContext_Region_sources(_ context.Context, field
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _Report_ready(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_ready(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Ready, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_ready(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Report_computing(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_computing(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Computing, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_computing(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Report_time(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_time(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Time, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Report_time(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Report_ageSeconds(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_ageSeconds(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.AgeSeconds, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Report_ageSeconds(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Float")
+}
+
+func (ec *executionContext) _Report_summary(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_summary(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Summary, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportFigure) graphql.Marshaler {
+			return ec.marshalNReportFigure2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportFigureᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_summary(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportFigure(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Report_notes(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_notes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Notes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_notes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "String")
+}
+
+func (ec *executionContext) _Report_kinds(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_kinds(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kinds, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportKind) graphql.Marshaler {
+			return ec.marshalNReportKind2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportKindᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_kinds(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportKind(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Report_columns(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_columns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Columns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportColumn) graphql.Marshaler {
+			return ec.marshalNReportColumn2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportColumnᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_columns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportColumn(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Report_rows(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_rows(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rows, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportRow) graphql.Marshaler {
+			return ec.marshalNReportRow2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportRowᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_rows(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportRow(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Report_next(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_next(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Next, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Report_next(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "String")
+}
+
+func (ec *executionContext) _Report_totalCount(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_totalCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TotalCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Report_omittedCount(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_omittedCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.OmittedCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_omittedCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Report_findingCount(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_findingCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.FindingCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_findingCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Report_complete(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Report_gaps(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportColumn_key(ctx context.Context, field graphql.CollectedField, obj *ReportColumn) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportColumn_key(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Key, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportColumn_key(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportColumn", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportColumn_title(ctx context.Context, field graphql.CollectedField, obj *ReportColumn) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportColumn_title(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Title, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportColumn_title(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportColumn", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportColumn_type(ctx context.Context, field graphql.CollectedField, obj *ReportColumn) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportColumn_type(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Type, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v ReportValueType) graphql.Marshaler {
+			return ec.marshalNReportValueType2headwaterᚋgatewayᚋapiᚐReportValueType(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportColumn_type(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportColumn", field, false, false, "ReportValueType")
+}
+
+func (ec *executionContext) _ReportFigure_label(ctx context.Context, field graphql.CollectedField, obj *ReportFigure) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportFigure_label(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Label, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportFigure_label(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportFigure", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportFigure_type(ctx context.Context, field graphql.CollectedField, obj *ReportFigure) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportFigure_type(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Type, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v ReportValueType) graphql.Marshaler {
+			return ec.marshalNReportValueType2headwaterᚋgatewayᚋapiᚐReportValueType(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportFigure_type(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportFigure", field, false, false, "ReportValueType")
+}
+
+func (ec *executionContext) _ReportFigure_value(ctx context.Context, field graphql.CollectedField, obj *ReportFigure) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportFigure_value(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Value, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportValue) graphql.Marshaler {
+			return ec.marshalNReportValue2ᚖheadwaterᚋgatewayᚋapiᚐReportValue(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportFigure_value(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ReportFigure",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportValue(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportInfo_name(ctx context.Context, field graphql.CollectedField, obj *ReportInfo) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportInfo_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportInfo_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportInfo", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportInfo_title(ctx context.Context, field graphql.CollectedField, obj *ReportInfo) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportInfo_title(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Title, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportInfo_title(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportInfo", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportInfo_description(ctx context.Context, field graphql.CollectedField, obj *ReportInfo) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportInfo_description(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Description, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportInfo_description(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportInfo", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportInfo_options(ctx context.Context, field graphql.CollectedField, obj *ReportInfo) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportInfo_options(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Options, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportOption) graphql.Marshaler {
+			return ec.marshalNReportOption2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportOptionᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportInfo_options(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ReportInfo",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportOption(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportKind_name(ctx context.Context, field graphql.CollectedField, obj *ReportKind) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportKind_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportKind_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportKind", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportKind_description(ctx context.Context, field graphql.CollectedField, obj *ReportKind) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportKind_description(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Description, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportKind_description(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportKind", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportKind_finding(ctx context.Context, field graphql.CollectedField, obj *ReportKind) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportKind_finding(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Finding, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportKind_finding(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportKind", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _ReportOption_name(ctx context.Context, field graphql.CollectedField, obj *ReportOption) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportOption_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportOption_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportOption", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportOption_description(ctx context.Context, field graphql.CollectedField, obj *ReportOption) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportOption_description(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Description, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportOption_description(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportOption", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportOption_default(ctx context.Context, field graphql.CollectedField, obj *ReportOption) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportOption_default(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Default, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportOption_default(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportOption", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportOption_choices(ctx context.Context, field graphql.CollectedField, obj *ReportOption) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportOption_choices(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Choices, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportOption_choices(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportOption", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportRow_kind(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportRow", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportRow_node(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalONode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ReportRow",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportRow_name(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportRow", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportRow_namespace(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_namespace(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Namespace, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_namespace(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportRow", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportRow_reason(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportRow", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportRow_path(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []node) graphql.Marshaler {
+			return ec.marshalNNode2ᚕheadwaterᚋgatewayᚋapiᚐnodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ReportRow",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportRow_cells(ctx context.Context, field graphql.CollectedField, obj *ReportRow) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportRow_cells(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Cells, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*ReportValue) graphql.Marshaler {
+			return ec.marshalNReportValue2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportValueᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportRow_cells(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ReportRow",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportValue(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ReportValue_text(ctx context.Context, field graphql.CollectedField, obj *ReportValue) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportValue_text(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Text, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ReportValue_text(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportValue", field, false, false, "String")
+}
+
+func (ec *executionContext) _ReportValue_number(ctx context.Context, field graphql.CollectedField, obj *ReportValue) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportValue_number(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Number, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_ReportValue_number(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportValue", field, false, false, "Float")
+}
+
+func (ec *executionContext) _ReportValue_estimated(ctx context.Context, field graphql.CollectedField, obj *ReportValue) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ReportValue_estimated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Estimated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ReportValue_estimated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ReportValue", field, false, false, "Boolean")
 }
 
 func (ec *executionContext) _ReportedName_id(ctx context.Context, field graphql.CollectedField, obj *ReportedName) (ret graphql.Marshaler) {
@@ -32942,6 +35159,66 @@ func UnmarshalDeclarationInput(ctx context.Context, raw any) (DeclarationInput, 
 	return out, err
 }
 
+func (ec *executionContext) unmarshalInputLayerInput(ctx context.Context, obj any) (LayerInput, error) {
+	var it LayerInput
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	if _, present := asMap["optional"]; !present {
+		asMap["optional"] = false
+	}
+
+	fieldsInOrder := [...]string{"name", "patterns", "optional"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "name":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("name"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Name = data
+		case "patterns":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("patterns"))
+			data, err := ec.unmarshalNString2ᚕstringᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Patterns = data
+		case "optional":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("optional"))
+			data, err := ec.unmarshalNBoolean2bool(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Optional = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalLayerInput unmarshals raw into the LayerInput input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalLayerInput(ctx context.Context, raw any) (LayerInput, error) {
+	var out LayerInput
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "LayerInput", raw, &out)
+	return out, err
+}
+
 func (ec *executionContext) unmarshalInputLineageFilter(ctx context.Context, obj any) (LineageFilter, error) {
 	var it LineageFilter
 	if obj == nil {
@@ -33345,6 +35622,55 @@ func (ec *executionContext) unmarshalInputRegionalName(ctx context.Context, obj 
 func UnmarshalRegionalName(ctx context.Context, raw any) (catalog.Name, error) {
 	var out catalog.Name
 	err := graphql.UnmarshalNamedInputFromContext(ctx, "RegionalName", raw, &out)
+	return out, err
+}
+
+func (ec *executionContext) unmarshalInputReportOptionInput(ctx context.Context, obj any) (ReportOptionInput, error) {
+	var it ReportOptionInput
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	fieldsInOrder := [...]string{"name", "value"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "name":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("name"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Name = data
+		case "value":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("value"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Value = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalReportOptionInput unmarshals raw into the ReportOptionInput input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalReportOptionInput(ctx context.Context, raw any) (ReportOptionInput, error) {
+	var out ReportOptionInput
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "ReportOptionInput", raw, &out)
 	return out, err
 }
 
@@ -34134,6 +36460,11 @@ func (ec *executionContext) _Catalog(ctx context.Context, sel ast.SelectionSet, 
 		case "aliases":
 			out.Values[i] = ec._Catalog_aliases(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
+		case "layering":
+			out.Values[i] = ec._Catalog_layering(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
 		case "namingRules":
@@ -36288,6 +38619,87 @@ func (ec *executionContext) _Impact(ctx context.Context, sel ast.SelectionSet, o
 	return out
 }
 
+var layerImplementors = []string{"Layer"}
+
+func (ec *executionContext) _Layer(ctx context.Context, sel ast.SelectionSet, obj *Layer) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, layerImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Layer")
+		case "name":
+			out.Values[i] = ec._Layer_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "patterns":
+			out.Values[i] = ec._Layer_patterns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "optional":
+			out.Values[i] = ec._Layer_optional(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var layeringImplementors = []string{"Layering"}
+
+func (ec *executionContext) _Layering(ctx context.Context, sel ast.SelectionSet, obj *Layering) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, layeringImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Layering")
+		case "preset":
+			out.Values[i] = ec._Layering_preset(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "layers":
+			out.Values[i] = ec._Layering_layers(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var lineageImplementors = []string{"Lineage"}
 
 func (ec *executionContext) _Lineage(ctx context.Context, sel ast.SelectionSet, obj *lineage) graphql.Marshaler {
@@ -36689,6 +39101,13 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 		case "setDeadline":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_setDeadline(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "setLayers":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setLayers(ctx, field)
 			})
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
@@ -38116,6 +40535,18 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_search(ctx, field)
 				})
+		case "reports":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_reports(ctx, field)
+				})
+		case "report":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_report(ctx, field)
+				})
 		case "lineage":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
 				true, true,
@@ -38644,6 +41075,440 @@ func (ec *executionContext) _Region(ctx context.Context, sel ast.SelectionSet, o
 		case "sources":
 			out.Values[i] = ec._Region_sources(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportImplementors = []string{"Report"}
+
+func (ec *executionContext) _Report(ctx context.Context, sel ast.SelectionSet, obj *Report) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Report")
+		case "ready":
+			out.Values[i] = ec._Report_ready(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "computing":
+			out.Values[i] = ec._Report_computing(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "time":
+			out.Values[i] = ec._Report_time(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "ageSeconds":
+			out.Values[i] = ec._Report_ageSeconds(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "summary":
+			out.Values[i] = ec._Report_summary(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "notes":
+			out.Values[i] = ec._Report_notes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kinds":
+			out.Values[i] = ec._Report_kinds(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "columns":
+			out.Values[i] = ec._Report_columns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rows":
+			out.Values[i] = ec._Report_rows(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "next":
+			out.Values[i] = ec._Report_next(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "totalCount":
+			out.Values[i] = ec._Report_totalCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "omittedCount":
+			out.Values[i] = ec._Report_omittedCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "findingCount":
+			out.Values[i] = ec._Report_findingCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Report_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Report_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportColumnImplementors = []string{"ReportColumn"}
+
+func (ec *executionContext) _ReportColumn(ctx context.Context, sel ast.SelectionSet, obj *ReportColumn) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportColumnImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportColumn")
+		case "key":
+			out.Values[i] = ec._ReportColumn_key(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "title":
+			out.Values[i] = ec._ReportColumn_title(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "type":
+			out.Values[i] = ec._ReportColumn_type(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportFigureImplementors = []string{"ReportFigure"}
+
+func (ec *executionContext) _ReportFigure(ctx context.Context, sel ast.SelectionSet, obj *ReportFigure) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportFigureImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportFigure")
+		case "label":
+			out.Values[i] = ec._ReportFigure_label(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "type":
+			out.Values[i] = ec._ReportFigure_type(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "value":
+			out.Values[i] = ec._ReportFigure_value(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportInfoImplementors = []string{"ReportInfo"}
+
+func (ec *executionContext) _ReportInfo(ctx context.Context, sel ast.SelectionSet, obj *ReportInfo) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportInfoImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportInfo")
+		case "name":
+			out.Values[i] = ec._ReportInfo_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "title":
+			out.Values[i] = ec._ReportInfo_title(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "description":
+			out.Values[i] = ec._ReportInfo_description(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "options":
+			out.Values[i] = ec._ReportInfo_options(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportKindImplementors = []string{"ReportKind"}
+
+func (ec *executionContext) _ReportKind(ctx context.Context, sel ast.SelectionSet, obj *ReportKind) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportKindImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportKind")
+		case "name":
+			out.Values[i] = ec._ReportKind_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "description":
+			out.Values[i] = ec._ReportKind_description(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "finding":
+			out.Values[i] = ec._ReportKind_finding(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportOptionImplementors = []string{"ReportOption"}
+
+func (ec *executionContext) _ReportOption(ctx context.Context, sel ast.SelectionSet, obj *ReportOption) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportOptionImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportOption")
+		case "name":
+			out.Values[i] = ec._ReportOption_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "description":
+			out.Values[i] = ec._ReportOption_description(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "default":
+			out.Values[i] = ec._ReportOption_default(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "choices":
+			out.Values[i] = ec._ReportOption_choices(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportRowImplementors = []string{"ReportRow"}
+
+func (ec *executionContext) _ReportRow(ctx context.Context, sel ast.SelectionSet, obj *ReportRow) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportRowImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportRow")
+		case "kind":
+			out.Values[i] = ec._ReportRow_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "node":
+			out.Values[i] = ec._ReportRow_node(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "name":
+			out.Values[i] = ec._ReportRow_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "namespace":
+			out.Values[i] = ec._ReportRow_namespace(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._ReportRow_reason(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._ReportRow_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "cells":
+			out.Values[i] = ec._ReportRow_cells(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var reportValueImplementors = []string{"ReportValue"}
+
+func (ec *executionContext) _ReportValue(ctx context.Context, sel ast.SelectionSet, obj *ReportValue) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, reportValueImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("ReportValue")
+		case "text":
+			out.Values[i] = ec._ReportValue_text(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "number":
+			out.Values[i] = ec._ReportValue_number(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "estimated":
+			out.Values[i] = ec._ReportValue_estimated(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:
@@ -42239,6 +45104,35 @@ func (ec *executionContext) marshalNInt2ᚖint(ctx context.Context, sel ast.Sele
 	return res
 }
 
+func (ec *executionContext) marshalNLayer2ᚕᚖheadwaterᚋgatewayᚋapiᚐLayerᚄ(ctx context.Context, sel ast.SelectionSet, v []*Layer) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNLayer2ᚖheadwaterᚋgatewayᚋapiᚐLayer(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNLayer2ᚖheadwaterᚋgatewayᚋapiᚐLayer(ctx context.Context, sel ast.SelectionSet, v *Layer) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Layer!")
+		return graphql.Null
+	}
+	return ec._Layer(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNLayerInput2ᚖheadwaterᚋgatewayᚋapiᚐLayerInput(ctx context.Context, v any) (*LayerInput, error) {
+	res, err := ec.unmarshalInputLayerInput(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
 func (ec *executionContext) marshalNLineage2ᚖheadwaterᚋgatewayᚋapiᚐlineage(ctx context.Context, sel ast.SelectionSet, v *lineage) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "Lineage!")
@@ -43007,6 +45901,197 @@ func (ec *executionContext) unmarshalNRegionalName2ᚕᚖheadwaterᚋgatewayᚋc
 func (ec *executionContext) unmarshalNRegionalName2ᚖheadwaterᚋgatewayᚋcatalogᚐName(ctx context.Context, v any) (*catalog.Name, error) {
 	res, err := ec.unmarshalInputRegionalName(ctx, v)
 	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNReport2ᚖheadwaterᚋgatewayᚋapiᚐReport(ctx context.Context, sel ast.SelectionSet, v *Report) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Report!")
+		return graphql.Null
+	}
+	return ec._Report(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportColumn2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportColumnᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportColumn) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportColumn2ᚖheadwaterᚋgatewayᚋapiᚐReportColumn(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportColumn2ᚖheadwaterᚋgatewayᚋapiᚐReportColumn(ctx context.Context, sel ast.SelectionSet, v *ReportColumn) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportColumn!")
+		return graphql.Null
+	}
+	return ec._ReportColumn(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportFigure2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportFigureᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportFigure) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportFigure2ᚖheadwaterᚋgatewayᚋapiᚐReportFigure(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportFigure2ᚖheadwaterᚋgatewayᚋapiᚐReportFigure(ctx context.Context, sel ast.SelectionSet, v *ReportFigure) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportFigure!")
+		return graphql.Null
+	}
+	return ec._ReportFigure(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportInfo2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportInfoᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportInfo) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportInfo2ᚖheadwaterᚋgatewayᚋapiᚐReportInfo(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportInfo2ᚖheadwaterᚋgatewayᚋapiᚐReportInfo(ctx context.Context, sel ast.SelectionSet, v *ReportInfo) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportInfo!")
+		return graphql.Null
+	}
+	return ec._ReportInfo(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportKind2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportKindᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportKind) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportKind2ᚖheadwaterᚋgatewayᚋapiᚐReportKind(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportKind2ᚖheadwaterᚋgatewayᚋapiᚐReportKind(ctx context.Context, sel ast.SelectionSet, v *ReportKind) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportKind!")
+		return graphql.Null
+	}
+	return ec._ReportKind(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportOption2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportOptionᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportOption) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportOption2ᚖheadwaterᚋgatewayᚋapiᚐReportOption(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportOption2ᚖheadwaterᚋgatewayᚋapiᚐReportOption(ctx context.Context, sel ast.SelectionSet, v *ReportOption) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportOption!")
+		return graphql.Null
+	}
+	return ec._ReportOption(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNReportOptionInput2ᚖheadwaterᚋgatewayᚋapiᚐReportOptionInput(ctx context.Context, v any) (*ReportOptionInput, error) {
+	res, err := ec.unmarshalInputReportOptionInput(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNReportRow2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportRowᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportRow) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportRow2ᚖheadwaterᚋgatewayᚋapiᚐReportRow(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportRow2ᚖheadwaterᚋgatewayᚋapiᚐReportRow(ctx context.Context, sel ast.SelectionSet, v *ReportRow) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportRow!")
+		return graphql.Null
+	}
+	return ec._ReportRow(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNReportValue2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportValueᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportValue) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNReportValue2ᚖheadwaterᚋgatewayᚋapiᚐReportValue(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNReportValue2ᚖheadwaterᚋgatewayᚋapiᚐReportValue(ctx context.Context, sel ast.SelectionSet, v *ReportValue) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "ReportValue!")
+		return graphql.Null
+	}
+	return ec._ReportValue(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNReportValueType2headwaterᚋgatewayᚋapiᚐReportValueType(ctx context.Context, v any) (ReportValueType, error) {
+	var res ReportValueType
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNReportValueType2headwaterᚋgatewayᚋapiᚐReportValueType(ctx context.Context, sel ast.SelectionSet, v ReportValueType) graphql.Marshaler {
+	return v
 }
 
 func (ec *executionContext) marshalNReportedName2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportedNameᚄ(ctx context.Context, sel ast.SelectionSet, v []*ReportedName) graphql.Marshaler {
@@ -44016,6 +47101,30 @@ func (ec *executionContext) marshalOJSON2headwaterᚋgatewayᚋapiᚐJSON(ctx co
 	return v
 }
 
+func (ec *executionContext) unmarshalOLayerInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐLayerInputᚄ(ctx context.Context, v any) ([]*LayerInput, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*LayerInput, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNLayerInput2ᚖheadwaterᚋgatewayᚋapiᚐLayerInput(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalOLayering2ᚖheadwaterᚋgatewayᚋapiᚐLayering(ctx context.Context, sel ast.SelectionSet, v *Layering) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._Layering(ctx, sel, v)
+}
+
 func (ec *executionContext) unmarshalOLineageFilter2ᚖheadwaterᚋgatewayᚋapiᚐLineageFilter(ctx context.Context, v any) (*LineageFilter, error) {
 	if v == nil {
 		return nil, nil
@@ -44165,6 +47274,23 @@ func (ec *executionContext) marshalOProcess2ᚖheadwaterᚋgatewayᚋapiᚐproce
 		return graphql.Null
 	}
 	return ec._Process(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalOReportOptionInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐReportOptionInputᚄ(ctx context.Context, v any) ([]*ReportOptionInput, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*ReportOptionInput, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNReportOptionInput2ᚖheadwaterᚋgatewayᚋapiᚐReportOptionInput(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
 }
 
 func (ec *executionContext) marshalOReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx context.Context, sel ast.SelectionSet, v *ReportedName) graphql.Marshaler {

@@ -318,6 +318,35 @@ type Hidden struct {
 	Filtered int `json:"filtered"`
 }
 
+// A layer of a warehouse.
+type Layer struct {
+	// The name of the layer.
+	Name string `json:"name"`
+	// The patterns for the names of its data stores.
+	Patterns []string `json:"patterns"`
+	// Whether data may skip the layer.
+	Optional bool `json:"optional"`
+}
+
+// A layer for `setLayers`.
+type LayerInput struct {
+	// The name of the layer.
+	Name string `json:"name"`
+	// Patterns for the names of its data stores, in which * matches any text and case is ignored. A pattern matches the whole
+	// name, or the rest after any dot or slash: `stg_*` and `staging.*` both match `shop.staging.stg_orders`.
+	Patterns []string `json:"patterns"`
+	// Whether data may skip the layer.
+	Optional bool `json:"optional"`
+}
+
+// The layers of the warehouse, for the report `layers`. It has either a preset or layers.
+type Layering struct {
+	// The name of the preset, or null.
+	Preset *string `json:"preset"`
+	// The layers, in the direction of the data.
+	Layers []*Layer `json:"layers"`
+}
+
 // How the lineage of tables compares with the files that queries have read and written.
 type LineageCheck struct {
 	// The beginning of the first day that is compared. It is later than asked for if the retention ends before.
@@ -696,6 +725,131 @@ type RecentChanges struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A table about the whole graph.
+type Report struct {
+	// Whether there is a result. If not, the first one is being computed: all lists are empty, `complete` is false, and the
+	// client should ask again.
+	Ready bool `json:"ready"`
+	// Whether a newer result is being computed.
+	Computing bool `json:"computing"`
+	// The time of the state of the graph that the result describes. It is null unless `ready`.
+	Time *string `json:"time"`
+	// The seconds since `time`.
+	AgeSeconds *float64 `json:"ageSeconds"`
+	// A few figures about the whole report, regardless of filters.
+	Summary []*ReportFigure `json:"summary"`
+	// What could not be known, in sentences.
+	Notes []string `json:"notes"`
+	// The kinds of rows that the report can have.
+	Kinds []*ReportKind `json:"kinds"`
+	// The columns, in the order of `ReportRow.cells`.
+	Columns []*ReportColumn `json:"columns"`
+	// A page of the rows that the filters select.
+	Rows []*ReportRow `json:"rows"`
+	// The value of `after` for the next page, or null on the last.
+	Next *string `json:"next"`
+	// The number of rows on all pages.
+	TotalCount int `json:"totalCount"`
+	// The number of further rows of the selected kinds that were found, but are too many to be listed.
+	OmittedCount int `json:"omittedCount"`
+	// The number of selected rows that are findings. Omitted ones count unless a namespace or an owner is selected.
+	FindingCount int `json:"findingCount"`
+	// Whether everything was examined, no row is omitted, and all regions responded.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A column of a report.
+type ReportColumn struct {
+	// The value for `sort`.
+	Key string `json:"key"`
+	// The title, for people.
+	Title string `json:"title"`
+	// The type of its values.
+	Type ReportValueType `json:"type"`
+}
+
+// A figure about a whole report.
+type ReportFigure struct {
+	// What it measures.
+	Label string `json:"label"`
+	// The type of the value.
+	Type ReportValueType `json:"type"`
+	// The value.
+	Value *ReportValue `json:"value"`
+}
+
+// A report that can be asked for.
+type ReportInfo struct {
+	// The name for `Query.report`.
+	Name string `json:"name"`
+	// The title, for people.
+	Title string `json:"title"`
+	// What it shows.
+	Description string `json:"description"`
+	// Its options.
+	Options []*ReportOption `json:"options"`
+}
+
+// A kind of row, such as the rule that found it.
+type ReportKind struct {
+	// The name, in lower case.
+	Name string `json:"name"`
+	// What such a row means.
+	Description string `json:"description"`
+	// Whether such a row is something to fix, and not just a measurement.
+	Finding bool `json:"finding"`
+}
+
+// A setting of a report.
+type ReportOption struct {
+	// The name of the option.
+	Name string `json:"name"`
+	// What it does.
+	Description string `json:"description"`
+	// The value that it has unless it is set.
+	Default string `json:"default"`
+	// The values that it can have. If the list is empty, it is a whole number.
+	Choices []string `json:"choices"`
+}
+
+// A value for an option of a report.
+type ReportOptionInput struct {
+	// The name of the option.
+	Name string `json:"name"`
+	// The value.
+	Value string `json:"value"`
+}
+
+// A row of a report.
+type ReportRow struct {
+	// The name of one of `Report.kinds`.
+	Kind string `json:"kind"`
+	// The node that the row is about, or null if it is about a group, such as the nodes of one owner.
+	Node node `json:"node"`
+	// The name of the node, followed by # and the path for a column, or the name of the group.
+	Name string `json:"name"`
+	// The namespace of the node or the group, if it has one.
+	Namespace *string `json:"namespace"`
+	// Why the row is in the report, as a sentence.
+	Reason string `json:"reason"`
+	// The nodes that lead to the finding, in the direction of the data. It may be empty.
+	Path []node `json:"path"`
+	// A value for each of `Report.columns`.
+	Cells []*ReportValue `json:"cells"`
+}
+
+// A value in a report. If it is not known, it has neither a text nor a number.
+type ReportValue struct {
+	// The value, if its type is TEXT.
+	Text *string `json:"text"`
+	// The value, if it has another type.
+	Number *float64 `json:"number"`
+	// Whether the value is an estimate.
+	Estimated bool `json:"estimated"`
 }
 
 // A name of a node in the form in which a producer reported it.
@@ -1860,6 +2014,59 @@ func (e *NotificationStatus) UnmarshalGQL(v any) error {
 }
 
 func (e NotificationStatus) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// The type of a value in a report.
+type ReportValueType string
+
+const (
+	// A text.
+	ReportValueTypeText ReportValueType = "TEXT"
+	// A number.
+	ReportValueTypeNumber ReportValueType = "NUMBER"
+	// A number from 0 to 1.
+	ReportValueTypePercent ReportValueType = "PERCENT"
+	// A number of seconds.
+	ReportValueTypeSeconds ReportValueType = "SECONDS"
+	// A time, as the number of seconds since 1970.
+	ReportValueTypeTime ReportValueType = "TIME"
+)
+
+var AllReportValueType = []ReportValueType{
+	ReportValueTypeText,
+	ReportValueTypeNumber,
+	ReportValueTypePercent,
+	ReportValueTypeSeconds,
+	ReportValueTypeTime,
+}
+
+func (e ReportValueType) IsValid() bool {
+	switch e {
+	case ReportValueTypeText, ReportValueTypeNumber, ReportValueTypePercent, ReportValueTypeSeconds, ReportValueTypeTime:
+		return true
+	}
+	return false
+}
+
+func (e ReportValueType) String() string {
+	return string(e)
+}
+
+func (e *ReportValueType) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = ReportValueType(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid ReportValueType", str)
+	}
+	return nil
+}
+
+func (e ReportValueType) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

@@ -83,6 +83,10 @@ func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, names
 		DataStores: slices.Contains(kinds, NodeKindDatastore), Columns: slices.Contains(kinds, NodeKindColumn),
 		Processes: slices.Contains(kinds, NodeKindProcess),
 	}
+	hot, err := newHotSearch(readCtx, v, q.options.Reports.HeatIndex(), &search)
+	if err != nil {
+		return nil, err
+	}
 	var searched view.View = v
 	found, err := v.Search(readCtx, search)
 	// Processes keep the spelling of their namespace, so that is tried first.
@@ -97,12 +101,13 @@ func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, names
 	if err != nil {
 		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
 	}
+	found, cursor := hot.merge(found, n)
 	list, err := s.loadNodes(ctx, v, selected(ctx).elements(), found.IDs, found.Gaps)
 	if err != nil {
 		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
 	}
 	page := &NodeConnection{
-		Nodes: list.allTyped(found.IDs), cursor: func(i int) string { return found.Ranks[i].String() },
+		Nodes: list.allTyped(found.IDs), cursor: cursor,
 		hasPrevious: after != nil, hasNext: found.Next != "",
 	}
 	switch {

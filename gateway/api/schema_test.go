@@ -101,7 +101,7 @@ fragment all on Node {
 }
 subscription s { changes(of: {id: "x"}) { revision } }
 mutation m { declare(changes: []) { position } deleteNode(of: {id: "x"}) { position } ` + allCatalogMutations + ` }
-query c ` + queryOfEveryCatalogField + everyNotificationField + everyRunField + everyImpactField
+query c ` + queryOfEveryCatalogField + everyReportField + everyNotificationField + everyRunField + everyImpactField
 
 func TestQueryEveryField(t *testing.T) {
 	selected := map[string]bool{}

@@ -19,6 +19,8 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newNodeWriter(ctx, selected).write)
 	case *connection[node]:
 		return marshalValue(ctx, v, newNodeConnectionWriter(ctx, selected).write)
+	case *Report:
+		return marshalValue(ctx, v, newReportWriter(ctx, selected).write)
 	case *lineage:
 		return marshalValue(ctx, v, newLineageWriter(ctx, selected).write)
 	case *Overview:
@@ -1225,6 +1227,146 @@ func recentChangesField(ctx context.Context, f graphql.CollectedField) fieldWrit
 		return writeField(f, func(v *RecentChanges) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
 	panic("no field RecentChanges." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportWriter returns a writer of the selected fields of Report.
+func newReportWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Report] {
+	return newObjectWriter(ctx, selected, reportImplementors, reportField)
+}
+
+// reportField returns the writer of one selected field of Report.
+func reportField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Report] {
+	switch f.Name {
+	case "ready":
+		return func(w *jsonWriter, v *Report) { w.bool(v.Ready) }
+	case "computing":
+		return func(w *jsonWriter, v *Report) { w.bool(v.Computing) }
+	case "time":
+		return func(w *jsonWriter, v *Report) { w.optionalString(v.Time) }
+	case "ageSeconds":
+		return func(w *jsonWriter, v *Report) { w.optionalFloat(v.AgeSeconds) }
+	case "summary":
+		return writeField(f, func(v *Report) []*ReportFigure { return v.Summary }, each(newReportFigureWriter(ctx, f.Selections).write))
+	case "notes":
+		return func(w *jsonWriter, v *Report) { w.strings(v.Notes) }
+	case "kinds":
+		return writeField(f, func(v *Report) []*ReportKind { return v.Kinds }, each(newReportKindWriter(ctx, f.Selections).write))
+	case "columns":
+		return writeField(f, func(v *Report) []*ReportColumn { return v.Columns }, each(newReportColumnWriter(ctx, f.Selections).write))
+	case "rows":
+		return writeField(f, func(v *Report) []*ReportRow { return v.Rows }, each(newReportRowWriter(ctx, f.Selections).write))
+	case "next":
+		return func(w *jsonWriter, v *Report) { w.optionalString(v.Next) }
+	case "totalCount":
+		return func(w *jsonWriter, v *Report) { w.int(v.TotalCount) }
+	case "omittedCount":
+		return func(w *jsonWriter, v *Report) { w.int(v.OmittedCount) }
+	case "findingCount":
+		return func(w *jsonWriter, v *Report) { w.int(v.FindingCount) }
+	case "complete":
+		return func(w *jsonWriter, v *Report) { w.bool(v.Complete) }
+	case "gaps":
+		return writeField(f, func(v *Report) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Report." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportColumnWriter returns a writer of the selected fields of ReportColumn.
+func newReportColumnWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportColumn] {
+	return newObjectWriter(ctx, selected, reportColumnImplementors, reportColumnField)
+}
+
+// reportColumnField returns the writer of one selected field of ReportColumn.
+func reportColumnField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ReportColumn] {
+	switch f.Name {
+	case "key":
+		return func(w *jsonWriter, v *ReportColumn) { w.string(v.Key) }
+	case "title":
+		return func(w *jsonWriter, v *ReportColumn) { w.string(v.Title) }
+	case "type":
+		return func(w *jsonWriter, v *ReportColumn) { writeEnum(w, &v.Type) }
+	}
+	panic("no field ReportColumn." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportFigureWriter returns a writer of the selected fields of ReportFigure.
+func newReportFigureWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportFigure] {
+	return newObjectWriter(ctx, selected, reportFigureImplementors, reportFigureField)
+}
+
+// reportFigureField returns the writer of one selected field of ReportFigure.
+func reportFigureField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ReportFigure] {
+	switch f.Name {
+	case "label":
+		return func(w *jsonWriter, v *ReportFigure) { w.string(v.Label) }
+	case "type":
+		return func(w *jsonWriter, v *ReportFigure) { writeEnum(w, &v.Type) }
+	case "value":
+		return writeField(f, func(v *ReportFigure) *ReportValue { return v.Value }, newReportValueWriter(ctx, f.Selections).write)
+	}
+	panic("no field ReportFigure." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportKindWriter returns a writer of the selected fields of ReportKind.
+func newReportKindWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportKind] {
+	return newObjectWriter(ctx, selected, reportKindImplementors, reportKindField)
+}
+
+// reportKindField returns the writer of one selected field of ReportKind.
+func reportKindField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ReportKind] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *ReportKind) { w.string(v.Name) }
+	case "description":
+		return func(w *jsonWriter, v *ReportKind) { w.string(v.Description) }
+	case "finding":
+		return func(w *jsonWriter, v *ReportKind) { w.bool(v.Finding) }
+	}
+	panic("no field ReportKind." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportRowWriter returns a writer of the selected fields of ReportRow.
+func newReportRowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportRow] {
+	return newObjectWriter(ctx, selected, reportRowImplementors, reportRowField)
+}
+
+// reportRowField returns the writer of one selected field of ReportRow.
+func reportRowField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ReportRow] {
+	switch f.Name {
+	case "kind":
+		return func(w *jsonWriter, v *ReportRow) { w.string(v.Kind) }
+	case "node":
+		return orNull(writeField(f, func(v *ReportRow) node { return v.Node }, interfaceOrNull(newNodeWriter(ctx, f.Selections).write)))
+	case "name":
+		return func(w *jsonWriter, v *ReportRow) { w.string(v.Name) }
+	case "namespace":
+		return func(w *jsonWriter, v *ReportRow) { w.optionalString(v.Namespace) }
+	case "reason":
+		return func(w *jsonWriter, v *ReportRow) { w.string(v.Reason) }
+	case "path":
+		return writeField(f, func(v *ReportRow) []node { return v.Path }, each(newNodeWriter(ctx, f.Selections).write))
+	case "cells":
+		return writeField(f, func(v *ReportRow) []*ReportValue { return v.Cells }, each(newReportValueWriter(ctx, f.Selections).write))
+	}
+	panic("no field ReportRow." + f.Name) // unreachable: such a query is invalid
+}
+
+// newReportValueWriter returns a writer of the selected fields of ReportValue.
+func newReportValueWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportValue] {
+	return newObjectWriter(ctx, selected, reportValueImplementors, reportValueField)
+}
+
+// reportValueField returns the writer of one selected field of ReportValue.
+func reportValueField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ReportValue] {
+	switch f.Name {
+	case "text":
+		return func(w *jsonWriter, v *ReportValue) { w.optionalString(v.Text) }
+	case "number":
+		return func(w *jsonWriter, v *ReportValue) { w.optionalFloat(v.Number) }
+	case "estimated":
+		return func(w *jsonWriter, v *ReportValue) { w.bool(v.Estimated) }
+	}
+	panic("no field ReportValue." + f.Name) // unreachable: such a query is invalid
 }
 
 // newReportedNameWriter returns a writer of the selected fields of ReportedName.

@@ -10,9 +10,11 @@ import (
 // added has the fields of Query and Mutation that QueryResolver and MutationResolver must not have: a release has exported these
 // interfaces, and another method would break their implementations.
 var added = map[string][]string{
-	"Query": {"Impact", "Backfill", "Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines",
+	"Query": {"Report", "Reports",
+		"Impact", "Backfill", "Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines",
 		"NotificationRules", "NotificationReceivers", "Notifications", "NotificationDryRun", "Announcements"},
-	"Mutation": {"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline",
+	"Mutation": {"SetLayers",
+		"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline",
 		"SetNotificationRule", "RemoveNotificationRule", "AnnounceChange"},
 }
 

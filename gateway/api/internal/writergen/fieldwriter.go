@@ -89,8 +89,10 @@ func valueFunc(f *codegen.Field, write string) (string, error) {
 		return "pointerOrNull(" + write + ")", nil
 	} else if isPointer || types.IsInterface(t) && f.Type.NonNull {
 		return write, nil
+	} else if types.IsInterface(t) {
+		return "interfaceOrNull(" + write + ")", nil
 	}
-	return "", fmt.Errorf("writergen cannot write the Go type %s as %s; it supports pointers, interfaces that are not null,"+
+	return "", fmt.Errorf("writergen cannot write the Go type %s as %s; it supports pointers, interfaces,"+
 		" and lists without null of pointers, interfaces or structs", t, f.Type)
 }
 

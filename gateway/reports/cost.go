@@ -1,0 +1,204 @@
+package reports
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/analysis/cost"
+	"headwater/analysis/report"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+	"headwater/ingest/usage"
+)
+
+var costReport = Definition{
+	Name: "cost", Title: "Cost", Description: "What each task and data store costs: its own cost, its share, and that of its whole chain.",
+	Options: []Option{Days},
+	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+		m, cut, err := in.costs(ctx)
+		if err != nil {
+			return nil, err
+		}
+		r, err := m.Report(ctx)
+		if err == nil && cut > 0 {
+			r.Partial = true
+			r.Notes = append(r.Notes, fmt.Sprintf("Only the latest runs count for %s with a very long history.", report.Plural(cut, "task")))
+		}
+		return r, err
+	},
+}
+
+var fewReads = Option{Name: "few-reads", Description: "Up to how many reads are little use.", Default: "5", Min: 0, Max: 1_000_000}
+
+var unusedReport = Definition{
+	Name: "unused", Title: "Unused", Description: "Tables, columns and materialized views with little or no use, and what removing them would save.",
+	Options: []Option{Days, fewReads},
+	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+		m, _, err := in.costs(ctx)
+		if err != nil {
+			return nil, err
+		}
+		s := in.scanned.Snapshot
+		demand, err := in.demand(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		if err := in.addChosenViews(ctx, s, demand); err != nil {
+			return nil, err
+		}
+		return m.Unused(cost.UnusedQuery{
+			Demand: demand, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads),
+			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
+				return in.unreadColumns(ctx, s, demand, stores)
+			},
+		})
+	},
+}
+
+// batchSize is how many nodes are requested at once, so that a region answers well within its time limit.
+const batchSize = 500
+
+// costs returns the snapshot with the costs of the period, and for how many tasks not all runs were read.
+func (in *Input) costs(ctx context.Context) (_ *cost.Model, cut int, _ error) {
+	s, err := in.Snapshot(ctx)
+	if err != nil {
+		return nil, 0, err
+	}
+	since, _ := in.period()
+	spent := make([]cost.Amount, s.Len())
+	for batch := range slices.Chunk(slices.Collect(s.Processes()), batchSize) {
+		nodes := make([]*view.Node, len(batch))
+		for i, n := range batch {
+			nodes[i] = &view.Node{ID: s.ID(n), Name: s.Name(n), Aliases: s.Aliases(n)}
+		}
+		// A region that is missing would take its whole time limit for each batch.
+		nodes = slices.DeleteFunc(nodes, func(n *view.Node) bool { return in.isGap(n.Name.Region) })
+		histories, gaps, err := in.Runs.Histories(ctx, nodes, since, time.Now())
+		if err != nil {
+			return nil, 0, fmt.Errorf("runs: %w", err)
+		}
+		in.AddGaps(gaps)
+		for _, n := range batch {
+			if h := histories[s.ID(n)]; h != nil {
+				if spent[n] = cost.OfRuns(h, since); h.Cut {
+					cut++
+				}
+			}
+		}
+	}
+	return cost.NewModel(s, spent), cut, nil
+}
+
+// addChosenViews counts it as a read if a database has answered a query from a materialized view.
+func (in *Input) addChosenViews(ctx context.Context, s *snapshot.Snapshot, d *report.Demand) error {
+	if d.LoggedDays == nil {
+		return nil
+	}
+	a, err := in.askUsage(ctx, usage.Question{Topic: usage.Views})
+	if err != nil {
+		return err
+	}
+	// Logs and the graph may have a name in different regions. Counting a view for all of them errs on the safe side.
+	chosen := map[graph.ID]int{}
+	for _, v := range a.Views {
+		v.Name.Region = ""
+		chosen[v.Name.ID()] += v.Queries
+	}
+	lacksChosen := a.Cut && len(a.Views) > 0 && a.Views[len(a.Views)-1].Queries > 0
+	for n := range s.DataStores() {
+		if len(chosen) == 0 {
+			break
+		}
+		queries := 0
+		for _, name := range namesOf(s, n) {
+			name.Region = ""
+			for _, spelled := range usage.Spellings(name) {
+				queries = max(queries, chosen[spelled.ID()])
+			}
+		}
+		if queries > 0 {
+			d.Reads[n] += float64(queries)
+		} else if lacksChosen && s.Kind(n) == "MATERIALIZED_VIEW" {
+			d.LoggedDays[n] = 0
+		}
+	}
+	return nil
+}
+
+// unreadColumns implements cost.UnusedQuery.UnreadColumns.
+func (in *Input) unreadColumns(ctx context.Context, s *snapshot.Snapshot, d *report.Demand, stores []snapshot.Node) (map[snapshot.Node][]string, error) {
+	unread := map[snapshot.Node][]string{}
+	for batch := range slices.Chunk(stores, batchSize) {
+		read, columns := map[graph.ID]bool{}, map[graph.ID][]graph.Field{}
+		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
+			ids := s.IDs(batch...)
+			slices.SortFunc(ids, graph.ID.Compare)
+			gaps, err := v.Nodes(ctx, ids, view.WantColumns, func(n view.Node) error {
+				columns[n.ID] = n.Facts.Columns
+				return nil
+			})
+			if err != nil {
+				return gaps, err
+			}
+			q := view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Downstream, IncludeColumns: true}
+			more, err := v.Flows(ctx, ids, q, func(flows []view.Flow) error {
+				for _, f := range flows {
+					read[f.From] = true
+				}
+				return nil
+			})
+			return append(gaps, more...), err
+		}); err != nil {
+			return nil, fmt.Errorf("columns: %w", err)
+		}
+		for _, n := range batch {
+			id, known := s.ID(n), true
+			if d.Reads[n] > 0 && len(in.gaps) == 0 {
+				a, err := in.askUsage(ctx, usage.Question{Topic: usage.Counts, Names: namesOf(s, n)})
+				if err != nil {
+					return nil, err
+				}
+				var all usage.Count
+				for _, day := range a.Days {
+					all.Add(day)
+				}
+				for _, c := range all.Columns {
+					read[id.Column(c.Path)] = true
+				}
+				// Queries that were answered from a materialized view do not say which of its columns they need.
+				known = all.Partial == 0 && float64(all.Reads) >= d.Reads[n]
+			}
+			if known {
+				unread[n] = unreadPaths(id, columns[id], read)
+			}
+		}
+		if len(in.gaps) > 0 {
+			return nil, nil
+		}
+	}
+	return unread, nil
+}
+
+// unreadPaths returns the top-level columns of which no part is read.
+func unreadPaths(store graph.ID, columns []graph.Field, read map[graph.ID]bool) (paths []string) {
+	listed := map[string]bool{}
+	top := func(c graph.Field) string {
+		name, _, _ := strings.Cut(c.Path, ".")
+		return name
+	}
+	for _, c := range columns {
+		if read[store.Column(c.Path)] || read[store.Column(top(c))] {
+			listed[strings.ToLower(top(c))] = true
+		}
+	}
+	for _, c := range columns {
+		if key := strings.ToLower(top(c)); !listed[key] {
+			listed[key], paths = true, append(paths, top(c))
+		}
+	}
+	return paths
+}

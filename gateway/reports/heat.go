@@ -1,0 +1,63 @@
+package reports
+
+import (
+	"context"
+	"time"
+
+	"headwater/analysis/heat"
+	"headwater/analysis/report"
+)
+
+var heatReport = Definition{
+	Name: "heat", Title: "Heat", Description: "The data stores that the most depends on, weighted with reads and calls.",
+	Options: []Option{Days},
+	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+		s, err := in.Snapshot(ctx)
+		if err != nil {
+			return nil, err
+		}
+		demand, err := in.demand(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		h, err := heat.Compute(ctx, s, demand)
+		if err != nil {
+			return nil, err
+		}
+		if in.Option(Days) == Days.Default {
+			in.service.setIndex(h.Index(), in.scanned.took+time.Since(in.Now)-in.waited)
+		}
+		return h.Report(), nil
+	},
+}
+
+// Heat changes slowly, and searches are frequent. They have it recomputed after searchRest, or searchRestFactor times as long
+// as that takes.
+const (
+	searchRest       = time.Minute
+	searchRestFactor = 50
+)
+
+// HeatIndex returns the hottest data stores without waiting. It returns nil if s is, or if heat has not been computed yet. It
+// starts to compute heat if that is missing or old.
+func (s *Service) HeatIndex() *heat.Index {
+	if s == nil {
+		return nil
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if now := time.Now(); now.After(s.indexDue) {
+		s.indexDue = now.Add(searchRest)
+		if e, err := s.entry(&heatReport, nil); err == nil {
+			_ = s.start(e) // it fails only if the server is stopping
+		}
+	}
+	return s.index.Load()
+}
+
+func (s *Service) setIndex(index *heat.Index, took time.Duration) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.index.Store(index)
+	s.indexDue = time.Now().Add(max(searchRest, searchRestFactor*took))
+}

@@ -1,0 +1,102 @@
+package reports
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"headwater/analysis/layers"
+	"headwater/analysis/report"
+	"headwater/analysis/script"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+)
+
+const autoPreset = "auto"
+
+var (
+	preset = Option{
+		Name: "preset", Default: autoPreset, Choices: append([]string{autoPreset}, layers.PresetNames()...),
+		Description: "The layers: ods, dbt, or auto for those of the catalog and otherwise the preset that fits.",
+	}
+	maxChain  = limit("max-chain", 10, "The most steps in a chain of tables.")
+	maxViews  = limit("max-views", 4, "The most views in a chain.")
+	maxInputs = limit("max-inputs", 6, "The most inputs of a model.")
+	maxLeaves = limit("max-leaves", 2, "The most data stores at the end of the lineage that a model feeds.")
+)
+
+func limit(name string, value int, description string) Option {
+	return Option{Name: name, Description: description, Default: strconv.Itoa(value), Min: 1, Max: 1_000_000}
+}
+
+var layersReport = Definition{
+	Name: "layers", Title: "Layers", Description: "References that run backwards or skip a layer, redundant tables, and overlong chains.",
+	Options: []Option{preset, maxChain, maxViews, maxInputs, maxLeaves},
+	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+		s, err := in.Snapshot(ctx)
+		if err != nil {
+			return nil, err
+		}
+		scheme, detected := in.scheme(s)
+		r, err := layers.Check(ctx, s, layers.Options{
+			Scheme: scheme, MaxChain: in.Number(maxChain), MaxViews: in.Number(maxViews), MaxInputs: in.Number(maxInputs), MaxLeaves: in.Number(maxLeaves),
+			Definitions: func(stores []snapshot.Node) (map[snapshot.Node]layers.Definition, error) {
+				return in.definitions(ctx, s, stores)
+			},
+		})
+		if err == nil && detected {
+			r.Notes = append(r.Notes, fmt.Sprintf("The layers %s were detected from names. `headwater admin layers set` defines others.", scheme))
+		}
+		return r, err
+	},
+}
+
+// scheme returns the layers to check, and whether they were detected.
+func (in *Input) scheme(s *snapshot.Snapshot) (scheme layers.Scheme, detected bool) {
+	set, _ := in.State.Layering()
+	name := in.Option(preset)
+	if name == autoPreset {
+		name = set.Preset
+	}
+	if scheme, ok := layers.Preset(name); ok {
+		return scheme, false
+	}
+	for _, l := range set.Layers {
+		scheme = append(scheme, layers.Layer(l))
+	}
+	if scheme != nil {
+		return scheme, false
+	}
+	scheme = layers.Detect(s)
+	return scheme, scheme != nil
+}
+
+// definitions implements layers.Options.Definitions.
+func (in *Input) definitions(ctx context.Context, s *snapshot.Snapshot, stores []snapshot.Node) (map[snapshot.Node]layers.Definition, error) {
+	definitions := map[snapshot.Node]layers.Definition{}
+	for batch := range slices.Chunk(stores, batchSize) {
+		reporters := make([]snapshot.Node, len(batch))
+		for i, n := range batch {
+			reporters[i] = layers.Reporter(s, n)
+		}
+		var loader *script.Loader
+		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
+			loader = script.NewLoader(v, in.SQL)
+			err := loader.Load(ctx, s.IDs(reporters...))
+			return loader.Gaps, err
+		}); err != nil {
+			return nil, fmt.Errorf("SQL: %w", err)
+		}
+		for i, n := range batch {
+			by := reporters[i]
+			// The SQL of a task with several outputs may be that of another.
+			if text := loader.Text(s.ID(by)); text != "" && (by == n || s.IsProcess(by) && len(s.Writes(by)) == 1) && ctx.Err() == nil {
+				if d, ok := layers.Define(text, loader.Dialect(s.ID(by))); ok {
+					definitions[n] = d
+				}
+			}
+		}
+	}
+	return definitions, ctx.Err()
+}

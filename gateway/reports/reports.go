@@ -1,0 +1,63 @@
+// Package reports computes the reports on the whole graph, on demand and in the background.
+//
+//	registry.go                   the reports by name, and their options
+//	service.go                    when a report is computed, and which result a request gets
+//	input.go                      what a report can read, and the snapshot that all share
+//	demand.go                     reads and calls, by node of a snapshot
+//	heat.go, cost.go, layers.go   load what an analysis needs, and call it
+package reports
+
+import (
+	"context"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"headwater/analysis/health"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+	"headwater/ingest/derive"
+	"headwater/ingest/usage"
+)
+
+// Sources are what reports read. All are required unless they say otherwise.
+type Sources struct {
+	// Scan returns a snapshot of the present graph, and Reader reads the same graph.
+	Scan   func(context.Context) (*snapshot.Snapshot, error)
+	Reader view.Reader
+	Usage  func(context.Context, usage.Question) (usage.Answer, []view.Gap, error)
+	// UsageNames returns the names under which Usage counts the reads of a node with some names. If it is nil, they are the same.
+	UsageNames func([]graph.Name) []graph.Name
+	Runs       health.Source
+	// Catalog returns the present state. It is nil in a region that has no catalog.
+	Catalog func() *catalog.State
+	SQL     *derive.Deriver
+	Log     *slog.Logger
+}
+
+// Stats count what a Service has done.
+type Stats struct {
+	Snapshots, Reports, Failures atomic.Uint64
+	// Nodes and ScanTime, in nanoseconds, are those of the last snapshot.
+	Nodes, ScanTime atomic.Int64
+}
+
+const (
+	// quickTime is how long a computation may take to be repeated for each request. It is a quarter of a request's default time.
+	quickTime = 2500 * time.Millisecond
+	// restFactor is how many times its own duration passes before a slower one is repeated.
+	restFactor = 4
+)
+
+// A timing says when a computation ended, and how long it took.
+type timing struct {
+	ended time.Time
+	took  time.Duration
+}
+
+func timingSince(began time.Time) timing { return timing{time.Now(), time.Since(began)} }
+
+// isDue reports whether the computation may be repeated.
+func (t timing) isDue() bool { return t.took < quickTime || time.Since(t.ended) >= restFactor*t.took }

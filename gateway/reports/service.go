@@ -1,0 +1,256 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"hash/fnv"
+	"math"
+	"runtime/debug"
+	"slices"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"headwater/analysis/heat"
+	"headwater/analysis/report"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+const (
+	// maxEntries is how many combinations of a report and its options are kept, or are being computed.
+	maxEntries = 12
+	// maxPaged is how many results are kept for clients that ask for further pages.
+	maxPaged = 4
+)
+
+// A Service computes reports. It is safe for concurrent use.
+//
+//  1. Nothing is computed unless a request asks for it, and each report with its options only once at a time.
+//  2. If a report has been quick, with the scan that it needs, a request gets a result that was begun after it arrived.
+//  3. Otherwise a request gets the last result at once, and starts the next one if the last has rested long enough.
+//  4. Results refer to at most two snapshots, and to one while the graph is being scanned.
+type Service struct {
+	Stats Stats
+
+	sources     Sources
+	definitions []Definition
+	ctx         context.Context // ends with Close
+	stop        context.CancelFunc
+	computing   sync.WaitGroup
+
+	// turn is held by the report that uses the snapshot.
+	turn    chan struct{}
+	scanned atomic.Pointer[scanned]
+	index   atomic.Pointer[heat.Index]
+
+	mu      sync.Mutex // guards the fields below, and those of entries
+	entries []*entry   // the last one that was asked for comes last
+	paged   []*Result
+	// indexDue is when a search may next have heat computed.
+	indexDue time.Time
+}
+
+// An entry is a report with values for its options.
+type entry struct {
+	key        string
+	definition *Definition
+	options    map[string]string
+
+	last *Result
+	// err is why the last computation failed, until a request has been told.
+	err error
+	// running is closed when the computation in progress ends. It is nil if there is none.
+	running chan struct{}
+}
+
+// A Result is a report that has been computed.
+type Result struct {
+	*report.Report
+	// Version is the same for results with the same rows, also on another server.
+	Version string
+
+	key     string
+	began   time.Time
+	timing  // without the scan
+	scanned *scanned
+}
+
+// New returns a service for some reports. The caller must close it.
+func New(sources Sources, definitions []Definition) *Service {
+	s := &Service{sources: sources, definitions: definitions, turn: make(chan struct{}, 1)}
+	s.ctx, s.stop = context.WithCancel(context.Background())
+	return s
+}
+
+// Close ends all computations and waits for them. A nil Service has none.
+func (s *Service) Close() {
+	if s == nil {
+		return
+	}
+	s.mu.Lock()
+	s.stop()
+	s.mu.Unlock()
+	s.computing.Wait()
+}
+
+// Definitions returns the reports of the service.
+func (s *Service) Definitions() []Definition { return s.definitions }
+
+func (s *Service) catalogState() *catalog.State {
+	if s.sources.Catalog == nil {
+		return catalog.New()
+	}
+	return s.sources.Catalog()
+}
+
+// Get returns a result of a report, and whether a newer one is being computed. It waits for one until ctx ends; the result is nil
+// if there is none by then. If version is not empty, it prefers the result that Keep was called with.
+func (s *Service) Get(ctx context.Context, d *Definition, options map[string]string, version string) (_ *Result, computing bool, _ error) {
+	arrived := time.Now()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	e, err := s.entry(d, options)
+	if err != nil {
+		return nil, false, err
+	}
+	if i := slices.IndexFunc(s.paged, func(r *Result) bool { return r.key == e.key && r.Version == version }); i >= 0 {
+		return s.paged[i], false, nil
+	}
+	for before := e.last; ; {
+		if err, e.err = e.err, nil; err != nil {
+			return nil, false, err
+		}
+		if e.last != nil && e.last != before && (!e.last.began.Before(arrived) || !e.last.isQuick()) {
+			return e.last, e.running != nil, nil
+		}
+		if e.last == nil || e.last.isDue() {
+			if err := s.start(e); err != nil {
+				return nil, false, err
+			}
+		}
+		if ctx.Err() != nil || e.last != nil && !e.last.isQuick() {
+			return e.last, e.running != nil, nil
+		}
+		running := e.running
+		s.mu.Unlock()
+		select {
+		case <-running:
+		case <-ctx.Done():
+		}
+		s.mu.Lock()
+	}
+}
+
+// isQuick reports whether a request can wait for the report to be computed again.
+func (r *Result) isQuick() bool {
+	return r.took < quickTime && (r.scanned == nil || r.took+r.scanned.took < quickTime)
+}
+
+// Keep keeps a result for a while, because a client may ask for another page of it.
+func (s *Service) Keep(r *Result) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.paged = append(slices.DeleteFunc(s.paged, func(p *Result) bool { return p.key == r.key && p.Version == r.Version }), r)
+	s.paged = slices.Delete(s.paged, 0, max(len(s.paged)-maxPaged, 0))
+}
+
+// entry returns the entry of a report, and adds it if necessary. The caller holds mu.
+func (s *Service) entry(d *Definition, options map[string]string) (*entry, error) {
+	options, err := d.settle(options)
+	if err != nil {
+		return nil, err
+	}
+	e := &entry{key: fmt.Sprint(d.Name, options), definition: d, options: options}
+	i := slices.IndexFunc(s.entries, func(have *entry) bool { return have.key == e.key })
+	if i >= 0 {
+		e = s.entries[i]
+	} else if len(s.entries) == maxEntries {
+		if i = slices.IndexFunc(s.entries, func(have *entry) bool { return have.running == nil }); i < 0 {
+			return nil, fmt.Errorf("%w: %d other reports are being computed; ask again later", graph.ErrUnavailable, maxEntries)
+		}
+	}
+	if i >= 0 {
+		s.entries = slices.Delete(s.entries, i, i+1)
+	}
+	s.entries = append(s.entries, e)
+	return e, nil
+}
+
+// forgetBefore drops the results that refer to a snapshot before the last.
+func (s *Service) forgetBefore(last *scanned) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	isOld := func(r *Result) bool { return r != nil && r.scanned != nil && r.scanned != last }
+	s.paged = slices.DeleteFunc(s.paged, func(r *Result) bool { return isOld(r) && !r.isQuick() }) // small ones take no room
+	for _, e := range s.entries {
+		if isOld(e.last) {
+			e.last = nil
+		}
+	}
+}
+
+// start begins to compute a report, unless that is in progress. The caller holds mu.
+func (s *Service) start(e *entry) error {
+	if s.ctx.Err() != nil {
+		return fmt.Errorf("%w: the server is stopping", graph.ErrUnavailable)
+	}
+	if e.running != nil {
+		return nil
+	}
+	e.running = make(chan struct{})
+	s.computing.Go(func() {
+		result, err := s.compute(e)
+		if s.ctx.Err() != nil {
+			err = nil // requests are told that the server is stopping
+		} else if err != nil {
+			s.Stats.Failures.Add(1)
+			s.sources.Log.Warn("computing a report failed", "report", e.definition.Name, "err", err)
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		close(e.running)
+		e.last, e.err, e.running = cmp.Or(result, e.last), err, nil
+	})
+	return nil
+}
+
+func (s *Service) compute(e *entry) (result *Result, err error) {
+	began := time.Now()
+	in := &Input{Sources: &s.sources, State: s.catalogState(), Now: began, service: s, options: e.options, time: began}
+	defer in.release()
+	defer func() {
+		if v := recover(); v != nil {
+			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+		}
+	}()
+	r, err := e.definition.Compute(s.ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	in.AddGaps(r.Gaps)
+	slices.SortFunc(in.gaps, func(a, b view.Gap) int { return cmp.Compare(a.Region, b.Region) })
+	r.Time, r.Gaps = in.time, in.gaps
+	s.Stats.Reports.Add(1)
+	version := versionOf(r)
+	return &Result{r, version, e.key, began, timingSince(began.Add(in.waited)), in.scanned}, nil
+}
+
+// versionOf hashes the rows of a report.
+func versionOf(r *report.Report) string {
+	h := fnv.New64a()
+	var line []byte
+	for i := 0; r.Rows != nil && i < r.Rows.Len(); i++ {
+		subject := r.Rows.Subject(i)
+		line = append(append(append(line[:0], subject.Node[:]...), subject.Kind...), subject.Name...)
+		for column := range r.Columns {
+			cell := r.Rows.Cell(i, column)
+			line = append(strconv.AppendUint(line, math.Float64bits(cell.Number), 16), cell.Text...)
+		}
+		_, _ = h.Write(line)
+	}
+	return strconv.FormatUint(h.Sum64(), 36)
+}

@@ -1,0 +1,139 @@
+package reports
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"headwater/analysis/report"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+	"headwater/internal/snapshottest"
+)
+
+// A fakeGraph has as many data stores as its revision says, and takes some time to scan.
+type fakeGraph struct {
+	view.View
+	revision atomic.Uint64
+	broken   atomic.Bool
+	scanTime time.Duration
+}
+
+type fakeReader struct{ *fakeGraph }
+
+func (r fakeReader) View(context.Context, view.At) (view.View, error) { return r.fakeGraph, nil }
+
+func (g *fakeGraph) Marks() map[string]graph.Mark {
+	return map[string]graph.Mark{"eu": {Revision: g.revision.Load()}}
+}
+
+func (g *fakeGraph) Close() error { return nil }
+
+func (g *fakeGraph) scan(ctx context.Context) (*snapshot.Snapshot, error) {
+	var built snapshottest.Graph
+	for i := range int(g.revision.Load()) {
+		built.Store(strings.Repeat("t", i+1))
+	}
+	select {
+	case <-time.After(g.scanTime):
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	if g.broken.Load() {
+		return nil, errors.New("broken")
+	}
+	return built.Build(), nil
+}
+
+var sizeReport = Definition{Name: "size", Options: []Option{Days}, Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+	s, err := in.Snapshot(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return &report.Report{Rows: make(report.List, s.Len())}, nil
+}}
+
+// inService runs a test in virtual time, which also fails if a goroutine outlives the service. want asks for the report.
+func inService(t *testing.T, scanTime time.Duration, test func(g *fakeGraph, s *Service, want func(size int, computing bool) *Result)) {
+	synctest.Test(t, func(t *testing.T) {
+		g := &fakeGraph{scanTime: scanTime}
+		g.revision.Store(1)
+		s := New(Sources{Scan: g.scan, Reader: fakeReader{g}, Log: slog.New(slog.DiscardHandler)}, []Definition{sizeReport})
+		defer s.Close()
+		test(g, s, func(size int, computing bool) *Result {
+			t.Helper()
+			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+			defer cancel()
+			r, gotComputing, err := s.Get(ctx, &sizeReport, nil, "")
+			got := 0
+			if r != nil {
+				got = r.Rows.Len()
+			}
+			if err != nil || got != size || gotComputing != computing {
+				t.Errorf("got %d rows, computing %t, %v; want %d, %t", got, gotComputing, err, size, computing)
+			}
+			synctest.Wait()
+			return r
+		})
+	})
+}
+
+func TestSmallGraphIsFresh(t *testing.T) {
+	inService(t, time.Second, func(g *fakeGraph, s *Service, want func(int, bool) *Result) {
+		time.Sleep(time.Hour)
+		if s.Stats.Snapshots.Load() != 0 {
+			t.Error("it scans without being asked")
+		}
+		first := want(1, false)
+		if again := want(1, false); s.Stats.Snapshots.Load() != 1 || again.Version != first.Version || !again.Time.Equal(time.Now()) {
+			t.Error("the snapshot of an unchanged graph is not reused")
+		}
+		s.Keep(first)
+		g.revision.Add(1)
+		want(2, false)
+		if r, _, _ := s.Get(context.Background(), &sizeReport, nil, first.Version); r != first {
+			t.Error("the result of an earlier page is gone")
+		}
+		g.revision.Add(1)
+		g.broken.Store(true)
+		if _, _, err := s.Get(context.Background(), &sizeReport, nil, ""); err == nil {
+			t.Error("the failure is not reported")
+		}
+		g.broken.Store(false)
+		want(3, false)
+	})
+}
+
+func TestLargeGraphRests(t *testing.T) {
+	inService(t, time.Minute, func(g *fakeGraph, s *Service, want func(int, bool) *Result) {
+		began := time.Now()
+		want(0, true)
+		time.Sleep(time.Minute)
+		g.revision.Add(1)
+		want(1, true)
+		if r := want(1, true); s.Stats.Snapshots.Load() != 1 || !r.Time.Equal(began) {
+			t.Errorf("the result is of %v", r.Time)
+		}
+		time.Sleep(restFactor * time.Minute)
+		want(1, true)
+		time.Sleep(time.Minute + time.Second)
+		want(2, true)
+		g.revision.Add(1)
+		time.Sleep(time.Hour)
+		want(2, true) // the service is closed while it scans
+	})
+}
+
+func TestBadOptions(t *testing.T) {
+	for name, want := range map[string]string{"days": "days must be a number from 1 to 3650", "weeks": `no option "weeks"; it has days`} {
+		if _, err := sizeReport.settle(map[string]string{name: "0"}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"headwater/gateway/api"
+	"headwater/gateway/catalog"
+	"headwater/gateway/feed"
+	"headwater/gateway/reports"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+	"headwater/ingest/derive"
+	"headwater/region/cdc"
+)
+
+// openReports prepares the reports on the region's own graph. c is nil for one of several regions.
+func (s *Region) openReports(c api.Catalog) {
+	own := &feed.Graph{
+		Reader:  s.Node.Background(),
+		Regions: map[string]feed.Region{s.config.Region: {Source: cdc.Region{Store: s.Store, Node: s.Node}}},
+	}
+	if s.config.ServeGateways {
+		own.Reader = s.Node.Doubted(s.doubt) // a standby may have taken over
+	}
+	f := &feed.Feed{Graph: func() (*feed.Graph, error) { return own, nil }}
+	s.reports = newReports(reports.Sources{
+		Scan: f.Snapshot, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Log: s.logger,
+	}, c, s.metrics)
+}
+
+// openReports prepares the reports on all regions.
+func (s *Gateway) openReports() {
+	g := s.Gateway
+	f := &feed.Feed{Graph: g.FeedGraph}
+	s.reports = newReports(reports.Sources{
+		Scan: f.Snapshot, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{}, Log: s.Logger,
+	}, g.Catalog, s.metrics)
+}
+
+func newReports(sources reports.Sources, c api.Catalog, m *metrics) *reports.Service {
+	if c != nil {
+		sources.Catalog = func() *catalog.State {
+			state, _ := c.Now()
+			return state
+		}
+	}
+	scan := sources.Scan
+	sources.Scan = func(ctx context.Context) (*snapshot.Snapshot, error) {
+		s, err := scan(ctx)
+		if reset, ok := errors.AsType[*feed.ResetError](err); ok {
+			return nil, fmt.Errorf("%w: %s; ask again", graph.ErrUnavailable, reset.Reason)
+		}
+		return s, err
+	}
+	service := reports.New(sources, reports.Definitions())
+	st := &service.Stats
+	m.counter("headwater_reports_total", "Reports that were computed.", func() float64 { return float64(st.Reports.Load()) })
+	m.counter("headwater_report_failures_total", "Reports that could not be computed.", func() float64 { return float64(st.Failures.Load()) })
+	m.counter("headwater_snapshots_total", "Scans of the whole graph for reports and heat.", func() float64 { return float64(st.Snapshots.Load()) })
+	m.gauge("headwater_snapshot_nodes", "Data stores and processes in the last snapshot.", func() float64 { return float64(st.Nodes.Load()) })
+	m.gauge("headwater_snapshot_scan_seconds", "How long the last snapshot took to build.", func() float64 {
+		return time.Duration(st.ScanTime.Load()).Seconds()
+	})
+	return service
+}
