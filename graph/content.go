@@ -86,7 +86,7 @@ type Source struct {
 	Detail string // Detail is the producer's own kind, for kinds that include Other.
 	// Expression computes the output, in the dialect of the source's SQL.
 	Expression string
-	// Masking is set if the output hides the input's value, for instance by hashing it.
+	// Masking is set if the output hides the input's value, for instance by hashing or counting it.
 	Masking bool
 }
 

@@ -61,13 +61,13 @@ func (p *platform) statement(text, dialect string, into *table) (*statement, err
 	if into == nil {
 		return nil, errors.New("the SQL does not write its result to a table")
 	}
-	w := write{table: into, rowSources: p.sources(target.Dependencies, false)}
+	w := write{table: into, rowSources: p.sources(target.Dependencies)}
 	for i := range target.Outputs {
 		out := &target.Outputs[i]
 		if strings.ContainsAny(out.Name, " ()*") || out.Name == "" { // an expression without an alias goes by its text
 			return nil, wrong(out.Expression, "%q has no name", out.Expression.In(text))
 		}
-		r := result{name: out.Name, sources: p.sources(out.Sources, out.MaskedBy != "")}
+		r := result{name: out.Name, sources: p.sources(out.Sources)}
 		made := a.ComputedBy(target, i)
 		if made != nil {
 			r.expression = strings.Join(strings.Fields(made.Range().In(text)), " ")
@@ -81,11 +81,11 @@ func (p *platform) statement(text, dialect string, into *table) (*statement, err
 }
 
 // sources converts the sources of an analysis.
-func (p *platform) sources(list []sql.Source, masked bool) []source {
+func (p *platform) sources(list []sql.Source) []source {
 	var all []source
 	for _, s := range list {
 		if t, err := p.lookUp(s.Table.String()); err == nil { // those that are read were looked up
-			all = append(all, source{t, s.Column, s.Kinds, masked && s.Kinds&sql.Direct != 0})
+			all = append(all, source{t, s.Column, s.Kinds, s.Masked})
 		}
 	}
 	return all

@@ -200,6 +200,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			for j := range out.Sources {
 				if s, ok := source(&out.Sources[j], Kinds(out.Sources[j].Kinds)); ok {
 					s.Name.Column = "" // the column is unknown without a schema
+					s.Masking = out.Sources[j].Masked
 					w.Lineage.Inputs = append(w.Lineage.Inputs, s)
 				}
 			}
@@ -212,7 +213,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 				continue
 			}
 			if out.Sources[j].Kinds&sql.Direct != 0 {
-				s.Expression, s.Masking = m.expression(out), out.MaskedBy != ""
+				s.Expression, s.Masking = m.expression(out), out.Sources[j].Masked
 			}
 			column.Inputs = append(column.Inputs, s)
 		}
@@ -223,11 +224,11 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			w.Lineage.Inputs = append(w.Lineage.Inputs, s)
 		}
 	}
-	// A table without any column in the sources still influences how many rows there are.
+	// A table without any column in the sources still influences how many rows there are. None of its values arrive.
 	for _, t := range f.Inputs {
 		n, ok := m.names.dataStore(t)
 		if ok && (open || !slices.Contains(named, n)) && n != w.Name {
-			w.Lineage.Inputs = append(w.Lineage.Inputs, graph.Source{Name: n})
+			w.Lineage.Inputs = append(w.Lineage.Inputs, graph.Source{Name: n, Masking: !open})
 		}
 	}
 	switch f.Mode {

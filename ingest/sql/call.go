@@ -55,7 +55,18 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 			r.addColumn(c, inner, to)
 		}
 	}
-	r.walkArgs(x, name, s, role, inner, in, to)
+	if !maskingFunctions[name] && !countingFunctions[name] {
+		r.walkArgs(x, name, s, role, inner, in, to)
+		return
+	}
+	args := r.acquire()
+	r.walkArgs(x, name, s, role, inner, in, args)
+	for i := range args.deps {
+		args.deps[i].masked = args.deps[i].kinds&Direct != 0
+	}
+	to.merge(args)
+	to.compact()
+	r.release(args)
 }
 
 // first returns the first argument, or nil.

@@ -54,7 +54,7 @@ func (f *fromBuilder) addCondition(e syntax.Expr, role Kind, in selectClause, no
 		r.recordRefs = false
 		if role == Filter && f.whereJoins && r.isJoinCondition(e, acc) {
 			for i := range acc.deps {
-				acc.deps[i].kinds = Join
+				acc.deps[i] = acc.deps[i].inRoles(Join)
 			}
 		} else if len(acc.subqueries) == subs && acc.flags&(hasAggregate|hasWindow) == 0 {
 			f.addConjunct(e, acc, node, lo, hi, r.conjunctRefs[len(outer):])

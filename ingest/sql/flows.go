@@ -206,7 +206,7 @@ func (r *resolver) contractDeps(s depSet, transient map[int32]bool) depSet {
 			continue
 		}
 		if deps := r.contentsOf(contents, b.path); r.allowContraction(len(deps)) {
-			out = appendDepsInRoles(out, deps, d.kinds)
+			out = appendDepsInRoles(out, deps, d)
 		}
 	}
 	return normalize(out)

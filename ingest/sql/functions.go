@@ -33,6 +33,12 @@ FNV_HASH CITYHASH64 SIPHASH64 FARMHASH64 DIGEST STANDARD_HASH ORA_HASH SM3 SM4_E
 PGP_PUB_ENCRYPT TOKENIZE ANONYMIZE PII_MASK DATA_MASK
 `)
 
+// countingFunctions return the number of values, and nothing of the values themselves.
+var countingFunctions = wordSet(`
+COUNT COUNT_BIG COUNT_IF COUNTIF APPROX_COUNT_DISTINCT APPROX_DISTINCT NDV MULTI_DISTINCT_COUNT BITMAP_UNION_COUNT
+HLL_COUNT REGR_COUNT UNIQ UNIQEXACT UNIQCOMBINED UNIQCOMBINED64 UNIQHLL12
+`)
+
 // wordSet returns the set of the words in a list.
 func wordSet(list string) map[string]bool {
 	m := make(map[string]bool)

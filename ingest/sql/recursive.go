@@ -139,7 +139,7 @@ func (r *resolver) substitute(s depSet, by map[int32]int, sets []depSet) depSet 
 			continue
 		}
 		hit = true
-		buf.deps = appendDepsInRoles(buf.deps, sets[i], d.kinds)
+		buf.deps = appendDepsInRoles(buf.deps, sets[i], d)
 	}
 	if !hit {
 		return s
@@ -147,16 +147,17 @@ func (r *resolver) substitute(s depSet, by map[int32]int, sets []depSet) depSet 
 	return r.storeDeps(buf)
 }
 
-// appendDepsInRoles is like appendDeps for a value that is used in several roles.
-func appendDepsInRoles(to []dep, s depSet, roles Kind) []dep {
+// appendDepsInRoles is like appendDeps for a value that is used in several roles, which are the kinds of use.
+func appendDepsInRoles(to []dep, s depSet, use dep) []dep {
 	for _, d := range s {
 		k := Kind(0)
 		for bit := Identity; bit <= Sort; bit <<= 1 {
-			if roles&bit != 0 {
+			if use.kinds&bit != 0 {
 				k |= compose(bit, d.kinds)
 			}
 		}
-		to = append(to, dep{d.base, k})
+		d.masked = d.masked || use.masked
+		to = append(to, d.inRoles(k))
 	}
 	return to
 }

@@ -207,7 +207,7 @@ func (r *resolver) fieldColumn(c int32, field string, at syntax.Node) int32 {
 			if b.path != "*" && b.path != "" {
 				path = b.path + "." + field
 			}
-			buf.deps = append(buf.deps, dep{r.internColumn(b.table, path), d.kinds})
+			buf.deps = append(buf.deps, dep{r.internColumn(b.table, path), d.kinds, d.masked})
 		}
 		n.deps = r.storeDeps(buf)
 		n.flags &^= isRow

@@ -346,7 +346,7 @@ func (r *resolver) rowColumn(rel *relation, at syntax.Node) int32 {
 	buf := r.acquire()
 	defer r.release(buf)
 	if rel.table >= 0 && len(rel.names) == 0 {
-		buf.deps = append(buf.deps, dep{r.internColumn(rel.table, "*"), Identity})
+		buf.deps = append(buf.deps, dep{base: r.internColumn(rel.table, "*"), kinds: Identity})
 		c := column{deps: r.deps.store(buf.deps), node: rel.node, item: at, flags: isRow}
 		return r.recordRow(r.newColumn(c), rel)
 	}

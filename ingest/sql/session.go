@@ -134,7 +134,7 @@ func (r *resolver) moveTarget(mode string, from, to int32) *Target {
 		names = []string{"*"}
 	}
 	for _, n := range names {
-		c := r.newColumn(column{deps: depSet{{r.internColumn(from, n), Identity}}, node: -1})
+		c := r.newColumn(column{deps: r.identityDep(r.internColumn(from, n)), node: -1})
 		t.columns = append(t.columns, c)
 		t.Outputs = append(t.Outputs, Output{Name: n, Star: n == "*", Sources: r.sourcesOf(r.columns[c].deps)})
 	}

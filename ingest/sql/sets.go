@@ -6,7 +6,15 @@ import "slices"
 type dep struct {
 	base  int32
 	kinds Kind
+	// masked is set if kinds has a direct kind, and all direct paths lead through a function that masks or counts.
+	masked bool
 }
+
+// inRoles returns d with the kinds k that result from using it.
+func (d dep) inRoles(k Kind) dep { return dep{d.base, k, d.masked && k&Direct != 0} }
+
+// shows reports whether the values of the base column are visible in the value.
+func (d dep) shows() bool { return d.kinds&Direct != 0 && !d.masked }
 
 // A depSet is a set of dependencies, sorted by base column, with one entry per base column. It is
 // immutable, so that columns can share it.
@@ -95,6 +103,7 @@ func normalize(s []dep) []dep {
 	out := s[:1]
 	for _, d := range s[1:] {
 		if last := &out[len(out)-1]; last.base == d.base {
+			last.masked = (last.masked || d.masked) && !last.shows() && !d.shows()
 			last.kinds |= d.kinds
 		} else {
 			out = append(out, d)
@@ -106,7 +115,7 @@ func normalize(s []dep) []dep {
 // appendDeps appends the dependencies of a value that uses s in a role.
 func appendDeps(to []dep, s depSet, role Kind) []dep {
 	for _, d := range s {
-		to = append(to, dep{d.base, compose(role, d.kinds)})
+		to = append(to, d.inRoles(compose(role, d.kinds)))
 	}
 	return to
 }
@@ -120,7 +129,7 @@ func appendRowDeps(to []dep, s depSet, role Kind) []dep {
 			k = role
 		}
 		if k != 0 {
-			to = append(to, dep{d.base, k})
+			to = append(to, d.inRoles(k))
 		}
 	}
 	return to
@@ -128,7 +137,7 @@ func appendRowDeps(to []dep, s depSet, role Kind) []dep {
 
 // identityDep returns the set of a value that is copied from one base column.
 func (r *resolver) identityDep(base int32) depSet {
-	one := [1]dep{{base, Identity}}
+	one := [1]dep{{base: base, kinds: Identity}}
 	return r.deps.store(one[:])
 }
 

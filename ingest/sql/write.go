@@ -200,7 +200,7 @@ func (r *resolver) cachedSources(s depSet) []Source {
 func (r *resolver) appendSources(to []Source, s depSet) []Source {
 	for _, d := range s {
 		b := r.baseColumns[d.base]
-		to = append(to, Source{Table: r.tables[b.table], Column: b.path, Kinds: d.kinds})
+		to = append(to, Source{Table: r.tables[b.table], Column: b.path, Kinds: d.kinds, Masked: d.masked})
 	}
 	return to
 }

@@ -204,7 +204,7 @@ func (t *translator) sources(list []sql.Source, f *sql.Target) (found []graph.So
 			if !ok {
 				continue
 			}
-			source := graph.Source{Name: n, Kinds: derive.Kinds(s.Kinds)}
+			source := graph.Source{Name: n, Kinds: derive.Kinds(s.Kinds), Masking: s.Masked}
 			if s.Table != nil && s.Column != "*" {
 				source.Name.Column = t.column(s.Column)
 			} else {

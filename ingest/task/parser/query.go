@@ -80,7 +80,7 @@ func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (re
 		in := table(t)
 		result.inputs, result.from = append(result.inputs, in.inputs...), append(result.from, in.from...)
 	}
-	sources := func(list []sql.Source, expression string, masking bool) (all []task.Source) {
+	sources := func(list []sql.Source, expression string) (all []task.Source) {
 		for _, s := range list {
 			if s.Table == nil || s.Column == "*" {
 				continue
@@ -89,13 +89,13 @@ func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (re
 				if s.Kinds != sql.Identity {
 					source.Kinds, source.Expression = s.Kinds.Names(), redact.SQL(expression)
 				}
-				source.Masking = source.Masking || masking
+				source.Masking = source.Masking || s.Masked
 				all = append(all, source)
 			}
 		}
 		return all
 	}
-	result.from = append(result.from, sources(query.Dependencies, "", false)...)
+	result.from = append(result.from, sources(query.Dependencies, "")...)
 	for _, out := range query.Outputs {
 		expression := a.Text[out.Expression.Start:out.Expression.End]
 		if out.Star || unknownList(a, out) != "" {
@@ -103,7 +103,7 @@ func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (re
 			result.changed = len(query.Outputs) > 1 || len(query.Inputs) != 1 || table(query.Inputs[0]).changed
 			break
 		}
-		result.columns = append(result.columns, task.Column{Name: out.Name, From: sources(out.Sources, expression, out.MaskedBy != "")})
+		result.columns = append(result.columns, task.Column{Name: out.Name, From: sources(out.Sources, expression)})
 	}
 	return result
 }
