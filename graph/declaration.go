@@ -14,13 +14,16 @@ const (
 	FlowDeclaration DeclarationKind = iota + 1
 	OwnerDeclaration
 	DescriptionDeclaration
+	TagDeclaration
 )
 
 func (k DeclarationKind) String() string {
-	return map[DeclarationKind]string{FlowDeclaration: "FLOW", OwnerDeclaration: "OWNER", DescriptionDeclaration: "DESCRIPTION"}[k]
+	return map[DeclarationKind]string{
+		FlowDeclaration: "FLOW", OwnerDeclaration: "OWNER", DescriptionDeclaration: "DESCRIPTION", TagDeclaration: "TAG",
+	}[k]
 }
 
-// A DeclarationAction is what a person does with a flow, an owner or a description.
+// A DeclarationAction is what a person does with a flow, an owner, a description or a tag.
 type DeclarationAction uint8
 
 // Declare states that it exists, and Remove that it does not, whatever producers report. Withdraw takes back either.
@@ -39,9 +42,9 @@ func (a DeclarationAction) String() string {
 type Declaration struct {
 	Kind   DeclarationKind
 	Action DeclarationAction
-	// Of is the node that has the owner or the description, or that the flow leads to. From is where a flow begins.
+	// Of is the node that has the owner, the description or the tag, or that the flow leads to. From is where a flow begins.
 	Of, From Name
-	// Value is the owner, or the text of the description.
+	// Value is the owner, the text of the description, or the tag as name or name=value.
 	Value    string
 	Who, Why string
 }
@@ -57,9 +60,20 @@ func (d *Declaration) RemovesFlow() bool {
 	return d != nil && d.Kind == FlowDeclaration && d.Action == Remove
 }
 
-// Facts returns the facts that a declaration states. A removed owner is in Owners, with FactOwners in Deleted.
+// Tag returns the tag of a TagDeclaration.
+func (d *Declaration) Tag() Tag {
+	name, value, _ := strings.Cut(d.Value, "=")
+	return Tag{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value), Column: d.Of.Column}
+}
+
+// Facts returns the facts that a declaration states. A removed owner is in Owners, with FactOwners in Deleted, and a removed tag
+// in Tags, with FactTags.
 func (d *Declaration) Facts() (f Facts) {
 	switch {
+	case d.Kind == TagDeclaration && d.Action == Remove:
+		f.Tags, f.Deleted = []Tag{d.Tag()}, []string{FactTags}
+	case d.Kind == TagDeclaration:
+		f.Tags = []Tag{d.Tag()}
 	case d.Kind == OwnerDeclaration && d.Action == Remove:
 		f.Owners, f.Deleted = []string{d.Value}, []string{FactOwners}
 	case d.Kind == OwnerDeclaration:

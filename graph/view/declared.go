@@ -14,9 +14,10 @@ type DeclaredFacts struct {
 	Description     string
 	Owners, Deleted []string
 	Columns         []graph.Field
+	Tags            []graph.Tag `json:",omitempty"`
 }
 
-// ApplyDeclared replaces the owners and descriptions of a node by those in Declared. This is the precedence of origins: what people
+// ApplyDeclared replaces the owners, descriptions and tags of a node by those in Declared. This is the precedence of origins: what people
 // declare outranks all that producers report, in any region and however new. Of two declarations the newer counts.
 //
 // It copies what it changes. Call it again after adding what another region knows.
@@ -28,6 +29,8 @@ func (n *Node) ApplyDeclared() {
 	oldestFirst := func(a, b DeclaredFacts) int { return cmp.Compare(a.From, b.From) }
 	for _, f := range slices.SortedStableFunc(slices.Values(n.Declared), oldestFirst) {
 		switch {
+		case len(f.Tags) > 0:
+			n.declareTag(f.Tags[0], len(f.Deleted) > 0)
 		case len(f.Owners) > 0 && len(f.Deleted) > 0:
 			owners, removed = without(owners, f.Owners), append(removed, f.Owners...)
 		case len(f.Owners) > 0:
@@ -42,6 +45,20 @@ func (n *Node) ApplyDeclared() {
 		owners = without(n.Facts.Owners, removed)
 	}
 	n.Facts.Owners = owners
+}
+
+// declareTag replaces or removes the tag with the same name, whatever its case, on the same column.
+func (n *Node) declareTag(declared graph.Tag, removed bool) {
+	if n.Column != nil && !strings.EqualFold(n.Column.Path, declared.Column) {
+		return
+	}
+	n.Facts.Tags = slices.DeleteFunc(slices.Clone(n.Facts.Tags), func(t graph.Tag) bool {
+		return strings.EqualFold(t.Name, declared.Name) && strings.EqualFold(t.Column, declared.Column)
+	})
+	if !removed {
+		n.Facts.Tags = append(n.Facts.Tags, declared)
+		slices.SortFunc(n.Facts.Tags, compareTags)
+	}
 }
 
 // describeColumn sets the description of the node's column with the same path, or of the node if it is that column.

@@ -71,10 +71,12 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 	slices.SortStableFunc(f.Columns, func(a, b graph.Field) int {
 		return cmp.Or(cmp.Compare(a.Ordinal, b.Ordinal), cmp.Compare(a.Path, b.Path))
 	})
-	slices.SortFunc(f.Tags, func(a, b graph.Tag) int {
-		return cmp.Or(cmp.Compare(a.Column, b.Column), cmp.Compare(a.Name, b.Name))
-	})
+	slices.SortFunc(f.Tags, compareTags)
 	return f, updated
+}
+
+func compareTags(a, b graph.Tag) int {
+	return cmp.Or(cmp.Compare(a.Column, b.Column), cmp.Compare(a.Name, b.Name))
 }
 
 // isText reports whether a reader saw nothing but lines of text. Spark does so before it reads a file as a table, and calls the

@@ -213,7 +213,7 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 			p.Alias = name
 		}
 		if pieces = append(pieces, p); p.Rank == plan.RankDeclared {
-			k.declared = append(k.declared, DeclaredFacts{p.From, p.Facts.Description, p.Facts.Owners, p.Facts.Deleted, p.Facts.Columns})
+			k.declared = append(k.declared, DeclaredFacts{p.From, p.Facts.Description, p.Facts.Owners, p.Facts.Deleted, p.Facts.Columns, p.Facts.Tags})
 		}
 		return nil
 	}); err != nil {

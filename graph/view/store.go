@@ -94,7 +94,7 @@ type Node struct {
 	// Facts are merged from all current contributions. Columns is the schema; with WantColumns it also has the columns
 	// that only flows refer to.
 	Facts graph.Facts
-	// Declared are the owners and descriptions that people have declared for the node, or for its data store. Facts include them.
+	// Declared are the owners, descriptions and tags that people have declared for the node, or for its data store. Facts include them.
 	Declared []DeclaredFacts `json:",omitempty"`
 	// Aliases are the node's other names.
 	Aliases []graph.Name

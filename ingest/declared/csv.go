@@ -104,8 +104,8 @@ func parseRow(header, cells []string) (d graph.Declaration, err error) {
 		}
 	}
 	var ok bool
-	if d.Kind, ok = parse(row["kind"], graph.FlowDeclaration, graph.OwnerDeclaration, graph.DescriptionDeclaration); !ok {
-		return d, fmt.Errorf("kind: must be flow, owner or description, not %q", row["kind"])
+	if d.Kind, ok = parse(row["kind"], graph.FlowDeclaration, graph.OwnerDeclaration, graph.DescriptionDeclaration, graph.TagDeclaration); !ok {
+		return d, fmt.Errorf("kind: must be flow, owner, description or tag, not %q", row["kind"])
 	}
 	if d.Action, ok = parse(cmp.Or(row["action"], "declare"), graph.Declare, graph.Remove, graph.Withdraw); !ok {
 		return d, fmt.Errorf("action: must be declare, remove or withdraw, not %q", row["action"])

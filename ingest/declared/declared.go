@@ -1,8 +1,8 @@
-// Package declared turns what people declare about flows, owners and descriptions into deltas, and reads it from CSV files.
+// Package declared turns what people declare about flows, owners, descriptions and tags into deltas, and reads it from CSV files.
 // docs/declared.md is the manual.
 //
 // Each declaration is a contribution of its own, so it has a history, and no scan or run replaces it. A declared flow is lineage like
-// any other. Declared owners and descriptions have a rank above all reports (view.Node.ApplyDeclared). A removed flow is left out of
+// any other. Declared owners, descriptions and tags have a rank above all reports (view.Node.ApplyDeclared). A removed flow is left out of
 // the rows of the contributions that report it (graph.Removal), so that walks, caches and gateways need not know of it.
 package declared
 
@@ -20,6 +20,7 @@ import (
 // The maximum lengths of texts, in bytes.
 const (
 	maxOwner = 256
+	maxTag   = 200
 	maxText  = 16 << 10
 )
 
@@ -37,7 +38,7 @@ func Check(d *graph.Declaration) error {
 	}
 	isFlow, isOwner := d.Kind == graph.FlowDeclaration, d.Kind == graph.OwnerDeclaration
 	switch {
-	case d.Kind < graph.FlowDeclaration || d.Kind > graph.DescriptionDeclaration || d.Action > graph.Withdraw:
+	case d.Kind < graph.FlowDeclaration || d.Kind > graph.TagDeclaration || d.Action > graph.Withdraw:
 		return errors.New("kind: the declaration is of a kind that this version does not know")
 	case len(d.Why) > maxText || !utf8.ValidString(d.Why):
 		return fmt.Errorf("why: must be text of at most %d bytes", maxText)
@@ -47,6 +48,8 @@ func Check(d *graph.Declaration) error {
 		return checkFlow(d)
 	case !d.From.IsZero():
 		return errors.New("from: only a flow has one")
+	case d.Kind == graph.TagDeclaration && (d.Tag().Name == "" || len(d.Value) > maxTag || strings.ContainsFunc(d.Value, unicode.IsControl)):
+		return fmt.Errorf("value: must be a tag, as name or name=value: one line of at most %d bytes", maxTag)
 	case isOwner && d.Of.Column != "":
 		return errors.New("of: a column has the owners of its data store")
 	case isOwner && (d.Value == "" || len(d.Value) > maxOwner || strings.ContainsFunc(d.Value, unicode.IsControl)):
@@ -79,7 +82,7 @@ const flowOrigin = graph.DeclarationOrigin + "flow-"
 // IsAboutFlow reports whether an origin is that of a declaration about a flow.
 func IsAboutFlow(origin string) bool { return strings.HasPrefix(origin, flowOrigin) }
 
-// Origin returns the origin of a declaration. Two about one node have the same if they are about the same flow, owner or
+// Origin returns the origin of a declaration. Two about one node have the same if they are about the same flow, owner, tag or
 // description, so that the later replaces the earlier. resolve returns the node of a name.
 func Origin(d *graph.Declaration, resolve func(graph.Name) graph.ID) string {
 	prefix, about := graph.DeclarationOrigin+"description-", ""
@@ -88,6 +91,8 @@ func Origin(d *graph.Declaration, resolve func(graph.Name) graph.ID) string {
 		prefix, about = flowOrigin, resolve(d.From).String()
 	case graph.OwnerDeclaration:
 		prefix, about = graph.DeclarationOrigin+"owner-", strings.ToLower(d.Value)
+	case graph.TagDeclaration:
+		prefix, about = graph.DeclarationOrigin+"tag-", strings.ToLower(d.Tag().Name)
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%x %s", d.Of.ID().ColumnHash(), about))
 	return fmt.Sprintf("%s%x", prefix, sum[:8])

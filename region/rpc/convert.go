@@ -277,12 +277,14 @@ func parseSource(m *pb.Source) ingest.SourceStatus {
 func declaredMessage(f view.DeclaredFacts) *pb.DeclaredFacts {
 	return &pb.DeclaredFacts{
 		From: f.From, Description: f.Description, Owners: f.Owners, Deleted: f.Deleted, Columns: convert(f.Columns, fieldMessage),
+		Tags: convert(f.Tags, tagMessage),
 	}
 }
 
 func parseDeclared(m *pb.DeclaredFacts) view.DeclaredFacts {
 	return view.DeclaredFacts{
 		From: m.From, Description: m.Description, Owners: m.Owners, Deleted: m.Deleted, Columns: convert(m.Columns, parseField),
+		Tags: convert(m.Tags, parseTag),
 	}
 }
 

@@ -899,6 +899,7 @@ type DeclaredFacts struct {
 	Owners        []string               `protobuf:"bytes,3,rep,name=owners,proto3" json:"owners,omitempty"`
 	Columns       []*Field               `protobuf:"bytes,4,rep,name=columns,proto3" json:"columns,omitempty"`
 	Deleted       []string               `protobuf:"bytes,5,rep,name=deleted,proto3" json:"deleted,omitempty"`
+	Tags          []*Tag                 `protobuf:"bytes,6,rep,name=tags,proto3" json:"tags,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -964,6 +965,13 @@ func (x *DeclaredFacts) GetColumns() []*Field {
 func (x *DeclaredFacts) GetDeleted() []string {
 	if x != nil {
 		return x.Deleted
+	}
+	return nil
+}
+
+func (x *DeclaredFacts) GetTags() []*Tag {
+	if x != nil {
+		return x.Tags
 	}
 	return nil
 }
@@ -3902,13 +3910,14 @@ const file_region_proto_rawDesc = "" +
 	" \x03(\v2\".headwater.region.v1.DeclaredFactsR\bdeclared\x1a;\n" +
 	"\rObservedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"\xad\x01\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"\xdb\x01\n" +
 	"\rDeclaredFacts\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x03R\x04from\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x16\n" +
 	"\x06owners\x18\x03 \x03(\tR\x06owners\x124\n" +
 	"\acolumns\x18\x04 \x03(\v2\x1a.headwater.region.v1.FieldR\acolumns\x12\x18\n" +
-	"\adeleted\x18\x05 \x03(\tR\adeleted\"G\n" +
+	"\adeleted\x18\x05 \x03(\tR\adeleted\x12,\n" +
+	"\x04tags\x18\x06 \x03(\v2\x18.headwater.region.v1.TagR\x04tags\"G\n" +
 	"\x03Tag\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value\x12\x16\n" +
@@ -4246,82 +4255,83 @@ var file_region_proto_depIdxs = []int32{
 	14, // 14: headwater.region.v1.NodeDetails.partitions:type_name -> headwater.region.v1.Partition
 	11, // 15: headwater.region.v1.NodeDetails.declared:type_name -> headwater.region.v1.DeclaredFacts
 	13, // 16: headwater.region.v1.DeclaredFacts.columns:type_name -> headwater.region.v1.Field
-	0,  // 17: headwater.region.v1.FlowsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 18: headwater.region.v1.FlowsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 19: headwater.region.v1.FlowsResponse.gaps:type_name -> headwater.region.v1.Gap
-	17, // 20: headwater.region.v1.FlowsResponse.flows:type_name -> headwater.region.v1.Flow
-	0,  // 21: headwater.region.v1.ContributionsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 22: headwater.region.v1.ContributionsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 23: headwater.region.v1.ContributionsResponse.gaps:type_name -> headwater.region.v1.Gap
-	20, // 24: headwater.region.v1.ContributionsResponse.contributions:type_name -> headwater.region.v1.Contribution
-	0,  // 25: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
-	1,  // 26: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 27: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
-	0,  // 28: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 29: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 30: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
-	25, // 31: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
-	8,  // 32: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
-	8,  // 33: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
-	0,  // 34: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
-	1,  // 35: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 36: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
-	28, // 37: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
-	0,  // 38: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
-	1,  // 39: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 40: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
-	31, // 41: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
-	0,  // 42: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
-	33, // 43: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
-	34, // 44: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
-	1,  // 45: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 46: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
-	36, // 47: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
-	9,  // 48: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
-	37, // 49: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
-	56, // 50: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
-	40, // 51: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
-	41, // 52: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
-	8,  // 53: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
-	45, // 54: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
-	46, // 55: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
-	8,  // 56: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
-	8,  // 57: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
-	2,  // 58: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	2,  // 59: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	4,  // 60: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
-	6,  // 61: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
-	15, // 62: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
-	18, // 63: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
-	21, // 64: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
-	23, // 65: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
-	26, // 66: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
-	29, // 67: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
-	32, // 68: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
-	38, // 69: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
-	42, // 70: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
-	44, // 71: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
-	48, // 72: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
-	50, // 73: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
-	5,  // 74: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
-	7,  // 75: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
-	16, // 76: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
-	19, // 77: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
-	22, // 78: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
-	24, // 79: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
-	27, // 80: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
-	30, // 81: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
-	35, // 82: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
-	39, // 83: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
-	43, // 84: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
-	47, // 85: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
-	49, // 86: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
-	51, // 87: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
-	74, // [74:88] is the sub-list for method output_type
-	60, // [60:74] is the sub-list for method input_type
-	60, // [60:60] is the sub-list for extension type_name
-	60, // [60:60] is the sub-list for extension extendee
-	0,  // [0:60] is the sub-list for field type_name
+	12, // 17: headwater.region.v1.DeclaredFacts.tags:type_name -> headwater.region.v1.Tag
+	0,  // 18: headwater.region.v1.FlowsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 19: headwater.region.v1.FlowsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 20: headwater.region.v1.FlowsResponse.gaps:type_name -> headwater.region.v1.Gap
+	17, // 21: headwater.region.v1.FlowsResponse.flows:type_name -> headwater.region.v1.Flow
+	0,  // 22: headwater.region.v1.ContributionsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 23: headwater.region.v1.ContributionsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 24: headwater.region.v1.ContributionsResponse.gaps:type_name -> headwater.region.v1.Gap
+	20, // 25: headwater.region.v1.ContributionsResponse.contributions:type_name -> headwater.region.v1.Contribution
+	0,  // 26: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
+	1,  // 27: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 28: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
+	0,  // 29: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 30: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 31: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
+	25, // 32: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
+	8,  // 33: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
+	8,  // 34: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
+	0,  // 35: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
+	1,  // 36: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 37: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
+	28, // 38: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
+	0,  // 39: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
+	1,  // 40: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 41: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
+	31, // 42: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
+	0,  // 43: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
+	33, // 44: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
+	34, // 45: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
+	1,  // 46: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 47: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
+	36, // 48: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
+	9,  // 49: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
+	37, // 50: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
+	56, // 51: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
+	40, // 52: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
+	41, // 53: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
+	8,  // 54: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
+	45, // 55: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
+	46, // 56: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
+	8,  // 57: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
+	8,  // 58: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
+	2,  // 59: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	2,  // 60: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	4,  // 61: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
+	6,  // 62: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
+	15, // 63: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
+	18, // 64: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
+	21, // 65: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
+	23, // 66: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
+	26, // 67: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
+	29, // 68: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
+	32, // 69: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
+	38, // 70: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
+	42, // 71: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
+	44, // 72: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
+	48, // 73: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
+	50, // 74: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
+	5,  // 75: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
+	7,  // 76: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
+	16, // 77: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
+	19, // 78: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
+	22, // 79: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
+	24, // 80: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
+	27, // 81: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
+	30, // 82: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
+	35, // 83: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
+	39, // 84: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
+	43, // 85: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
+	47, // 86: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
+	49, // 87: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
+	51, // 88: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
+	75, // [75:89] is the sub-list for method output_type
+	61, // [61:75] is the sub-list for method input_type
+	61, // [61:61] is the sub-list for extension type_name
+	61, // [61:61] is the sub-list for extension extendee
+	0,  // [0:61] is the sub-list for field type_name
 }
 
 func init() { file_region_proto_init() }
