@@ -125,6 +125,9 @@ func (p *Platform) open(ctx context.Context, listen string, now time.Time) (even
 	if err := p.addNight(ctx, now); err != nil {
 		return events, err
 	}
+	if err := p.addTags(ctx); err != nil {
+		return events, err
+	}
 	return events, p.waitFollowed(ctx)
 }
 

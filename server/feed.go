@@ -71,15 +71,24 @@ func routeFeed(serving context.Context, r *router, m *metrics, f *feed.Feed) {
 	m.gauge("headwater_feed_followers", "Clients that follow the change feed, including the publisher for Kafka.", func() float64 { return float64(st.Followers.Load()) })
 }
 
-// openFeed serves exports and the change feed of the region's own graph, and its changes to gateways.
-func (s *Region) openFeed() error {
-	source := cdc.Region{Store: s.Store, Node: s.Node}
-	own := &feed.Graph{Reader: s.Node.Background(), Regions: map[string]feed.Region{s.config.Region: {Source: source}}}
-	f := &feed.Feed{Graph: func() (*feed.Graph, error) { return own, nil }}
-	routeFeed(s.serving, s.router, s.metrics, f)
+// feedGraph returns the region's own graph. It is a feed.Feed's Graph, and never fails.
+func (s *Region) feedGraph() (*feed.Graph, error) {
+	own := &feed.Graph{
+		Reader:  s.Node.Background(),
+		Regions: map[string]feed.Region{s.config.Region: {Source: cdc.Region{Store: s.Store, Node: s.Node}}},
+	}
 	if s.config.ServeGateways {
 		own.Reader = s.Node.Doubted(s.doubt) // a standby may have taken over
-		changes := cdc.Handler(source)
+	}
+	return own, nil
+}
+
+// openFeed serves exports and the change feed of the region's own graph, and its changes to gateways.
+func (s *Region) openFeed() error {
+	f := &feed.Feed{Graph: s.feedGraph}
+	routeFeed(s.serving, s.router, s.metrics, f)
+	if s.config.ServeGateways {
+		changes := cdc.Handler(cdc.Region{Store: s.Store, Node: s.Node})
 		s.router.handleFunc("POST "+cdc.Path, access.Members, func(w http.ResponseWriter, r *http.Request) {
 			ctx, cancel := context.WithCancel(r.Context())
 			defer cancel()

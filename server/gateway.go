@@ -21,6 +21,7 @@ import (
 	"headwater/gateway/feed"
 	"headwater/gateway/notify"
 	"headwater/gateway/reports"
+	"headwater/gateway/tagging"
 	"headwater/ingest/derive"
 	"headwater/member"
 	"headwater/region/rpc"
@@ -44,6 +45,7 @@ type Gateway struct {
 	publisher *feed.Publisher
 	notifier  *notify.Notifier
 	reports   *reports.Service
+	tags      *tagging.Tracker
 	// serving ends when the gateway stops, and subscriptions with it.
 	serving     context.Context
 	stopServing context.CancelFunc
@@ -130,13 +132,14 @@ func (s *Gateway) close() error {
 
 func (s *Gateway) routes() (http.Handler, error) {
 	s.metrics = newGatewayMetrics(s.Gateway, s.cache)
+	s.tags = newTracker(s.Gateway.FeedGraph, s.Gateway.Catalog, s.metrics, s.Logger)
 	if err := s.openNotifier(); err != nil {
 		return nil, err
 	}
 	s.openReports()
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Notifier: s.notifier, Reports: s.reports,
+		Notifier: s.notifier, Reports: s.reports, Tags: s.tags,
 		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
@@ -175,6 +178,10 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error { return s.Gateway.Run(gctx) })
 	g.Go(func() error { return s.publishFeed(gctx) })
 	g.Go(func() error { return s.sendNotifications(gctx) })
+	g.Go(func() error {
+		s.tags.Run(gctx)
+		return nil
+	})
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

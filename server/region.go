@@ -24,6 +24,7 @@ import (
 	"headwater/gateway/api"
 	"headwater/gateway/cache"
 	"headwater/gateway/reports"
+	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
@@ -62,9 +63,11 @@ type Region struct {
 	queries *audit.Decoder
 	history *health.Store
 	reports *reports.Service
-	cache   *cache.Cache
-	intake  *source.HTTP
-	Traces  *trace.Receiver
+	// tags is nil for one of several regions.
+	tags   *tagging.Tracker
+	cache  *cache.Cache
+	intake *source.HTTP
+	Traces *trace.Receiver
 	// standbys is nil if the region is served alone.
 	standbys *standby.Source
 	peers    term.Client

@@ -26,13 +26,14 @@ func (s *Region) routes() (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.openTags(catalog)
 	notifier, err := s.openNotifier(catalog)
 	if err != nil {
 		return nil, err
 	}
 	s.openReports(catalog)
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports,
+		Notifier: notifier, Reports: s.reports, Tags: s.tags,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)

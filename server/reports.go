@@ -13,21 +13,14 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/ingest/derive"
-	"headwater/region/cdc"
 )
 
 // openReports prepares the reports on the region's own graph. c is nil for one of several regions.
 func (s *Region) openReports(c api.Catalog) {
-	own := &feed.Graph{
-		Reader:  s.Node.Background(),
-		Regions: map[string]feed.Region{s.config.Region: {Source: cdc.Region{Store: s.Store, Node: s.Node}}},
-	}
-	if s.config.ServeGateways {
-		own.Reader = s.Node.Doubted(s.doubt) // a standby may have taken over
-	}
-	f := &feed.Feed{Graph: func() (*feed.Graph, error) { return own, nil }}
+	own, _ := s.feedGraph()
+	f := &feed.Feed{Graph: s.feedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Log: s.logger,
+		Scan: f.Snapshot, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
 	}, c, s.metrics)
 }
 
@@ -36,7 +29,8 @@ func (s *Gateway) openReports() {
 	g := s.Gateway
 	f := &feed.Feed{Graph: g.FeedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{}, Log: s.Logger,
+		Scan: f.Snapshot, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
+		Tags: s.tags, Log: s.Logger,
 	}, g.Catalog, s.metrics)
 }
 

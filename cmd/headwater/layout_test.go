@@ -97,9 +97,13 @@ var layout = map[string][]string{
 	"analysis/heat":   {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":   {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "graph/view", "ingest/runs"},
 	"analysis/layers": {"analysis/dag", "analysis/report", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports": {"analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	"gateway/reports": {"analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
 	// Patterns with *.
 	"internal/wildcard": {},
+
+	// Tags that follow the data.
+	"analysis/tags":   {"analysis/report", "graph", "graph/plan", "graph/view"},
+	"gateway/tagging": {"analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view"},
 
 	// A region.
 	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log"},
@@ -132,10 +136,10 @@ var layout = map[string][]string{
 	"gateway/cache":      {"graph", "graph/view"},
 	"gateway/catalog":    {"graph", "ingest/naming", "internal/wildcard", "member"},
 	"gateway/export":     {"gateway/feed", "graph"},
-	"gateway/notify":     {"analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view"},
+	"gateway/notify":     {"analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view"},
 	"gateway/feed":       {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc"},
 	"gateway/federation": {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
-	"gateway/api":        {"access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
+	"gateway/api":        {"analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage"},
 	// It generates a part of gateway/api.
 	"gateway/api/internal/writergen": {},
 

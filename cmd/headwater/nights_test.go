@@ -55,8 +55,15 @@ func postAll(t testing.TB, url string, events []string) {
 // twoRegionsForTest starts the regions eu and us behind gateways. stop stops the second.
 func twoRegionsForTest(t *testing.T, owners map[string]string) (regions [2]string, gateway string, stop func() error) {
 	t.Helper()
-	addresses := map[string]string{}
-	for i, name := range []string{"eu", "us"} {
+	urls, gateway, stop := regionsForTest(t, owners, "eu", "us")
+	return [2]string(urls), gateway, stop
+}
+
+// regionsForTest starts regions behind gateways. stop stops the last.
+func regionsForTest(t *testing.T, owners map[string]string, names ...string) (regions []string, gateway string, stop func() error) {
+	t.Helper()
+	regions, addresses := make([]string, len(names)), map[string]string{}
+	for i, name := range names {
 		c := server.DefaultRegionConfig()
 		c.Listen, c.Data, c.MinFree, c.Cache, c.Region, c.ServeGateways = "127.0.0.1:0", t.TempDir(), -1, 8<<20, name, true
 		s, err := server.OpenRegion(t.Context(), c, slog.New(slog.DiscardHandler))

@@ -15,7 +15,9 @@ const reportNamespace = "mysql://db:3306"
 
 // fillForReports sends a small warehouse to one region, and what reads it to another.
 func fillForReports(t *testing.T, first, second string) {
-	table := func(name string) []jsonObject { return []jsonObject{{"namespace": reportNamespace, "name": "shop." + name}} }
+	table := func(name string) []jsonObject {
+		return []jsonObject{{"namespace": reportNamespace, "name": "shop." + name}}
+	}
 	run := func(job, from, to string, minutes time.Duration, facets jsonObject) []string {
 		return runOf{
 			namespace: "etl", job: job, start: time.Now().Add(-time.Hour), took: minutes * time.Minute, last: "COMPLETE",

@@ -16,6 +16,7 @@
 //	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
 //	reports.go, layers.go, hotsearch.go             reports on the whole graph; heat in searches
 //	notifications.go                                rules for notifications, their receivers and messages
+//	tag*.go                                         propagated tags, and what the catalog says about them
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names
 //	connection.go, page.go                          lists with pages
@@ -48,6 +49,7 @@ import (
 	"headwater/gateway/cache"
 	"headwater/gateway/notify"
 	"headwater/gateway/reports"
+	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -85,6 +87,8 @@ type Options struct {
 	Catalog Catalog
 	// Notifier has the receivers of notifications and their messages. If it is nil, no rules for them can be set.
 	Notifier *notify.Notifier
+	// Tags has the propagated tags. If it is nil, nodes have only those that producers and editors have given them.
+	Tags *tagging.Tracker
 	// Namespaces returns the namespaces that each region reports. If it is nil, Catalog.suspects is empty.
 	Namespaces func() map[string][]string
 	// Who returns the person who makes a request with this context, for the audit trail, or an error if they may not

@@ -62,6 +62,11 @@ func setComplexity(c *ComplexityRoot) {
 	c.Query.Deadlines = func(child int, _ *string, _ *NodeRef, _ *string, first, limit int) int {
 		return call(multiply(child, max(multiply(first, defaultListLength), limit/examinedPerField)))
 	}
+	c.Query.Tagged = func(child int, _ *string, _ *NodeRef, first int, _ *string) int { return call(multiply(child, first)) }
+	c.Query.TagRuleDryRun = func(child int, _ []*TagRuleInput, first int) int {
+		return call(multiply(child, max(first, usage.MaxList))) // it reads all data stores, which makes it a large query
+	}
+	c.TaggedNode.Path = list
 	c.Query.Usage = func(child int, _ NodeRef, days int) int { return call(multiply(child, min(days, 1000))) }
 	c.Query.Reads = func(child int, _ *string, _ *NodeRef, _, _, _ *string, _ int, _ *string) int {
 		return call(multiply(child, usage.MaxList))

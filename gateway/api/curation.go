@@ -4,19 +4,23 @@ import (
 	"fmt"
 	"hash/fnv"
 	"slices"
+	"strconv"
 	"time"
 
+	"headwater/analysis/tags"
 	"headwater/gateway/catalog"
+	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
 )
 
-// A curation has the filters and notices of the catalog that apply to one request. It is immutable.
+// A curation has the filters and notices of the catalog that apply to one request, and the propagated tags. It is immutable.
 type curation struct {
 	filters []catalogFilter
 	notices []catalog.Notice // those that have not expired
-	// stamp differs whenever the lists do. It is empty if they are.
+	tags    *tags.Index
+	// stamp differs whenever the rest does. It is empty if that is.
 	stamp string
 }
 
@@ -36,6 +40,15 @@ func newCuration(from Catalog, now time.Time) *curation {
 	if len(c.filters)+len(c.notices) > 0 {
 		// The notices of a version expire in a fixed order, so their number tells which are left.
 		c.stamp = fmt.Sprint(state.Version(), len(c.notices))
+	}
+	return c
+}
+
+// withTags adds the present index of a tracker, which may be nil, to a new curation.
+func (c *curation) withTags(t *tagging.Tracker) *curation {
+	if t.Governs() {
+		c.tags = t.Current()
+		c.stamp += " " + strconv.FormatUint(c.tags.Version(), 36)
 	}
 	return c
 }

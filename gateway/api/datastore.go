@@ -80,11 +80,12 @@ func (d dataStore) Columns(first *int, after *string) (*ColumnConnection, error)
 func (l *nodeList) columnsOn(p page) *nodeList {
 	cols := &nodeList{
 		session: l.session, view: l.view, selection: l.selection.at("columns").elements(), nodes: newNodeTable(0),
-		related: map[string]*relatedNodes{}, columns: map[graph.ID][]view.Node{},
+		related: map[string]*relatedNodes{}, columns: map[graph.ID][]view.Node{}, tags: l.tags,
 	}
 	needIDs := cols.selection.hasOtherThan("__typename", "region", "namespace", "name", "description", "owners", "tags",
 		"updatedAt", "deletedAt", "facets", "path", "type", "ordinal")
 	needTags := cols.selection.has("tags", "notices")
+	needIDs = needIDs || needTags && l.tags != nil
 	for _, id := range l.ids {
 		table := l.nodes.get(id)
 		if table == nil || id.Kind() != graph.DataStoreKind || id.IsColumn() {

@@ -50,12 +50,16 @@ func (m *mutation) Declare(ctx context.Context, inputs []*DeclarationInput, crea
 		}
 		return nil, invalid[last]
 	}
+	if err := m.defineDeclaredTags(ctx, changes); err != nil {
+		return nil, err
+	}
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	position, err := m.options.Declare(ctx, changes)
 	if err != nil {
 		return nil, err
 	}
+	m.settleTags(ctx) // flows change them, too
 	return &Receipt{Position: position}, nil
 }
 

@@ -277,6 +277,7 @@ type ComplexityRoot struct {
 
 	DataStore struct {
 		Aliases      func(childComplexity int) int
+		ColumnTags   func(childComplexity int) int
 		Columns      func(childComplexity int, first *int, after *string) int
 		Consumers    func(childComplexity int) int
 		Declarations func(childComplexity int) int
@@ -533,6 +534,7 @@ type ComplexityRoot struct {
 		ChangeGlobalTableMembers func(childComplexity int, name string, add []*catalog.Name, remove []*catalog.Name, clientMutationID *string) int
 		Declare                  func(childComplexity int, changes []*DeclarationInput, create bool) int
 		DeclareGlobalTable       func(childComplexity int, name string, kind catalog.TableKind, members []*catalog.Name, clientMutationID *string) int
+		DefineTag                func(childComplexity int, name string, level *string, propagates bool, why *string, clientMutationID *string) int
 		DeleteNode               func(childComplexity int, of NodeRef) int
 		JoinGateway              func(childComplexity int, name string, raft string, url string) int
 		LeaveGateway             func(childComplexity int, name string) int
@@ -545,6 +547,8 @@ type ComplexityRoot struct {
 		RemoveNotice             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveNotificationRule   func(childComplexity int, name string, clientMutationID *string) int
 		RemoveRegion             func(childComplexity int, name string, clientMutationID *string) int
+		RemoveTagDefinition      func(childComplexity int, name string, clientMutationID *string) int
+		RemoveTagRule            func(childComplexity int, name string, clientMutationID *string) int
 		SetAlias                 func(childComplexity int, from catalog.Name, to catalog.Name, why string, clientMutationID *string) int
 		SetDeadline              func(childComplexity int, name string, of NodeRef, at *string, timeZone string, priority string, why string, clientMutationID *string) int
 		SetFilter                func(childComplexity int, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) int
@@ -554,6 +558,8 @@ type ComplexityRoot struct {
 		SetNotice                func(childComplexity int, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) int
 		SetNotificationRule      func(childComplexity int, name *string, rule NotificationRuleInput, clientMutationID *string) int
 		SetRegion                func(childComplexity int, name string, addresses []string, note string, clientMutationID *string) int
+		SetSecurityLevels        func(childComplexity int, levels []string, clientMutationID *string) int
+		SetTagRules              func(childComplexity int, rules []*TagRuleInput, clientMutationID *string) int
 		SignDeadline             func(childComplexity int, name string, owner string) int
 	}
 
@@ -782,6 +788,9 @@ type ComplexityRoot struct {
 		SQLChain              func(childComplexity int, of NodeRef, depth int, dependencies []graph.Kinds, limit int) int
 		Search                func(childComplexity int, query string, kinds []NodeKind, namespace *string, tag *string, owner *string, typeArg *string, region *string, first *int, after *string) int
 		ServiceMap            func(childComplexity int, application *string, from *string, to *string) int
+		TagRuleDryRun         func(childComplexity int, rules []*TagRuleInput, first int) int
+		TagSettings           func(childComplexity int) int
+		Tagged                func(childComplexity int, tag *string, of *NodeRef, first int, after *string) int
 		Usage                 func(childComplexity int, of NodeRef, days int) int
 	}
 
@@ -1117,9 +1126,64 @@ type ComplexityRoot struct {
 	}
 
 	Tag struct {
-		From  func(childComplexity int) int
-		Name  func(childComplexity int) int
-		Value func(childComplexity int) int
+		From     func(childComplexity int) int
+		Level    func(childComplexity int) int
+		Name     func(childComplexity int) int
+		Possible func(childComplexity int) int
+		Value    func(childComplexity int) int
+		Why      func(childComplexity int) int
+	}
+
+	TagDefinition struct {
+		Level      func(childComplexity int) int
+		Name       func(childComplexity int) int
+		Propagates func(childComplexity int) int
+		Why        func(childComplexity int) int
+	}
+
+	TagRule struct {
+		Column      func(childComplexity int) int
+		Description func(childComplexity int) int
+		Except      func(childComplexity int) int
+		Match       func(childComplexity int) int
+		Name        func(childComplexity int) int
+		Tag         func(childComplexity int) int
+		Type        func(childComplexity int) int
+		Value       func(childComplexity int) int
+	}
+
+	TagRuleDryRun struct {
+		Complete   func(childComplexity int) int
+		Examined   func(childComplexity int) int
+		Gaps       func(childComplexity int) int
+		Matches    func(childComplexity int) int
+		TotalCount func(childComplexity int) int
+	}
+
+	TagRuleMatch struct {
+		Node func(childComplexity int) int
+		Rule func(childComplexity int) int
+	}
+
+	TagSettings struct {
+		Definitions  func(childComplexity int) int
+		Levels       func(childComplexity int) int
+		Rules        func(childComplexity int) int
+		StarterRules func(childComplexity int) int
+	}
+
+	Tagged struct {
+		Complete   func(childComplexity int) int
+		Gaps       func(childComplexity int) int
+		Next       func(childComplexity int) int
+		Places     func(childComplexity int) int
+		TotalCount func(childComplexity int) int
+	}
+
+	TaggedNode struct {
+		Node func(childComplexity int) int
+		Path func(childComplexity int) int
+		Tag  func(childComplexity int) int
 	}
 
 	TestResult struct {
@@ -2170,6 +2234,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.DataStore.Aliases(childComplexity), true
+	case "DataStore.columnTags":
+		if e.ComplexityRoot.DataStore.ColumnTags == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DataStore.ColumnTags(childComplexity), true
 	case "DataStore.columns":
 		if e.ComplexityRoot.DataStore.Columns == nil {
 			break
@@ -3224,6 +3294,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.DeclareGlobalTable(childComplexity, args["name"].(string), args["kind"].(catalog.TableKind), args["members"].([]*catalog.Name), args["clientMutationId"].(*string)), true
+	case "Mutation.defineTag":
+		if e.ComplexityRoot.Mutation.DefineTag == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_defineTag_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.DefineTag(childComplexity, args["name"].(string), args["level"].(*string), args["propagates"].(bool), args["why"].(*string), args["clientMutationId"].(*string)), true
 	case "Mutation.deleteNode":
 		if e.ComplexityRoot.Mutation.DeleteNode == nil {
 			break
@@ -3356,6 +3437,28 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.RemoveRegion(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.removeTagDefinition":
+		if e.ComplexityRoot.Mutation.RemoveTagDefinition == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_removeTagDefinition_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.RemoveTagDefinition(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.removeTagRule":
+		if e.ComplexityRoot.Mutation.RemoveTagRule == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_removeTagRule_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.RemoveTagRule(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.setAlias":
 		if e.ComplexityRoot.Mutation.SetAlias == nil {
 			break
@@ -3455,6 +3558,28 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetRegion(childComplexity, args["name"].(string), args["addresses"].([]string), args["note"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.setSecurityLevels":
+		if e.ComplexityRoot.Mutation.SetSecurityLevels == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setSecurityLevels_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetSecurityLevels(childComplexity, args["levels"].([]string), args["clientMutationId"].(*string)), true
+	case "Mutation.setTagRules":
+		if e.ComplexityRoot.Mutation.SetTagRules == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setTagRules_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetTagRules(childComplexity, args["rules"].([]*TagRuleInput), args["clientMutationId"].(*string)), true
 	case "Mutation.signDeadline":
 		if e.ComplexityRoot.Mutation.SignDeadline == nil {
 			break
@@ -4541,6 +4666,34 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.ServiceMap(childComplexity, args["application"].(*string), args["from"].(*string), args["to"].(*string)), true
+	case "Query.tagRuleDryRun":
+		if e.ComplexityRoot.Query.TagRuleDryRun == nil {
+			break
+		}
+
+		args, err := ec.field_Query_tagRuleDryRun_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.TagRuleDryRun(childComplexity, args["rules"].([]*TagRuleInput), args["first"].(int)), true
+	case "Query.tagSettings":
+		if e.ComplexityRoot.Query.TagSettings == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Query.TagSettings(childComplexity), true
+	case "Query.tagged":
+		if e.ComplexityRoot.Query.Tagged == nil {
+			break
+		}
+
+		args, err := ec.field_Query_tagged_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.Tagged(childComplexity, args["tag"].(*string), args["of"].(*NodeRef), args["first"].(int), args["after"].(*string)), true
 	case "Query.usage":
 		if e.ComplexityRoot.Query.Usage == nil {
 			break
@@ -5853,18 +6006,229 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Tag.From(childComplexity), true
+	case "Tag.level":
+		if e.ComplexityRoot.Tag.Level == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tag.Level(childComplexity), true
 	case "Tag.name":
 		if e.ComplexityRoot.Tag.Name == nil {
 			break
 		}
 
 		return e.ComplexityRoot.Tag.Name(childComplexity), true
+	case "Tag.possible":
+		if e.ComplexityRoot.Tag.Possible == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tag.Possible(childComplexity), true
 	case "Tag.value":
 		if e.ComplexityRoot.Tag.Value == nil {
 			break
 		}
 
 		return e.ComplexityRoot.Tag.Value(childComplexity), true
+	case "Tag.why":
+		if e.ComplexityRoot.Tag.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tag.Why(childComplexity), true
+
+	case "TagDefinition.level":
+		if e.ComplexityRoot.TagDefinition.Level == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagDefinition.Level(childComplexity), true
+	case "TagDefinition.name":
+		if e.ComplexityRoot.TagDefinition.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagDefinition.Name(childComplexity), true
+	case "TagDefinition.propagates":
+		if e.ComplexityRoot.TagDefinition.Propagates == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagDefinition.Propagates(childComplexity), true
+	case "TagDefinition.why":
+		if e.ComplexityRoot.TagDefinition.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagDefinition.Why(childComplexity), true
+
+	case "TagRule.column":
+		if e.ComplexityRoot.TagRule.Column == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Column(childComplexity), true
+	case "TagRule.description":
+		if e.ComplexityRoot.TagRule.Description == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Description(childComplexity), true
+	case "TagRule.except":
+		if e.ComplexityRoot.TagRule.Except == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Except(childComplexity), true
+	case "TagRule.match":
+		if e.ComplexityRoot.TagRule.Match == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Match(childComplexity), true
+	case "TagRule.name":
+		if e.ComplexityRoot.TagRule.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Name(childComplexity), true
+	case "TagRule.tag":
+		if e.ComplexityRoot.TagRule.Tag == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Tag(childComplexity), true
+	case "TagRule.type":
+		if e.ComplexityRoot.TagRule.Type == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Type(childComplexity), true
+	case "TagRule.value":
+		if e.ComplexityRoot.TagRule.Value == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRule.Value(childComplexity), true
+
+	case "TagRuleDryRun.complete":
+		if e.ComplexityRoot.TagRuleDryRun.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleDryRun.Complete(childComplexity), true
+	case "TagRuleDryRun.examined":
+		if e.ComplexityRoot.TagRuleDryRun.Examined == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleDryRun.Examined(childComplexity), true
+	case "TagRuleDryRun.gaps":
+		if e.ComplexityRoot.TagRuleDryRun.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleDryRun.Gaps(childComplexity), true
+	case "TagRuleDryRun.matches":
+		if e.ComplexityRoot.TagRuleDryRun.Matches == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleDryRun.Matches(childComplexity), true
+	case "TagRuleDryRun.totalCount":
+		if e.ComplexityRoot.TagRuleDryRun.TotalCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleDryRun.TotalCount(childComplexity), true
+
+	case "TagRuleMatch.node":
+		if e.ComplexityRoot.TagRuleMatch.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleMatch.Node(childComplexity), true
+	case "TagRuleMatch.rule":
+		if e.ComplexityRoot.TagRuleMatch.Rule == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagRuleMatch.Rule(childComplexity), true
+
+	case "TagSettings.definitions":
+		if e.ComplexityRoot.TagSettings.Definitions == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagSettings.Definitions(childComplexity), true
+	case "TagSettings.levels":
+		if e.ComplexityRoot.TagSettings.Levels == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagSettings.Levels(childComplexity), true
+	case "TagSettings.rules":
+		if e.ComplexityRoot.TagSettings.Rules == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagSettings.Rules(childComplexity), true
+	case "TagSettings.starterRules":
+		if e.ComplexityRoot.TagSettings.StarterRules == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TagSettings.StarterRules(childComplexity), true
+
+	case "Tagged.complete":
+		if e.ComplexityRoot.Tagged.Complete == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tagged.Complete(childComplexity), true
+	case "Tagged.gaps":
+		if e.ComplexityRoot.Tagged.Gaps == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tagged.Gaps(childComplexity), true
+	case "Tagged.next":
+		if e.ComplexityRoot.Tagged.Next == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tagged.Next(childComplexity), true
+	case "Tagged.places":
+		if e.ComplexityRoot.Tagged.Places == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tagged.Places(childComplexity), true
+	case "Tagged.totalCount":
+		if e.ComplexityRoot.Tagged.TotalCount == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Tagged.TotalCount(childComplexity), true
+
+	case "TaggedNode.node":
+		if e.ComplexityRoot.TaggedNode.Node == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TaggedNode.Node(childComplexity), true
+	case "TaggedNode.path":
+		if e.ComplexityRoot.TaggedNode.Path == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TaggedNode.Path(childComplexity), true
+	case "TaggedNode.tag":
+		if e.ComplexityRoot.TaggedNode.Tag == nil {
+			break
+		}
+
+		return e.ComplexityRoot.TaggedNode.Tag(childComplexity), true
 
 	case "TestResult.column":
 		if e.ComplexityRoot.TestResult.Column == nil {
@@ -6064,6 +6428,7 @@ func (e *executableSchema) Exec(ctx context.Context) graphql.ResponseHandler {
 			graphql.NewInputUnmarshaler("RegionalName", ec.unmarshalInputRegionalName),
 			graphql.NewInputUnmarshaler("ReportOptionInput", ec.unmarshalInputReportOptionInput),
 			graphql.NewInputUnmarshaler("RowCondition", ec.unmarshalInputRowCondition),
+			graphql.NewInputUnmarshaler("TagRuleInput", ec.unmarshalInputTagRuleInput),
 		)
 	}
 	first := true
@@ -6297,7 +6662,7 @@ input LineageFilter {
   platforms: [String!]
   "Include only nodes with one of these owners."
   owners: [String!]
-  "Include only nodes with one of these tags, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
+  "Include only nodes with one of these tags, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `. Propagated tags count."
   tags: [String!]
   """
   Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
@@ -6341,7 +6706,10 @@ interface Node {
   description: String
   "The owners that people have declared, or else those that producers report, sorted."
   owners: [String!]!
-  "The tags, sorted by name. Tags of columns are listed with the columns."
+  """
+  The tags, sorted by name. Tags of columns are listed with the columns. Those that rules set or that have been propagated are
+  today's, regardless of ` + "`" + `asOf` + "`" + `.
+  """
   tags: [Tag!]!
   "When the reported metadata last changed. A run that reports the same again does not count."
   updatedAt: DateTime
@@ -6357,7 +6725,7 @@ interface Node {
   "The first filter of the catalog that hides the node, or its data store, in the lineage of other nodes, if any."
   hiddenBy: CatalogFilter
   """
-  What people have declared or removed, the newest first: owners, descriptions, and flows that lead to the node. A data store
+  What people have declared or removed, the newest first: owners, descriptions, tags, and flows that lead to the node. A data store
   also has those of its columns.
   """
   declarations: [Declaration!]!
@@ -6371,9 +6739,14 @@ enum DeclarationKind {
   OWNER
   "The description of a node."
   DESCRIPTION
+  """
+  One tag of a node. Declaring it defines the tag if that is not defined. Removing it makes an exception: the node and its
+  columns do not get the tag from rules or flows, and do not pass it on.
+  """
+  TAG
 }
 
-"What to do with a flow, an owner or a description."
+"What to do with a flow, an owner, a description or a tag."
 enum DeclarationAction {
   "State that it exists. Declared owners and descriptions replace those that producers report."
   DECLARE
@@ -6389,29 +6762,29 @@ input DeclarationInput {
   kind: DeclarationKind!
   "What to do."
   action: DeclarationAction! = DECLARE
-  "The node that has the owner or the description, or that the flow leads to."
+  "The node that has the owner, the description or the tag, or that the flow leads to."
   of: NodeRef!
   "The data store or column where the flow begins."
   from: NodeRef
-  "The owner, or the text of the description."
+  "The owner, the text of the description, or the tag as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   value: String
   "The reason, for people."
   why: String
 }
 
-"A flow, an owner or a description that a person has declared or removed."
+"A flow, an owner, a description or a tag that a person has declared or removed."
 type Declaration {
   "What it is about."
   kind: DeclarationKind!
   "Whether that was removed rather than declared."
   removed: Boolean!
-  "The column that has the description, or that the flow leads to. It is null for the node as a whole."
+  "The column that has the description or the tag, or that the flow leads to. It is null for the node as a whole."
   column: String
   "The data store where the flow begins, or null if this is no flow."
   from: ReportedName
   "The column of ` + "`" + `from` + "`" + ` where the flow begins, if any."
   fromColumn: String
-  "The owner, or the text of the description."
+  "The owner, the text of the description, or the tag as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   value: String
   "The name under which the server authenticated the person or the program."
   who: String!
@@ -6427,8 +6800,128 @@ type Tag {
   name: String!
   "The value of the tag, if it has one."
   value: String
-  "The node that the tag was propagated from. It is always null: tags are not propagated."
+  "The nearest node upstream that has it as a first tag, if it was propagated. ` + "`" + `Query.tagged` + "`" + ` has the path."
   from: ID
+  "Whether every path from there has a flow that is not known by column, so that the tagged values may not arrive."
+  possible: Boolean!
+  "The security level of data with the tag, if it has one."
+  level: String
+  "Why the node has the tag, in words. It is null if the tag is not defined."
+  why: String
+}
+
+"Nodes with defined tags."
+type Tagged {
+  "A page of them: first those that certainly have their tag, each the nearest to its source first."
+  places: [TaggedNode!]!
+  "The number of places on all pages."
+  totalCount: Int!
+  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  next: String
+  "Whether all regions responded, and tags have followed all changes."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"One tag on one node."
+type TaggedNode {
+  "A column, or a data store or process as a whole. It may be deleted."
+  node: Node!
+  "The tag."
+  tag: Tag!
+  "The nodes by which the tag has arrived, from its source to ` + "`" + `node` + "`" + `, on a shortest way."
+  path: [Node!]!
+}
+
+"What the catalog says about tags."
+type TagSettings {
+  "The scale of security levels, the lowest first. A node gets a level by a tag with its name."
+  levels: [String!]!
+  "The defined tags, sorted by name."
+  definitions: [TagDefinition!]!
+  "The rules, sorted by name."
+  rules: [TagRule!]!
+  "Rules that find personal data, ready for ` + "`" + `setTagRules` + "`" + `."
+  starterRules: [TagRule!]!
+}
+
+"A tag that headwater follows. Other tags stay where producers have put them."
+type TagDefinition {
+  "The name, in lower case."
+  name: String!
+  "The security level of data with the tag, if it has one."
+  level: String
+  "Whether it propagates along flows of values."
+  propagates: Boolean!
+  "What it means, if that was given."
+  why: String
+}
+
+"A rule that sets a tag. See TagRuleInput."
+type TagRule {
+  "See TagRuleInput."
+  name: String!
+  "See TagRuleInput."
+  tag: String!
+  "See TagRuleInput."
+  value: String
+  "See TagRuleInput."
+  match: CatalogPattern!
+  "See TagRuleInput."
+  column: String
+  "See TagRuleInput."
+  except: String
+  "See TagRuleInput."
+  type: String
+  "See TagRuleInput."
+  description: String
+}
+
+"""
+A rule that tags what matches all of its conditions. With ` + "`" + `column` + "`" + ` or ` + "`" + `type` + "`" + ` it tags columns, with ` + "`" + `description` + "`" + ` alone both
+columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
+may match any part of a text.
+"""
+input TagRuleInput {
+  "The name of the rule. It has the same form as the name of a region."
+  name: String!
+  "The name of the tag."
+  tag: String!
+  "The value of the tag. Default: none."
+  value: String
+  "The data stores to look at. Default: all."
+  match: NodePattern
+  "A regular expression for the path of a column. ` + "`" + `firstName` + "`" + ` and ` + "`" + `First Name` + "`" + ` are also tried as ` + "`" + `first_name` + "`" + `."
+  column: String
+  "A regular expression for the paths of columns that are left out."
+  except: String
+  "A regular expression for the type of a column."
+  type: String
+  "A regular expression for the description."
+  description: String
+}
+
+"What some rules would tag first, before propagation and exceptions."
+type TagRuleDryRun {
+  "Up to ` + "`" + `first` + "`" + ` of the matches, in no particular order."
+  matches: [TagRuleMatch!]!
+  "The number of all matches."
+  totalCount: Int!
+  "The number of data stores that were compared."
+  examined: Int!
+  "Whether all regions responded, and all data stores were compared within the time limit."
+  complete: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A node that a rule matches."
+type TagRuleMatch {
+  "The column or data store."
+  node: Node!
+  "The name of the rule."
+  rule: String!
 }
 
 "Anything that holds or shows data, such as a table, a topic, a file or a dashboard."
@@ -6470,6 +6963,8 @@ type DataStore implements Node {
   url: String
   "Other names of the data store, each written as ` + "`" + `namespace name` + "`" + `, sorted."
   aliases: [String!]!
+  "The tags that any of its columns has, one for each name, sorted."
+  columnTags: [Tag!]!
   "The columns of the schema, and columns that only flows mention. They are sorted by position, then by path."
   columns(
     "The length of the page, 1 to 10000."
@@ -7909,7 +8404,7 @@ type Query {
     kinds: [NodeKind!]
     "Search only in this namespace, which must match exactly."
     namespace: String
-    "Search only nodes with a tag of this name."
+    "Search only nodes with a tag of this name, propagated ones included. A data store has the tags of its columns."
     tag: String
     "Search only nodes with this owner. Case is ignored."
     owner: String
@@ -8109,6 +8604,26 @@ type Query {
     "The maximum number of columns to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
     limit: Int! = 200
   ): SqlChain!
+  "Returns where defined tags are, and by which paths they have got there."
+  tagged(
+    "Only this tag, which must be defined or a level. Default: all."
+    tag: String
+    "Only this node and its columns. Default: all."
+    of: NodeRef
+    "The length of the page, 1 to 10000."
+    first: Int! = 100
+    "The ` + "`" + `next` + "`" + ` of the previous page."
+    after: String
+  ): Tagged!
+  "Returns the security levels, the defined tags and the rules that set them."
+  tagSettings: TagSettings!
+  "Returns what some rules would tag, and changes nothing. It reads all data stores."
+  tagRuleDryRun(
+    "The rules, 1 to 200."
+    rules: [TagRuleInput!]!
+    "The maximum number of matches, 1 to 10000."
+    first: Int! = 100
+  ): TagRuleDryRun!
   "Returns what a change of a column, a data store or a task breaks, and what it merely changes."
   impact(
     "The node that changes."
@@ -8478,6 +8993,47 @@ type Mutation {
   "Removes a notice."
   removeNotice(
     "The name of the notice."
+    name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Replaces the scale of security levels. The default is public, internal, confidential, restricted."
+  setSecurityLevels(
+    "The names of 2 to 16 levels, the lowest first. They must include those of all defined tags."
+    levels: [String!]!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Adds or replaces the definition of a tag."
+  defineTag(
+    "The name of the tag. Case is ignored."
+    name: String!
+    "The security level of data with the tag. Default: none."
+    level: String
+    "Whether the tag propagates along flows of values."
+    propagates: Boolean! = true
+    "What it means, for people."
+    why: String
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Removes the definition of a tag that no rule sets. The tag stays where producers and editors have put it."
+  removeTagDefinition(
+    "The name of the tag."
+    name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Adds or replaces rules that set tags, and defines those of their tags that are not defined."
+  setTagRules(
+    "The rules. The catalog holds up to 200."
+    rules: [TagRuleInput!]!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Removes a rule that sets a tag."
+  removeTagRule(
+    "The name of the rule."
     name: String!
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
@@ -9253,6 +9809,8 @@ enum NotificationEvent {
   SQL_CHANGE
   "An editor has announced a change of the node or of anything upstream, whether the rule includes that or not."
   PLANNED_CHANGE
+  "A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes."
+  TAG_SPREAD
 }
 
 "A rule for notifications. Set either ` + "`" + `of` + "`" + `, or ` + "`" + `match` + "`" + ` and ` + "`" + `owner` + "`" + `, of which one is enough."
@@ -9920,6 +10478,8 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 		return ec.fieldContext_DataStore_url(ctx, field)
 	case "aliases":
 		return ec.fieldContext_DataStore_aliases(ctx, field)
+	case "columnTags":
+		return ec.fieldContext_DataStore_columnTags(ctx, field)
 	case "columns":
 		return ec.fieldContext_DataStore_columns(ctx, field)
 	case "partitions":
@@ -11442,8 +12002,118 @@ func (ec *executionContext) childFields_Tag(ctx context.Context, field graphql.C
 		return ec.fieldContext_Tag_value(ctx, field)
 	case "from":
 		return ec.fieldContext_Tag_from(ctx, field)
+	case "possible":
+		return ec.fieldContext_Tag_possible(ctx, field)
+	case "level":
+		return ec.fieldContext_Tag_level(ctx, field)
+	case "why":
+		return ec.fieldContext_Tag_why(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Tag", field.Name)
+}
+
+func (ec *executionContext) childFields_TagDefinition(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_TagDefinition_name(ctx, field)
+	case "level":
+		return ec.fieldContext_TagDefinition_level(ctx, field)
+	case "propagates":
+		return ec.fieldContext_TagDefinition_propagates(ctx, field)
+	case "why":
+		return ec.fieldContext_TagDefinition_why(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TagDefinition", field.Name)
+}
+
+func (ec *executionContext) childFields_TagRule(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_TagRule_name(ctx, field)
+	case "tag":
+		return ec.fieldContext_TagRule_tag(ctx, field)
+	case "value":
+		return ec.fieldContext_TagRule_value(ctx, field)
+	case "match":
+		return ec.fieldContext_TagRule_match(ctx, field)
+	case "column":
+		return ec.fieldContext_TagRule_column(ctx, field)
+	case "except":
+		return ec.fieldContext_TagRule_except(ctx, field)
+	case "type":
+		return ec.fieldContext_TagRule_type(ctx, field)
+	case "description":
+		return ec.fieldContext_TagRule_description(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TagRule", field.Name)
+}
+
+func (ec *executionContext) childFields_TagRuleDryRun(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "matches":
+		return ec.fieldContext_TagRuleDryRun_matches(ctx, field)
+	case "totalCount":
+		return ec.fieldContext_TagRuleDryRun_totalCount(ctx, field)
+	case "examined":
+		return ec.fieldContext_TagRuleDryRun_examined(ctx, field)
+	case "complete":
+		return ec.fieldContext_TagRuleDryRun_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_TagRuleDryRun_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TagRuleDryRun", field.Name)
+}
+
+func (ec *executionContext) childFields_TagRuleMatch(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "node":
+		return ec.fieldContext_TagRuleMatch_node(ctx, field)
+	case "rule":
+		return ec.fieldContext_TagRuleMatch_rule(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TagRuleMatch", field.Name)
+}
+
+func (ec *executionContext) childFields_TagSettings(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "levels":
+		return ec.fieldContext_TagSettings_levels(ctx, field)
+	case "definitions":
+		return ec.fieldContext_TagSettings_definitions(ctx, field)
+	case "rules":
+		return ec.fieldContext_TagSettings_rules(ctx, field)
+	case "starterRules":
+		return ec.fieldContext_TagSettings_starterRules(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TagSettings", field.Name)
+}
+
+func (ec *executionContext) childFields_Tagged(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "places":
+		return ec.fieldContext_Tagged_places(ctx, field)
+	case "totalCount":
+		return ec.fieldContext_Tagged_totalCount(ctx, field)
+	case "next":
+		return ec.fieldContext_Tagged_next(ctx, field)
+	case "complete":
+		return ec.fieldContext_Tagged_complete(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Tagged_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Tagged", field.Name)
+}
+
+func (ec *executionContext) childFields_TaggedNode(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "node":
+		return ec.fieldContext_TaggedNode_node(ctx, field)
+	case "tag":
+		return ec.fieldContext_TaggedNode_tag(ctx, field)
+	case "path":
+		return ec.fieldContext_TaggedNode_path(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type TaggedNode", field.Name)
 }
 
 func (ec *executionContext) childFields_TestResult(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -12006,6 +12676,52 @@ func (ec *executionContext) field_Mutation_declare_args(ctx context.Context, raw
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_defineTag_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "level",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["level"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "propagates",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["propagates"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "why",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["why"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg4
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_deleteNode_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -12257,6 +12973,50 @@ func (ec *executionContext) field_Mutation_removeNotificationRule_args(ctx conte
 }
 
 func (ec *executionContext) field_Mutation_removeRegion_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_removeTagDefinition_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["name"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_removeTagRule_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
 	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "name",
@@ -12697,6 +13457,50 @@ func (ec *executionContext) field_Mutation_setRegion_args(ctx context.Context, r
 		return nil, err
 	}
 	args["clientMutationId"] = arg3
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_setSecurityLevels_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "levels",
+		func(ctx context.Context, v any) ([]string, error) {
+			return ec.unmarshalNString2ᚕstringᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["levels"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_setTagRules_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "rules",
+		func(ctx context.Context, v any) ([]*TagRuleInput, error) {
+			return ec.unmarshalNTagRuleInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleInputᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["rules"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
 	return args, nil
 }
 
@@ -13701,6 +14505,66 @@ func (ec *executionContext) field_Query_sqlChain_args(ctx context.Context, rawAr
 		return nil, err
 	}
 	args["limit"] = arg3
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_tagRuleDryRun_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "rules",
+		func(ctx context.Context, v any) ([]*TagRuleInput, error) {
+			return ec.unmarshalNTagRuleInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleInputᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["rules"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_tagged_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "tag",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["tag"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "first",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["first"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "after",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["after"] = arg3
 	return args, nil
 }
 
@@ -18241,6 +19105,38 @@ func (ec *executionContext) _DataStore_aliases(ctx context.Context, field graphq
 }
 func (ec *executionContext) fieldContext_DataStore_aliases(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("DataStore", field, true, false, "String")
+}
+
+func (ec *executionContext) _DataStore_columnTags(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DataStore_columnTags(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ColumnTags(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Tag) graphql.Marshaler {
+			return ec.marshalNTag2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DataStore_columnTags(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "DataStore",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Tag(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _DataStore_columns(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
@@ -22941,6 +23837,226 @@ func (ec *executionContext) fieldContext_Mutation_removeNotice(ctx context.Conte
 	return fc, nil
 }
 
+func (ec *executionContext) _Mutation_setSecurityLevels(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setSecurityLevels(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetSecurityLevels(ctx, fc.Args["levels"].([]string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setSecurityLevels(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setSecurityLevels_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_defineTag(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_defineTag(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).DefineTag(ctx, fc.Args["name"].(string), fc.Args["level"].(*string), fc.Args["propagates"].(bool), fc.Args["why"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_defineTag(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_defineTag_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_removeTagDefinition(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_removeTagDefinition(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).RemoveTagDefinition(ctx, fc.Args["name"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_removeTagDefinition(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_removeTagDefinition_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_setTagRules(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setTagRules(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetTagRules(ctx, fc.Args["rules"].([]*TagRuleInput), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setTagRules(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setTagRules_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_removeTagRule(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_removeTagRule(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).RemoveTagRule(ctx, fc.Args["name"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_removeTagRule(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_removeTagRule_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Mutation_setNotificationRule(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -27162,6 +28278,126 @@ func (ec *executionContext) fieldContext_Query_sqlChain(ctx context.Context, fie
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Query_sqlChain_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_tagged(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_tagged(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).Tagged(ctx, fc.Args["tag"].(*string), fc.Args["of"].(*NodeRef), fc.Args["first"].(int), fc.Args["after"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Tagged) graphql.Marshaler {
+			return ec.marshalNTagged2ᚖheadwaterᚋgatewayᚋapiᚐTagged(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_tagged(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Tagged(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_tagged_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_tagSettings(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_tagSettings(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return ec.Resolvers.Query().(*query).TagSettings(ctx)
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *TagSettings) graphql.Marshaler {
+			return ec.marshalNTagSettings2ᚖheadwaterᚋgatewayᚋapiᚐTagSettings(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_tagSettings(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagSettings(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_tagRuleDryRun(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_tagRuleDryRun(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).TagRuleDryRun(ctx, fc.Args["rules"].([]*TagRuleInput), fc.Args["first"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *TagRuleDryRun) graphql.Marshaler {
+			return ec.marshalNTagRuleDryRun2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleDryRun(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_tagRuleDryRun(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagRuleDryRun(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_tagRuleDryRun_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -33239,6 +34475,896 @@ func (ec *executionContext) fieldContext_Tag_from(_ context.Context, field graph
 	return graphql.NewScalarFieldContext("Tag", field, false, false, "ID")
 }
 
+func (ec *executionContext) _Tag_possible(ctx context.Context, field graphql.CollectedField, obj *Tag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tag_possible(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Possible, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tag_possible(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tag", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Tag_level(ctx context.Context, field graphql.CollectedField, obj *Tag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tag_level(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Level, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Tag_level(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tag", field, false, false, "String")
+}
+
+func (ec *executionContext) _Tag_why(ctx context.Context, field graphql.CollectedField, obj *Tag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tag_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Tag_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tag", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagDefinition_name(ctx context.Context, field graphql.CollectedField, obj *TagDefinition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagDefinition_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagDefinition_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagDefinition", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagDefinition_level(ctx context.Context, field graphql.CollectedField, obj *TagDefinition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagDefinition_level(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Level, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagDefinition_level(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagDefinition", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagDefinition_propagates(ctx context.Context, field graphql.CollectedField, obj *TagDefinition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagDefinition_propagates(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Propagates, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagDefinition_propagates(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagDefinition", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _TagDefinition_why(ctx context.Context, field graphql.CollectedField, obj *TagDefinition) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagDefinition_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagDefinition_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagDefinition", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_name(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_tag(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_tag(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tag, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_tag(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_value(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_value(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Value, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_value(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_match(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_match(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Match, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *catalog.Pattern) graphql.Marshaler {
+			return ec.marshalNCatalogPattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_match(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagRule",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogPattern(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagRule_column(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_column(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Column, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_column(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_except(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_except(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Except, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_except(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_type(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_type(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Type, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_type(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRule_description(ctx context.Context, field graphql.CollectedField, obj *TagRule) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRule_description(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Description, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_TagRule_description(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagRuleDryRun_matches(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_matches(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Matches, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TagRuleMatch) graphql.Marshaler {
+			return ec.marshalNTagRuleMatch2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleMatchᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_matches(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagRuleDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagRuleMatch(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagRuleDryRun_totalCount(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_totalCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TotalCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRuleDryRun", field, false, false, "Int")
+}
+
+func (ec *executionContext) _TagRuleDryRun_examined(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_examined(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Examined, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_examined(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRuleDryRun", field, false, false, "Int")
+}
+
+func (ec *executionContext) _TagRuleDryRun_complete(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRuleDryRun", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _TagRuleDryRun_gaps(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagRuleDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagRuleMatch_node(ctx context.Context, field graphql.CollectedField, obj *TagRuleMatch) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleMatch_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleMatch_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagRuleMatch",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagRuleMatch_rule(ctx context.Context, field graphql.CollectedField, obj *TagRuleMatch) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleMatch_rule(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rule, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleMatch_rule(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRuleMatch", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagSettings_levels(ctx context.Context, field graphql.CollectedField, obj *TagSettings) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagSettings_levels(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Levels, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagSettings_levels(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagSettings", field, false, false, "String")
+}
+
+func (ec *executionContext) _TagSettings_definitions(ctx context.Context, field graphql.CollectedField, obj *TagSettings) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagSettings_definitions(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Definitions, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TagDefinition) graphql.Marshaler {
+			return ec.marshalNTagDefinition2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagDefinitionᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagSettings_definitions(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagSettings",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagDefinition(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagSettings_rules(ctx context.Context, field graphql.CollectedField, obj *TagSettings) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagSettings_rules(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Rules, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TagRule) graphql.Marshaler {
+			return ec.marshalNTagRule2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagSettings_rules(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagSettings",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagRule(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagSettings_starterRules(ctx context.Context, field graphql.CollectedField, obj *TagSettings) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagSettings_starterRules(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.StarterRules, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TagRule) graphql.Marshaler {
+			return ec.marshalNTagRule2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagSettings_starterRules(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagSettings",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TagRule(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Tagged_places(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_places(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Places, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*TaggedNode) graphql.Marshaler {
+			return ec.marshalNTaggedNode2ᚕᚖheadwaterᚋgatewayᚋapiᚐTaggedNodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_places(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Tagged",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_TaggedNode(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Tagged_totalCount(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_totalCount(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TotalCount, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tagged", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Tagged_next(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_next(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Next, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_next(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tagged", field, false, false, "String")
+}
+
+func (ec *executionContext) _Tagged_complete(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tagged", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Tagged_gaps(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕᚖheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Tagged",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TaggedNode_node(ctx context.Context, field graphql.CollectedField, obj *TaggedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TaggedNode_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TaggedNode_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TaggedNode",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TaggedNode_tag(ctx context.Context, field graphql.CollectedField, obj *TaggedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TaggedNode_tag(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tag, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Tag) graphql.Marshaler {
+			return ec.marshalNTag2ᚖheadwaterᚋgatewayᚋapiᚐTag(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TaggedNode_tag(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TaggedNode",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Tag(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TaggedNode_path(ctx context.Context, field graphql.CollectedField, obj *TaggedNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TaggedNode_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []node) graphql.Marshaler {
+			return ec.marshalNNode2ᚕheadwaterᚋgatewayᚋapiᚐnodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TaggedNode_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TaggedNode",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _TestResult_name(ctx context.Context, field graphql.CollectedField, obj *TestResult) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -35737,6 +37863,97 @@ func UnmarshalRowCondition(ctx context.Context, raw any) (RowCondition, error) {
 	return out, err
 }
 
+func (ec *executionContext) unmarshalInputTagRuleInput(ctx context.Context, obj any) (TagRuleInput, error) {
+	var it TagRuleInput
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	fieldsInOrder := [...]string{"name", "tag", "value", "match", "column", "except", "type", "description"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "name":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("name"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Name = data
+		case "tag":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("tag"))
+			data, err := ec.unmarshalNString2string(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Tag = data
+		case "value":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("value"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Value = data
+		case "match":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("match"))
+			data, err := ec.unmarshalONodePattern2ᚖheadwaterᚋgatewayᚋcatalogᚐPattern(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Match = data
+		case "column":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("column"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Column = data
+		case "except":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("except"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Except = data
+		case "type":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("type"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Type = data
+		case "description":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("description"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Description = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalTagRuleInput unmarshals raw into the TagRuleInput input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalTagRuleInput(ctx context.Context, raw any) (TagRuleInput, error) {
+	var out TagRuleInput
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "TagRuleInput", raw, &out)
+	return out, err
+}
+
 // endregion **************************** input.gotpl *****************************
 
 // region    ************************** interface.gotpl ***************************
@@ -37423,6 +39640,11 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 			}
 		case "aliases":
 			out.Values[i] = ec._DataStore_aliases(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
+		case "columnTags":
+			out.Values[i] = ec._DataStore_columnTags(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
@@ -39154,6 +41376,41 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "setSecurityLevels":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setSecurityLevels(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "defineTag":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_defineTag(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "removeTagDefinition":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_removeTagDefinition(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "setTagRules":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setTagRules(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "removeTagRule":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_removeTagRule(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "setNotificationRule":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_setNotificationRule(ctx, field)
@@ -40618,6 +42875,24 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_sqlChain(ctx, field)
+				})
+		case "tagged":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_tagged(ctx, field)
+				})
+		case "tagSettings":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_tagSettings(ctx, field)
+				})
+		case "tagRuleDryRun":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_tagRuleDryRun(ctx, field)
 				})
 		case "impact":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
@@ -42929,6 +45204,372 @@ func (ec *executionContext) _Tag(ctx context.Context, sel ast.SelectionSet, obj 
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
+		case "possible":
+			out.Values[i] = ec._Tag_possible(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "level":
+			out.Values[i] = ec._Tag_level(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._Tag_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var tagDefinitionImplementors = []string{"TagDefinition"}
+
+func (ec *executionContext) _TagDefinition(ctx context.Context, sel ast.SelectionSet, obj *TagDefinition) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, tagDefinitionImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TagDefinition")
+		case "name":
+			out.Values[i] = ec._TagDefinition_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "level":
+			out.Values[i] = ec._TagDefinition_level(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "propagates":
+			out.Values[i] = ec._TagDefinition_propagates(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._TagDefinition_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var tagRuleImplementors = []string{"TagRule"}
+
+func (ec *executionContext) _TagRule(ctx context.Context, sel ast.SelectionSet, obj *TagRule) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, tagRuleImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TagRule")
+		case "name":
+			out.Values[i] = ec._TagRule_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "tag":
+			out.Values[i] = ec._TagRule_tag(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "value":
+			out.Values[i] = ec._TagRule_value(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "match":
+			out.Values[i] = ec._TagRule_match(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "column":
+			out.Values[i] = ec._TagRule_column(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "except":
+			out.Values[i] = ec._TagRule_except(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "type":
+			out.Values[i] = ec._TagRule_type(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "description":
+			out.Values[i] = ec._TagRule_description(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var tagRuleDryRunImplementors = []string{"TagRuleDryRun"}
+
+func (ec *executionContext) _TagRuleDryRun(ctx context.Context, sel ast.SelectionSet, obj *TagRuleDryRun) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, tagRuleDryRunImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TagRuleDryRun")
+		case "matches":
+			out.Values[i] = ec._TagRuleDryRun_matches(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "totalCount":
+			out.Values[i] = ec._TagRuleDryRun_totalCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "examined":
+			out.Values[i] = ec._TagRuleDryRun_examined(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._TagRuleDryRun_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._TagRuleDryRun_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var tagRuleMatchImplementors = []string{"TagRuleMatch"}
+
+func (ec *executionContext) _TagRuleMatch(ctx context.Context, sel ast.SelectionSet, obj *TagRuleMatch) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, tagRuleMatchImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TagRuleMatch")
+		case "node":
+			out.Values[i] = ec._TagRuleMatch_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rule":
+			out.Values[i] = ec._TagRuleMatch_rule(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var tagSettingsImplementors = []string{"TagSettings"}
+
+func (ec *executionContext) _TagSettings(ctx context.Context, sel ast.SelectionSet, obj *TagSettings) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, tagSettingsImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TagSettings")
+		case "levels":
+			out.Values[i] = ec._TagSettings_levels(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "definitions":
+			out.Values[i] = ec._TagSettings_definitions(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rules":
+			out.Values[i] = ec._TagSettings_rules(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "starterRules":
+			out.Values[i] = ec._TagSettings_starterRules(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var taggedImplementors = []string{"Tagged"}
+
+func (ec *executionContext) _Tagged(ctx context.Context, sel ast.SelectionSet, obj *Tagged) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, taggedImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Tagged")
+		case "places":
+			out.Values[i] = ec._Tagged_places(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "totalCount":
+			out.Values[i] = ec._Tagged_totalCount(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "next":
+			out.Values[i] = ec._Tagged_next(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Tagged_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Tagged_gaps(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var taggedNodeImplementors = []string{"TaggedNode"}
+
+func (ec *executionContext) _TaggedNode(ctx context.Context, sel ast.SelectionSet, obj *TaggedNode) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, taggedNodeImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("TaggedNode")
+		case "node":
+			out.Values[i] = ec._TaggedNode_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "tag":
+			out.Values[i] = ec._TaggedNode_tag(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._TaggedNode_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		default:
 			panic("unknown field " + strconv.Quote(field.Name))
 		}
@@ -44360,11 +47001,13 @@ var (
 		"FLOW":        graph.FlowDeclaration,
 		"OWNER":       graph.OwnerDeclaration,
 		"DESCRIPTION": graph.DescriptionDeclaration,
+		"TAG":         graph.TagDeclaration,
 	}
 	marshalNDeclarationKind2headwaterᚋgraphᚐDeclarationKind = map[graph.DeclarationKind]string{
 		graph.FlowDeclaration:        "FLOW",
 		graph.OwnerDeclaration:       "OWNER",
 		graph.DescriptionDeclaration: "DESCRIPTION",
+		graph.TagDeclaration:         "TAG",
 	}
 )
 
@@ -46650,6 +49293,145 @@ func (ec *executionContext) marshalNTag2ᚖheadwaterᚋgatewayᚋapiᚐTag(ctx c
 		return graphql.Null
 	}
 	return ec._Tag(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTagDefinition2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagDefinitionᚄ(ctx context.Context, sel ast.SelectionSet, v []*TagDefinition) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNTagDefinition2ᚖheadwaterᚋgatewayᚋapiᚐTagDefinition(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNTagDefinition2ᚖheadwaterᚋgatewayᚋapiᚐTagDefinition(ctx context.Context, sel ast.SelectionSet, v *TagDefinition) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TagDefinition!")
+		return graphql.Null
+	}
+	return ec._TagDefinition(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTagRule2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleᚄ(ctx context.Context, sel ast.SelectionSet, v []*TagRule) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNTagRule2ᚖheadwaterᚋgatewayᚋapiᚐTagRule(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNTagRule2ᚖheadwaterᚋgatewayᚋapiᚐTagRule(ctx context.Context, sel ast.SelectionSet, v *TagRule) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TagRule!")
+		return graphql.Null
+	}
+	return ec._TagRule(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTagRuleDryRun2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleDryRun(ctx context.Context, sel ast.SelectionSet, v *TagRuleDryRun) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TagRuleDryRun!")
+		return graphql.Null
+	}
+	return ec._TagRuleDryRun(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNTagRuleInput2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleInputᚄ(ctx context.Context, v any) ([]*TagRuleInput, error) {
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]*TagRuleInput, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNTagRuleInput2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleInput(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) unmarshalNTagRuleInput2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleInput(ctx context.Context, v any) (*TagRuleInput, error) {
+	res, err := ec.unmarshalInputTagRuleInput(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNTagRuleMatch2ᚕᚖheadwaterᚋgatewayᚋapiᚐTagRuleMatchᚄ(ctx context.Context, sel ast.SelectionSet, v []*TagRuleMatch) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNTagRuleMatch2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleMatch(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNTagRuleMatch2ᚖheadwaterᚋgatewayᚋapiᚐTagRuleMatch(ctx context.Context, sel ast.SelectionSet, v *TagRuleMatch) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TagRuleMatch!")
+		return graphql.Null
+	}
+	return ec._TagRuleMatch(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTagSettings2ᚖheadwaterᚋgatewayᚋapiᚐTagSettings(ctx context.Context, sel ast.SelectionSet, v *TagSettings) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TagSettings!")
+		return graphql.Null
+	}
+	return ec._TagSettings(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTagged2ᚖheadwaterᚋgatewayᚋapiᚐTagged(ctx context.Context, sel ast.SelectionSet, v *Tagged) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Tagged!")
+		return graphql.Null
+	}
+	return ec._Tagged(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNTaggedNode2ᚕᚖheadwaterᚋgatewayᚋapiᚐTaggedNodeᚄ(ctx context.Context, sel ast.SelectionSet, v []*TaggedNode) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNTaggedNode2ᚖheadwaterᚋgatewayᚋapiᚐTaggedNode(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNTaggedNode2ᚖheadwaterᚋgatewayᚋapiᚐTaggedNode(ctx context.Context, sel ast.SelectionSet, v *TaggedNode) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "TaggedNode!")
+		return graphql.Null
+	}
+	return ec._TaggedNode(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNTestResult2ᚕᚖheadwaterᚋgatewayᚋapiᚐTestResultᚄ(ctx context.Context, sel ast.SelectionSet, v []*TestResult) graphql.Marshaler {

@@ -92,6 +92,7 @@ models:
       FLOW: {value: headwater/graph.FlowDeclaration}
       OWNER: {value: headwater/graph.OwnerDeclaration}
       DESCRIPTION: {value: headwater/graph.DescriptionDeclaration}
+      TAG: {value: headwater/graph.TagDeclaration}
   DeclarationAction:
     model: headwater/graph.DeclarationAction
     enum_values:

@@ -113,6 +113,9 @@ func (q *query) newWalk(direction graph.Direction, granularity graph.Granularity
 		return w, err
 	}
 	w = walk.LineageQuery{Direction: direction, Granularity: granularity, Depth: depth, Limit: limit, Filter: newNodeFilter(filter)}
+	if len(w.Filter.Tags) > 0 {
+		w.Filter.MoreTags = markedTags(q.options.Tags.Current())
+	}
 	var operators []string
 	if filter != nil {
 		operators = filter.Operators

@@ -205,11 +205,11 @@ type DeclarationInput struct {
 	Kind graph.DeclarationKind `json:"kind"`
 	// What to do.
 	Action graph.DeclarationAction `json:"action"`
-	// The node that has the owner or the description, or that the flow leads to.
+	// The node that has the owner, the description or the tag, or that the flow leads to.
 	Of *NodeRef `json:"of"`
 	// The data store or column where the flow begins.
 	From *NodeRef `json:"from"`
-	// The owner, or the text of the description.
+	// The owner, the text of the description, or the tag as `name` or `name=value`.
 	Value *string `json:"value"`
 	// The reason, for people.
 	Why *string `json:"why"`
@@ -378,7 +378,7 @@ type LineageFilter struct {
 	Platforms []string `json:"platforms"`
 	// Include only nodes with one of these owners.
 	Owners []string `json:"owners"`
-	// Include only nodes with one of these tags, each written as `name` or `name=value`.
+	// Include only nodes with one of these tags, each written as `name` or `name=value`. Propagated tags count.
 	Tags []string `json:"tags"`
 	// Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
 	// PROJECT. Flows without known kinds of dependency are always followed, such as those between a process that writes a
@@ -1201,8 +1201,126 @@ type Tag struct {
 	Name string `json:"name"`
 	// The value of the tag, if it has one.
 	Value *string `json:"value"`
-	// The node that the tag was propagated from. It is always null: tags are not propagated.
+	// The nearest node upstream that has it as a first tag, if it was propagated. `Query.tagged` has the path.
 	From *string `json:"from"`
+	// Whether every path from there has a flow that is not known by column, so that the tagged values may not arrive.
+	Possible bool `json:"possible"`
+	// The security level of data with the tag, if it has one.
+	Level *string `json:"level"`
+	// Why the node has the tag, in words. It is null if the tag is not defined.
+	Why *string `json:"why"`
+}
+
+// A tag that headwater follows. Other tags stay where producers have put them.
+type TagDefinition struct {
+	// The name, in lower case.
+	Name string `json:"name"`
+	// The security level of data with the tag, if it has one.
+	Level *string `json:"level"`
+	// Whether it propagates along flows of values.
+	Propagates bool `json:"propagates"`
+	// What it means, if that was given.
+	Why *string `json:"why"`
+}
+
+// A rule that sets a tag. See TagRuleInput.
+type TagRule struct {
+	// See TagRuleInput.
+	Name string `json:"name"`
+	// See TagRuleInput.
+	Tag string `json:"tag"`
+	// See TagRuleInput.
+	Value *string `json:"value"`
+	// See TagRuleInput.
+	Match *catalog.Pattern `json:"match"`
+	// See TagRuleInput.
+	Column *string `json:"column"`
+	// See TagRuleInput.
+	Except *string `json:"except"`
+	// See TagRuleInput.
+	Type *string `json:"type"`
+	// See TagRuleInput.
+	Description *string `json:"description"`
+}
+
+// What some rules would tag first, before propagation and exceptions.
+type TagRuleDryRun struct {
+	// Up to `first` of the matches, in no particular order.
+	Matches []*TagRuleMatch `json:"matches"`
+	// The number of all matches.
+	TotalCount int `json:"totalCount"`
+	// The number of data stores that were compared.
+	Examined int `json:"examined"`
+	// Whether all regions responded, and all data stores were compared within the time limit.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A rule that tags what matches all of its conditions. With `column` or `type` it tags columns, with `description` alone both
+// columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
+// may match any part of a text.
+type TagRuleInput struct {
+	// The name of the rule. It has the same form as the name of a region.
+	Name string `json:"name"`
+	// The name of the tag.
+	Tag string `json:"tag"`
+	// The value of the tag. Default: none.
+	Value *string `json:"value"`
+	// The data stores to look at. Default: all.
+	Match *catalog.Pattern `json:"match"`
+	// A regular expression for the path of a column. `firstName` and `First Name` are also tried as `first_name`.
+	Column *string `json:"column"`
+	// A regular expression for the paths of columns that are left out.
+	Except *string `json:"except"`
+	// A regular expression for the type of a column.
+	Type *string `json:"type"`
+	// A regular expression for the description.
+	Description *string `json:"description"`
+}
+
+// A node that a rule matches.
+type TagRuleMatch struct {
+	// The column or data store.
+	Node node `json:"node"`
+	// The name of the rule.
+	Rule string `json:"rule"`
+}
+
+// What the catalog says about tags.
+type TagSettings struct {
+	// The scale of security levels, the lowest first. A node gets a level by a tag with its name.
+	Levels []string `json:"levels"`
+	// The defined tags, sorted by name.
+	Definitions []*TagDefinition `json:"definitions"`
+	// The rules, sorted by name.
+	Rules []*TagRule `json:"rules"`
+	// Rules that find personal data, ready for `setTagRules`.
+	StarterRules []*TagRule `json:"starterRules"`
+}
+
+// Nodes with defined tags.
+type Tagged struct {
+	// A page of them: first those that certainly have their tag, each the nearest to its source first.
+	Places []*TaggedNode `json:"places"`
+	// The number of places on all pages.
+	TotalCount int `json:"totalCount"`
+	// The value of `after` for the next page, or null on the last.
+	Next *string `json:"next"`
+	// Whether all regions responded, and tags have followed all changes.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// One tag on one node.
+type TaggedNode struct {
+	// A column, or a data store or process as a whole. It may be deleted.
+	Node node `json:"node"`
+	// The tag.
+	Tag *Tag `json:"tag"`
+	// The nodes by which the tag has arrived, from its source to `node`, on a shortest way.
+	Path []node `json:"path"`
 }
 
 // The result of a test of quality.
@@ -1875,6 +1993,8 @@ const (
 	NotificationEventSQLChange NotificationEvent = "SQL_CHANGE"
 	// An editor has announced a change of the node or of anything upstream, whether the rule includes that or not.
 	NotificationEventPlannedChange NotificationEvent = "PLANNED_CHANGE"
+	// A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes.
+	NotificationEventTagSpread NotificationEvent = "TAG_SPREAD"
 )
 
 var AllNotificationEvent = []NotificationEvent{
@@ -1889,11 +2009,12 @@ var AllNotificationEvent = []NotificationEvent{
 	NotificationEventDescriptionChange,
 	NotificationEventSQLChange,
 	NotificationEventPlannedChange,
+	NotificationEventTagSpread,
 }
 
 func (e NotificationEvent) IsValid() bool {
 	switch e {
-	case NotificationEventFailedRun, NotificationEventMissingRun, NotificationEventLatePartition, NotificationEventFailedTest, NotificationEventRowDrop, NotificationEventDeadlineAtRisk, NotificationEventSchemaChange, NotificationEventTagChange, NotificationEventDescriptionChange, NotificationEventSQLChange, NotificationEventPlannedChange:
+	case NotificationEventFailedRun, NotificationEventMissingRun, NotificationEventLatePartition, NotificationEventFailedTest, NotificationEventRowDrop, NotificationEventDeadlineAtRisk, NotificationEventSchemaChange, NotificationEventTagChange, NotificationEventDescriptionChange, NotificationEventSQLChange, NotificationEventPlannedChange, NotificationEventTagSpread:
 		return true
 	}
 	return false

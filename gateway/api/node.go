@@ -43,17 +43,6 @@ func (n listedNode) Description() *string { return optional(n.Node.Facts.Descrip
 // Owners implements the GraphQL field Node.owners.
 func (n listedNode) Owners() []string { return n.Node.Facts.Owners }
 
-// Tags implements the GraphQL field Node.tags.
-func (n listedNode) Tags() []*Tag {
-	var tags []*Tag
-	for _, t := range n.Node.Facts.Tags {
-		if t.Column == "" || n.Node.Column != nil {
-			tags = append(tags, &Tag{Name: t.Name, Value: optional(t.Value)})
-		}
-	}
-	return tags
-}
-
 // UpdatedAt implements the GraphQL field Node.updatedAt.
 func (n listedNode) UpdatedAt() Time { return Time(n.Node.Updated) }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"headwater/analysis/tags"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -31,6 +32,8 @@ type nodeList struct {
 	declarations map[graph.ID][]*declaration
 	// partitions has what the history of runs says about those of each data store, by name, if that is selected.
 	partitions map[graph.ID]map[string]Partition
+	// tags has the propagated tags, if tags are selected.
+	tags *tags.Index
 	// columns has the nodes by data store, if this is a list of columns (see DataStore.columns).
 	columns map[graph.ID][]view.Node
 
@@ -81,6 +84,9 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 			return nil, nil, err
 		}
 		gaps = g
+	}
+	if s.options.Tags != nil && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
+		gaps = append(gaps, l.loadTags(ctx)...)
 	}
 	if sel.has("lastRun", "partitions", "facets") {
 		s.preventCaching() // runs change them without a new revision

@@ -87,13 +87,13 @@ func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, names
 	if err != nil {
 		return nil, err
 	}
-	var searched view.View = v
-	found, err := v.Search(readCtx, search)
+	searched := s.withPropagatedTags(ctx, v, search.Tag)
+	found, err := searched.Search(readCtx, search)
 	// Processes keep the spelling of their namespace, so that is tried first.
 	canonical, database := naming.Prefix(search.Namespace, "")
 	if err == nil && len(found.IDs) == 0 && canonical != search.Namespace {
 		if database != "" {
-			searched = databaseView{v, database}
+			searched = databaseView{searched, database}
 		}
 		search.Namespace = canonical
 		found, err = searched.Search(readCtx, search)

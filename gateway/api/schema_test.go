@@ -82,10 +82,11 @@ fragment group on NodeGroup { id name region platform namespace path count open 
 fragment graph on Overview { groups { ...group } flows { from to count } }
 fragment numbers on Traffic { firstSeen lastSeen calls callsPerDay errorRate p50 p99 }
 fragment all on Node {
-	id region namespace name description owners tags { name value from } updatedAt deletedAt facets notices { name } hiddenBy { name }
+	id region namespace name description owners tags { name value from possible level why } updatedAt deletedAt facets notices { name } hiddenBy { name }
 	declarations { kind removed column from { id } fromColumn value who time why }
 	... on DataStore {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } kind platform url aliases
+		columnTags { name }
 		columns(first: 2) { nodes { path } edges { cursor node { id path type } } pageInfo { hasNextPage } totalCount }
 		partitions(first: 2) { nodes { name createdAt expectedBy } edges { cursor node { name } } pageInfo { hasNextPage } }
 		producers { id } consumers { id }
@@ -101,7 +102,19 @@ fragment all on Node {
 }
 subscription s { changes(of: {id: "x"}) { revision } }
 mutation m { declare(changes: []) { position } deleteNode(of: {id: "x"}) { position } ` + allCatalogMutations + ` }
-query c ` + queryOfEveryCatalogField + everyReportField + everyNotificationField + everyRunField + everyImpactField
+query c ` + queryOfEveryCatalogField + everyReportField + everyNotificationField + everyRunField + everyImpactField + everyTagField
+
+const everyTagField = `
+query tags {
+	tagged { places { node { id } tag { name } path { id } } totalCount next complete gaps { region } }
+	tagSettings { levels definitions { name level propagates why } starterRules { name }
+		rules { name tag value match { name } column except type description } }
+	tagRuleDryRun(rules: []) { matches { node { id } rule } totalCount examined complete gaps { region } }
+}
+mutation changeTags {
+	setSecurityLevels(levels: []) { version } defineTag(name: "") { version } removeTagDefinition(name: "") { version }
+	setTagRules(rules: []) { version } removeTagRule(name: "") { version }
+}`
 
 func TestQueryEveryField(t *testing.T) {
 	selected := map[string]bool{}

@@ -57,7 +57,7 @@ type splicedValue struct {
 func newSession(o *Options, details *detailsCache, memory *requestMemory) *session {
 	return &session{options: o, details: details, memory: memory, deadline: time.Now().Add(o.Timeout),
 		views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: newCuration(o.Catalog, time.Now())}
+		curation: newCuration(o.Catalog, time.Now()).withTags(o.Tags)}
 }
 
 type sessionKey struct{}

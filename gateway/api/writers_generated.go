@@ -37,6 +37,10 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newDeadlinesWriter(ctx, selected).write)
 	case *sqlChain:
 		return marshalValue(ctx, v, newSqlChainWriter(ctx, selected).write)
+	case *Tagged:
+		return marshalValue(ctx, v, newTaggedWriter(ctx, selected).write)
+	case *TagRuleDryRun:
+		return marshalValue(ctx, v, newTagRuleDryRunWriter(ctx, selected).write)
 	case *impact:
 		return marshalValue(ctx, v, newImpactWriter(ctx, selected).write)
 	case *backfillPlan:
@@ -453,6 +457,8 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return func(w *jsonWriter, v *dataStore) { w.optionalString(v.URL()) }
 	case "aliases":
 		return func(w *jsonWriter, v *dataStore) { w.strings(v.Aliases()) }
+	case "columnTags":
+		return writeField(f, (*dataStore).ColumnTags, each(newTagWriter(ctx, f.Selections).write))
 	case "columns":
 		args, err := new(executionContext).field_DataStore_columns_args(ctx, f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
 		return writeChecked(ctx, f, func(v *dataStore) (none *connection[*column], _ error) {
@@ -1639,8 +1645,92 @@ func tagField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag] {
 		return func(w *jsonWriter, v *Tag) { w.optionalString(v.Value) }
 	case "from":
 		return func(w *jsonWriter, v *Tag) { w.optionalString(v.From) }
+	case "possible":
+		return func(w *jsonWriter, v *Tag) { w.bool(v.Possible) }
+	case "level":
+		return func(w *jsonWriter, v *Tag) { w.optionalString(v.Level) }
+	case "why":
+		return func(w *jsonWriter, v *Tag) { w.optionalString(v.Why) }
 	}
 	panic("no field Tag." + f.Name) // unreachable: such a query is invalid
+}
+
+// newTagRuleDryRunWriter returns a writer of the selected fields of TagRuleDryRun.
+func newTagRuleDryRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TagRuleDryRun] {
+	return newObjectWriter(ctx, selected, tagRuleDryRunImplementors, tagRuleDryRunField)
+}
+
+// tagRuleDryRunField returns the writer of one selected field of TagRuleDryRun.
+func tagRuleDryRunField(ctx context.Context, f graphql.CollectedField) fieldWriter[*TagRuleDryRun] {
+	switch f.Name {
+	case "matches":
+		return writeField(f, func(v *TagRuleDryRun) []*TagRuleMatch { return v.Matches }, each(newTagRuleMatchWriter(ctx, f.Selections).write))
+	case "totalCount":
+		return func(w *jsonWriter, v *TagRuleDryRun) { w.int(v.TotalCount) }
+	case "examined":
+		return func(w *jsonWriter, v *TagRuleDryRun) { w.int(v.Examined) }
+	case "complete":
+		return func(w *jsonWriter, v *TagRuleDryRun) { w.bool(v.Complete) }
+	case "gaps":
+		return writeField(f, func(v *TagRuleDryRun) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field TagRuleDryRun." + f.Name) // unreachable: such a query is invalid
+}
+
+// newTagRuleMatchWriter returns a writer of the selected fields of TagRuleMatch.
+func newTagRuleMatchWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TagRuleMatch] {
+	return newObjectWriter(ctx, selected, tagRuleMatchImplementors, tagRuleMatchField)
+}
+
+// tagRuleMatchField returns the writer of one selected field of TagRuleMatch.
+func tagRuleMatchField(ctx context.Context, f graphql.CollectedField) fieldWriter[*TagRuleMatch] {
+	switch f.Name {
+	case "node":
+		return writeField(f, func(v *TagRuleMatch) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "rule":
+		return func(w *jsonWriter, v *TagRuleMatch) { w.string(v.Rule) }
+	}
+	panic("no field TagRuleMatch." + f.Name) // unreachable: such a query is invalid
+}
+
+// newTaggedWriter returns a writer of the selected fields of Tagged.
+func newTaggedWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Tagged] {
+	return newObjectWriter(ctx, selected, taggedImplementors, taggedField)
+}
+
+// taggedField returns the writer of one selected field of Tagged.
+func taggedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tagged] {
+	switch f.Name {
+	case "places":
+		return writeField(f, func(v *Tagged) []*TaggedNode { return v.Places }, each(newTaggedNodeWriter(ctx, f.Selections).write))
+	case "totalCount":
+		return func(w *jsonWriter, v *Tagged) { w.int(v.TotalCount) }
+	case "next":
+		return func(w *jsonWriter, v *Tagged) { w.optionalString(v.Next) }
+	case "complete":
+		return func(w *jsonWriter, v *Tagged) { w.bool(v.Complete) }
+	case "gaps":
+		return writeField(f, func(v *Tagged) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Tagged." + f.Name) // unreachable: such a query is invalid
+}
+
+// newTaggedNodeWriter returns a writer of the selected fields of TaggedNode.
+func newTaggedNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TaggedNode] {
+	return newObjectWriter(ctx, selected, taggedNodeImplementors, taggedNodeField)
+}
+
+// taggedNodeField returns the writer of one selected field of TaggedNode.
+func taggedNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*TaggedNode] {
+	switch f.Name {
+	case "node":
+		return writeField(f, func(v *TaggedNode) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "tag":
+		return writeField(f, func(v *TaggedNode) *Tag { return v.Tag }, newTagWriter(ctx, f.Selections).write)
+	case "path":
+		return writeField(f, func(v *TaggedNode) []node { return v.Path }, each(newNodeWriter(ctx, f.Selections).write))
+	}
+	panic("no field TaggedNode." + f.Name) // unreachable: such a query is invalid
 }
 
 // newTestResultWriter returns a writer of the selected fields of TestResult.

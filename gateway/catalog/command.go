@@ -68,7 +68,12 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	Announce{}.kind():               decode[Announce],
 	LedgerWrite{}.kind():            decode[LedgerWrite],
 
-	SetLayers{}.kind(): decode[SetLayers],
+	SetLayers{}.kind():           decode[SetLayers],
+	SetSecurityLevels{}.kind():   decode[SetSecurityLevels],
+	SetTagDefinition{}.kind():    decode[SetTagDefinition],
+	RemoveTagDefinition{}.kind(): decode[RemoveTagDefinition],
+	SetTagRules{}.kind():         decode[SetTagRules],
+	RemoveTagRule{}.kind():       decode[RemoveTagRule],
 }
 
 // codecVersion is the first byte of an encoded command.

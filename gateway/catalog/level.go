@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 )
 
 // knownLevel is the highest level of commands that this release knows.
@@ -20,11 +21,14 @@ const knownLevel = 2
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
+	if rule, ok := c.(SetNotificationRule); ok && slices.Contains(rule.Events, TagSpread) {
+		return 2
+	}
 	switch c.(type) {
+	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule:
+		return 2
 	case SetDeadline, RemoveDeadline, SignDeadline, SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return 1
-	case SetLayers:
-		return 2
 	}
 	return 0
 }

@@ -26,12 +26,13 @@ const (
 	DescriptionChange Event = "DESCRIPTION_CHANGE"
 	SQLChange         Event = "SQL_CHANGE"
 	PlannedChange     Event = "PLANNED_CHANGE"
+	TagSpread         Event = "TAG_SPREAD"
 )
 
 // Events returns all events.
 func Events() []Event {
 	return []Event{FailedRun, MissingRun, LatePartition, FailedTest, RowDrop, DeadlineAtRisk, SchemaChange, TagChange,
-		DescriptionChange, SQLChange, PlannedChange}
+		DescriptionChange, SQLChange, PlannedChange, TagSpread}
 }
 
 // A NotificationRule sends events of nodes to a receiver. It selects either one

@@ -57,6 +57,9 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "deadline", s.deadlines)
 	writeRows(out, "notification", s.notifications)
 	writeRows(out, "announcement", s.announcements)
+	writeRows(out, "levels", s.securityLevels)
+	writeRows(out, "tag", s.tagDefinitions)
+	writeRows(out, "tagRule", s.tagRules)
 	writeRows(out, "ledger", s.ledger.entries)
 	for _, e := range s.audit {
 		out.writeRow("audit", e)
@@ -200,6 +203,12 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.notifications, func(r NotificationRule) string { return r.Name })
 	case "announcement":
 		return readRow(l.Value, &s.announcements, Announcement.key)
+	case "levels":
+		return readRow(l.Value, &s.securityLevels, func([]string) string { return levelsKey })
+	case "tag":
+		return readRow(l.Value, &s.tagDefinitions, func(t TagDefinition) string { return t.Name })
+	case "tagRule":
+		return readRow(l.Value, &s.tagRules, func(r TagRule) string { return r.Name })
 	case "ledger":
 		return readRow(l.Value, &s.ledger.entries, func(e LedgerEntry) string { return e.Key })
 	case "audit":

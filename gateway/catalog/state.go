@@ -78,7 +78,10 @@ type State struct {
 	ledger        Ledger
 
 	// layerings has at most one entry.
-	layerings list[Layering]
+	layerings      list[Layering]
+	securityLevels list[[]string] // has at most one row
+	tagDefinitions list[TagDefinition]
+	tagRules       list[TagRule]
 
 	// memberships is derived from tables: the table of each member, by the key
 	// of the name that the member resolves to.

@@ -49,7 +49,9 @@ func lastUpdate(n *view.Node) nodeUpdate {
 // changes finds the changes of a rule's nodes. It examines each update alone, so that a change which is undone is reported
 // twice, and none differs with the window.
 func (e *detection) changes(ctx context.Context, s *scope) error {
-	if !slices.ContainsFunc(s.Events, func(event catalog.Event) bool { return isChange(event) && event != catalog.PlannedChange }) {
+	if !slices.ContainsFunc(s.Events, func(event catalog.Event) bool {
+		return isChange(event) && event != catalog.PlannedChange && event != catalog.TagSpread
+	}) {
 		return nil
 	}
 	g, err := s.load(ctx, s.Upstream)

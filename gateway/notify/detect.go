@@ -11,6 +11,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/core"
+	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -20,6 +21,8 @@ import (
 type Detector struct {
 	Reader view.Reader
 	Runs   health.Source
+	// Tags has the propagated tags. It may be nil.
+	Tags *tagging.Tracker
 	// SearchEvery is how long live queries reuse the nodes that a pattern has matched, since a search reads all names.
 	SearchEvery time.Duration
 
@@ -31,6 +34,8 @@ type Detector struct {
 type cache struct {
 	searches map[selector]*search
 	updates  map[nodeUpdate]*updateChanges
+	// tags has the time of the state before each, or absent.
+	tags map[tagState]int64
 }
 
 // maxNodes limits the nodes that a rule selects, and those upstream of them.
@@ -59,7 +64,7 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	}
 	e := &detection{
 		Detector: d, Query: q, sources: cause.Sources{View: v, Runs: d.Runs, Declared: core.Declarations(cores)},
-		used: cache{map[selector]*search{}, map[nodeUpdate]*updateChanges{}},
+		used: cache{map[selector]*search{}, map[nodeUpdate]*updateChanges{}, map[tagState]int64{}},
 	}
 	if q.Live {
 		e.earlier = d.cached
@@ -72,6 +77,9 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 			if err == nil && len(s.roots) > 0 {
 				err = find(ctx, s)
 			}
+		}
+		if err == nil {
+			err = e.spread(ctx, s)
 		}
 		if err != nil {
 			return Findings{}, fmt.Errorf("rule %q: %w", rule.Name, err)

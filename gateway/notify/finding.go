@@ -60,7 +60,7 @@ type Fact struct {
 // isChange reports whether the event is a moment, which has no message for its end.
 func isChange(e catalog.Event) bool {
 	return slices.Contains([]catalog.Event{catalog.SchemaChange, catalog.TagChange, catalog.DescriptionChange,
-		catalog.SQLChange, catalog.PlannedChange}, e)
+		catalog.SQLChange, catalog.PlannedChange, catalog.TagSpread}, e)
 }
 
 // A span is what the ledger keeps of a fact. Times are in nanoseconds since 1970.

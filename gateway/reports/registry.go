@@ -24,6 +24,7 @@ type Definition struct {
 // Definitions returns all reports.
 func Definitions() []Definition {
 	return []Definition{
+		securityReport,
 		heatReport,
 		costReport,
 		unusedReport,

@@ -4,7 +4,7 @@
 //	service.go                    when a report is computed, and which result a request gets
 //	input.go                      what a report can read, and the snapshot that all share
 //	demand.go                     reads and calls, by node of a snapshot
-//	heat.go, cost.go, layers.go   load what an analysis needs, and call it
+//	heat.go, cost.go …            load what an analysis needs, and call it
 package reports
 
 import (
@@ -15,6 +15,7 @@ import (
 
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
+	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
@@ -33,8 +34,10 @@ type Sources struct {
 	Runs       health.Source
 	// Catalog returns the present state. It is nil in a region that has no catalog.
 	Catalog func() *catalog.State
-	SQL     *derive.Deriver
-	Log     *slog.Logger
+	// Tags is nil there, too.
+	Tags *tagging.Tracker
+	SQL  *derive.Deriver
+	Log  *slog.Logger
 }
 
 // Stats count what a Service has done.

@@ -12,6 +12,8 @@ import (
 // A NodeFilter selects the nodes of an answer. Empty lists select all.
 type NodeFilter struct {
 	Namespaces, Regions, DataStoreKinds, ProcessKinds, Platforms, Owners, Tags []string
+	// MoreTags, unless it is nil, returns the tags that a node has besides those of its facts.
+	MoreTags func(graph.ID) []graph.Tag `json:"-"`
 	// Origins omits what other source systems report.
 	Origins []string
 	// PassThrough continues the walk through nodes that do not match. Otherwise nodes that are only reachable through
@@ -49,7 +51,11 @@ func (f *NodeFilter) matches(n *view.Node) bool {
 		kinds = f.ProcessKinds
 	}
 	var tags []string
-	for _, t := range n.Facts.Tags {
+	all := n.Facts.Tags
+	if f.MoreTags != nil {
+		all = append(f.MoreTags(n.ID), all...)
+	}
+	for _, t := range all {
 		tags = append(tags, t.Name, t.Name+"="+t.Value)
 	}
 	return any(f.Namespaces, n.Name.Namespace) && any(f.Regions, n.Name.Region) &&

@@ -10,10 +10,10 @@ import (
 // added has the fields of Query and Mutation that QueryResolver and MutationResolver must not have: a release has exported these
 // interfaces, and another method would break their implementations.
 var added = map[string][]string{
-	"Query": {"Report", "Reports",
+	"Query": {"Report", "Reports", "Tagged", "TagSettings", "TagRuleDryRun",
 		"Impact", "Backfill", "Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines",
 		"NotificationRules", "NotificationReceivers", "Notifications", "NotificationDryRun", "Announcements"},
-	"Mutation": {"SetLayers",
+	"Mutation": {"SetLayers", "SetSecurityLevels", "DefineTag", "RemoveTagDefinition", "SetTagRules", "RemoveTagRule",
 		"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline",
 		"SetNotificationRule", "RemoveNotificationRule", "AnnounceChange"},
 }

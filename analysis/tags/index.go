@@ -1,0 +1,197 @@
+// Package tags propagates tags along the flows of values, by column. docs/tags.md is the manual.
+//
+//	config.go      which tags count, and the first tags of a node
+//	propagate.go   from first tags to all that they reach
+//	stores.go      reads data stores, and the flows that leave them
+//	index.go       the result
+//	security.go    the report that compares it with levels and regions
+//
+// An Index is always computed from the first tags, never edited. So removing a tag or a flow withdraws exactly what it caused,
+// in cycles too, and the cost depends on what is tagged rather than on the size of the graph.
+package tags
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/cespare/xxhash/v2"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Mark is a tag on a node, with the reason. A node has at most one of each name.
+type Mark struct {
+	// Name is in lower case. Value is that of the source.
+	Name, Value string
+	// Source is the nearest node that has it as a first tag. Parent is the node before this one on the path from there, and is
+	// zero for a first tag.
+	Source, Parent graph.ID
+	// Rule is the rule that has tagged the source, if any. Declared is set if an editor has.
+	Rule     string
+	Declared bool
+	// Possible is set if every path has a flow that is not known by column.
+	Possible bool
+	// Stale is set if the mark could not be verified, because a region is missing.
+	Stale bool
+	// Hops is the length of the path.
+	Hops int32
+	// Since is the last change of the source or of a flow on the path, in nanoseconds since 1970. The mark is at least that old.
+	Since int64
+}
+
+// Propagated reports whether the tag has come from another node.
+func (m *Mark) Propagated() bool { return !m.Parent.IsZero() }
+
+// Why returns the reason for the mark. It has no names of nodes.
+func (m *Mark) Why() string {
+	why := "reported by a producer"
+	if m.Rule != "" {
+		why = "set by the rule " + m.Rule
+	} else if m.Declared {
+		why = "declared by an editor"
+	}
+	if m.Hops == 1 {
+		why = "flows in from 1 hop upstream, where it is " + why
+	} else if m.Hops > 1 {
+		why = fmt.Sprintf("flows in from %d hops upstream, where it is %s", m.Hops, why)
+	}
+	if m.Possible {
+		why = "possibly " + why + "; a flow on the way is not known by column"
+	}
+	if m.Stale {
+		why += "; not verified while a region is missing"
+	}
+	return why
+}
+
+// A Crossing is a flow by which a tag passes from a node of one region to a node of another.
+type Crossing struct {
+	Tag      string
+	From, To graph.ID
+	Possible bool
+}
+
+// An Index has the marks of all nodes. It is immutable. A nil Index is empty and complete.
+type Index struct {
+	// Config is what the index was computed with.
+	Config *Config
+	// Gaps are the regions that were missing. What was known of them before is kept: see Mark.Stale.
+	Gaps []view.Gap
+	// Unread is set if a region has never been read, so that its first tags are unknown.
+	Unread bool
+	// Cut is set if there would have been more than MaxMarks.
+	Cut bool
+	// Crossings are in no particular order.
+	Crossings []Crossing
+
+	marks map[graph.ID][]Mark // sorted by name
+	// columns has the columns with marks, by data store, sorted.
+	columns map[graph.ID][]graph.ID
+	// read has the data stores and processes that the result depends on.
+	read    map[graph.ID]struct{}
+	size    int
+	version uint64
+}
+
+// MaxMarks limits the size of an index to about 500 MB.
+const MaxMarks = 2_000_000
+
+// Of returns the marks of a column, or of a data store or process as a whole. id must be resolved.
+func (x *Index) Of(id graph.ID) []Mark {
+	if x == nil {
+		return nil
+	}
+	return x.marks[id]
+}
+
+// Find returns the mark of a node that has a name in lower case, or nil.
+func (x *Index) Find(id graph.ID, name string) *Mark {
+	marks := x.Of(id)
+	for i := range marks {
+		if marks[i].Name == name {
+			return &marks[i]
+		}
+	}
+	return nil
+}
+
+// Columns returns those columns of a data store that have marks, sorted.
+func (x *Index) Columns(store graph.ID) []graph.ID {
+	if x == nil {
+		return nil
+	}
+	return x.columns[store]
+}
+
+// All returns the nodes with marks, in no particular order.
+func (x *Index) All() iter.Seq2[graph.ID, []Mark] {
+	if x == nil {
+		return func(func(graph.ID, []Mark) bool) {}
+	}
+	return maps.All(x.marks)
+}
+
+// Len returns the number of marks.
+func (x *Index) Len() int {
+	if x == nil {
+		return 0
+	}
+	return x.size
+}
+
+// Path returns the nodes by which a tag has reached a node, from its source to the node itself.
+func (x *Index) Path(id graph.ID, name string) (path []graph.ID) {
+	for m := x.Find(id, name); m != nil && len(path) < x.size; m = x.Find(id, name) {
+		path, id = append(path, id), m.Parent
+	}
+	slices.Reverse(path)
+	return path
+}
+
+// Complete reports whether no mark can be missing that was ever true of the graph as it was read.
+func (x *Index) Complete() bool { return x == nil || !x.Unread && !x.Cut }
+
+// DependsOn reports whether a change of a data store or process can change the index, other than by a new first tag.
+func (x *Index) DependsOn(id graph.ID) bool {
+	if x == nil {
+		return false
+	}
+	_, ok := x.read[id]
+	return ok
+}
+
+// Version returns a hash of the marks and the configuration. It is 0 for a nil Index.
+func (x *Index) Version() uint64 {
+	if x == nil {
+		return 0
+	}
+	return x.version
+}
+
+// finish sorts the lists and computes the version.
+func (x *Index) finish() {
+	x.version = xxhash.Sum64String(fmt.Sprint(x.Config.Levels, x.Config.Definitions, x.Complete()))
+	var b []byte
+	for id, marks := range x.marks {
+		slices.SortFunc(marks, func(a, b Mark) int { return strings.Compare(a.Name, b.Name) })
+		if id.IsColumn() {
+			x.columns[id.Base()] = append(x.columns[id.Base()], id)
+		}
+		for i := range marks {
+			m := &marks[i]
+			b = append(append(append(b[:0], id[:]...), m.Parent[:]...), m.Source[:]...)
+			b = fmt.Append(b, m.Name, "=", m.Value, "=", m.Rule, m.Declared, m.Possible, m.Stale, m.Hops)
+			x.version += xxhash.Sum64(b) // a sum does not depend on the order of the map
+		}
+	}
+	for _, columns := range x.columns {
+		slices.SortFunc(columns, graph.ID.Compare)
+	}
+	slices.SortFunc(x.Gaps, func(a, b view.Gap) int { return cmp.Compare(a.Region, b.Region) })
+	x.Gaps = slices.CompactFunc(x.Gaps, func(a, b view.Gap) bool { return a.Region == b.Region })
+}

@@ -1,0 +1,208 @@
+package tags
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Query says what to propagate.
+type Query struct {
+	Config *Config
+	// Roots has all data stores and processes with first tags, and may have others.
+	Roots []graph.ID
+	// Gaps are the regions that were missing while Roots were collected, and Unread is Index.Unread.
+	Gaps   []view.Gap
+	Unread bool
+	// Previous is an earlier index, or nil. If there are gaps, its marks are kept, since their cause may be in a gap.
+	Previous *Index
+}
+
+// The ranks of marks. A node gets a tag from the first rank that reaches it, and within a rank by the shortest path.
+const (
+	certain = iota
+	possible
+	stale
+	ranks
+)
+
+// An arrival is a mark that a node gets, unless it has that tag already.
+type arrival struct {
+	node graph.ID
+	Mark
+}
+
+// A propagation is the state of one call of Propagate: a breadth-first search for each rank.
+type propagation struct {
+	view   view.View
+	index  *Index
+	stores map[graph.ID]*store
+	// pending has the arrivals by rank and by the number of hops.
+	pending [ranks][][]arrival
+}
+
+// Propagate returns the first tags of the roots, and all that they reach in a view.
+func Propagate(ctx context.Context, v view.View, q Query) (*Index, error) {
+	x := &Index{
+		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
+		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
+	}
+	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}}
+	rules := &Matcher{Rules: q.Config.Rules}
+	if err := p.load(ctx, slices.Clone(q.Roots), func(n *view.Node, s *store) { p.addFirstTags(n, s, rules) }); err != nil {
+		return nil, err
+	}
+	for rank := range ranks {
+		if rank == stale && len(x.Gaps) > 0 {
+			if err := p.keep(ctx, q.Previous); err != nil {
+				return nil, err
+			}
+		}
+		for hops := 0; hops < len(p.pending[rank]) && !x.Cut; hops++ {
+			arrivals := p.pending[rank][hops]
+			p.pending[rank][hops] = nil
+			if err := p.advance(ctx, arrivals); err != nil {
+				return nil, err
+			}
+		}
+	}
+	x.finish()
+	return x, nil
+}
+
+// addFirstTags adds the tags that producers, editors and rules give to a node and its columns, in this order of precedence.
+func (p *propagation) addFirstTags(n *view.Node, s *store, rules *Matcher) {
+	for _, t := range n.Facts.Tags {
+		_, declared := s.declared[placeOf(n.ID, t.Column, t.Name)]
+		for _, name := range p.index.Config.Names(t) {
+			at, m := placeOf(n.ID, t.Column, name), Mark{Name: name, Declared: declared, Since: n.Updated}
+			if m.Source = at.node; strings.EqualFold(t.Name, name) {
+				m.Value = t.Value
+			}
+			if !s.declared[at] {
+				p.push(arrival{at.node, m})
+			}
+		}
+	}
+	for _, found := range rules.Matches(n) {
+		if at := placeOf(n.ID, found.Column, found.Rule.Tag); !s.excepts(at) {
+			p.push(arrival{at.node, Mark{Name: at.tag, Value: found.Rule.Value, Source: at.node, Rule: found.Rule.Name, Since: n.Updated}})
+		}
+	}
+}
+
+// keep adds the marks of an earlier index as stale ones.
+func (p *propagation) keep(ctx context.Context, previous *Index) error {
+	var stores []graph.ID
+	for id := range previous.All() {
+		stores = append(stores, id.Base())
+	}
+	if err := p.load(ctx, stores, nil); err != nil {
+		return err
+	}
+	for id, marks := range previous.All() {
+		for _, m := range marks {
+			if _, defined := p.index.Config.Definition(m.Name); defined && !p.stores[id.Base()].excepts(place{id, m.Name}) {
+				m.Stale = true
+				p.push(arrival{id, m})
+			}
+		}
+	}
+	return nil
+}
+
+func (p *propagation) push(a arrival) {
+	if p.index.Find(a.node, a.Name) != nil {
+		return
+	}
+	rank := certain
+	if a.Stale {
+		rank = stale
+	} else if a.Possible {
+		rank = possible
+	}
+	for len(p.pending[rank]) <= int(a.Hops) {
+		p.pending[rank] = append(p.pending[rank], nil)
+	}
+	p.pending[rank][a.Hops] = append(p.pending[rank][a.Hops], a)
+}
+
+// advance gives nodes the marks that have arrived, and passes them on by one hop.
+func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
+	// The order of reads must not decide between equal paths.
+	slices.SortStableFunc(arrivals, func(a, b arrival) int {
+		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since))
+	})
+	x := p.index
+	var frontier []arrival
+	var stores []graph.ID
+	for _, a := range arrivals {
+		if x.Find(a.node, a.Name) != nil {
+			continue
+		}
+		if x.Cut = x.size == MaxMarks; x.Cut {
+			return nil
+		}
+		x.marks[a.node], x.size = append(x.marks[a.node], a.Mark), x.size+1
+		if d, _ := x.Config.Definition(a.Name); !d.Stays {
+			frontier, stores = append(frontier, a), append(stores, a.node.Base())
+		}
+	}
+	if err := p.expand(ctx, stores); err != nil {
+		return err
+	}
+	for i := range frontier {
+		p.passOn(&frontier[i])
+	}
+	return ctx.Err()
+}
+
+// passOn sends a mark along the flows that may carry the tagged values.
+func (p *propagation) passOn(a *arrival) {
+	s := p.stores[a.node.Base()]
+	if !a.node.IsColumn() {
+		// A first tag of a data store is true of all its columns. One that has flowed into it is in a column that is not known.
+		for from, flows := range s.out {
+			if !s.declared[place{from, a.Name}] {
+				p.send(a, s, flows, a.Propagated())
+			}
+		}
+		return
+	}
+	p.send(a, s, s.out[a.node], false)
+	p.send(a, s, s.out[a.node.Base()], true)
+	// A struct has the values of its fields, and a field some of those of its struct.
+	if own, ok := s.paths[a.node]; ok {
+		for from, flows := range s.out {
+			if other := s.paths[from]; (isInside(own, other) || isInside(other, own)) && !s.declared[place{from, a.Name}] {
+				p.send(a, s, flows, isInside(other, own) && a.Propagated())
+			}
+		}
+	}
+}
+
+// isInside reports whether a path is that of a field within another column.
+func isInside(path, outer string) bool {
+	return len(path) > len(outer) && outer != "" && path[len(outer)] == '.' && strings.HasPrefix(path, outer)
+}
+
+// send passes a mark along flows that leave its data store. unsure is set if they need not carry the tagged values.
+func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
+	for _, f := range flows {
+		to := p.stores[f.to.Base()]
+		if to.excepts(place{f.to, a.Name}) {
+			continue
+		}
+		next := arrival{f.to, a.Mark}
+		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
+		next.Possible = a.Possible || unsure || f.unsure
+		p.push(next)
+		if from.region != to.region && from.region != "" && to.region != "" {
+			p.index.Crossings = append(p.index.Crossings, Crossing{a.Name, a.node, f.to, next.Possible})
+		}
+	}
+}

@@ -1,0 +1,253 @@
+package tags
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"headwater/analysis/report"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// The kinds of rows of the security report, in its order.
+const (
+	levelTooLow  = "level-too-low"
+	leavesRegion = "leaves-region"
+	noLevel      = "no-level"
+	notCompared  = "not-compared"
+	withinLevel  = "within-level"
+)
+
+var securityKinds = []report.Kind{
+	{Name: levelTooLow, Finding: true, Description: "Its security level is lower than that of data in it."},
+	{Name: leavesRegion, Finding: true, Description: "Tagged data arrives here from another region, and comes from outside this one."},
+	{Name: noLevel, Description: "It has data with a security level, but no level of its own to compare that with."},
+	{Name: notCompared, Description: "It has data with a tag that has no security level."},
+	{Name: withinLevel, Description: "Its security level is at least that of the tag."},
+}
+
+// A securityRow is about the columns of one data store that have one tag.
+type securityRow struct {
+	kind, tag string
+	// nodes are the columns, or the data store itself. The first is the subject.
+	nodes []graph.ID
+	// path leads to the subject.
+	path     []graph.ID
+	possible bool
+	// level is that of the subject, or empty.
+	level string
+}
+
+// Security compares the level of each data store and column with the levels of its tags, and finds the flows by which tags
+// leave their region. x may be nil.
+func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error) {
+	r := &report.Report{Kinds: securityKinds, Columns: []report.Column{
+		{Key: "tag", Title: "Tag", Type: report.Text}, {Key: "needs", Title: "Needs", Type: report.Text},
+		{Key: "level", Title: "Has", Type: report.Text}, {Key: "certainty", Title: "Certainty", Type: report.Text},
+		{Key: "hops", Title: "Hops", Type: report.Number}, {Key: "type", Title: "Type", Type: report.Text},
+	}}
+	if x == nil {
+		r.Partial, r.Notes = true, []string{"No tag is defined, so nothing was checked. Begin with: headwater tag starter"}
+		return r, nil
+	}
+	rows := append(x.levelRows(), x.crossingRows()...)
+	var ids []graph.ID
+	for _, row := range rows {
+		ids = append(ids, row.nodes[0], row.path[0], row.path[max(0, len(row.path)-2)])
+	}
+	nodes := map[graph.ID]*securityNode{}
+	r.Gaps = slices.Clone(x.Gaps)
+	for batch := range slices.Chunk(sortedSet(ids), batchSize) {
+		gaps, err := v.Nodes(ctx, batch, 0, func(n view.Node) error {
+			nodes[n.ID] = &securityNode{n.Name, n.Facts.Kind, n.Facts.Owners, n.Deleted != 0}
+			return nil
+		})
+		if r.Gaps = append(r.Gaps, gaps...); err != nil {
+			return nil, err
+		}
+	}
+	var list report.List
+	stores := map[string]map[graph.ID]bool{}
+	for _, row := range rows {
+		if described, ok := row.describe(x.Config, nodes); ok {
+			list = append(list, described)
+			for _, kind := range []string{row.kind, ""} {
+				if stores[kind] == nil {
+					stores[kind] = map[graph.ID]bool{}
+				}
+				stores[kind][row.nodes[0].Base()] = true
+			}
+		}
+	}
+	rank := func(row report.Row) int {
+		return slices.IndexFunc(securityKinds, func(k report.Kind) bool { return k.Name == row.Kind })
+	}
+	slices.SortFunc(list, func(a, b report.Row) int {
+		const tag, certainty = 0, 3 // of the cells
+		return cmp.Or(rank(a)-rank(b), strings.Compare(a.Cells[certainty].Text, b.Cells[certainty].Text), strings.Compare(a.Name, b.Name),
+			strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Cells[tag].Text, b.Cells[tag].Text), strings.Compare(a.Reason, b.Reason))
+	})
+	r.Rows = list
+	r.Summary = []report.Figure{
+		report.Count("Data stores with tagged data", len(stores[""])), report.Count("With too low a level", len(stores[levelTooLow])),
+		report.Count("Reached from another region", len(stores[leavesRegion])), report.Count("Without a level", len(stores[noLevel])),
+	}
+	addSecurityNotes(r, x, len(stores[noLevel]), len(stores[notCompared]))
+	return r, nil
+}
+
+func addSecurityNotes(r *report.Report, x *Index, withoutLevel, withoutNeed int) {
+	if withoutLevel > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("The level of %s is not known, and was not checked. To give one, tag it %s.",
+			report.Plural(withoutLevel, "data store"), strings.Join(x.Config.Levels, " or ")))
+	}
+	if withoutNeed > 0 {
+		r.Notes = append(r.Notes, "Some tags have no level, so no level can be too low for them. To give one: headwater tag define TAG --level LEVEL")
+	}
+	if x.Cut {
+		r.Notes = append(r.Notes, fmt.Sprintf("Tags were propagated to the first %d places only.", MaxMarks))
+	}
+	r.Partial = !x.Complete()
+}
+
+// ownLevel returns the rank in the scale of the highest level that a node has as a first tag, or else that of its data store.
+// It returns -1 if there is none.
+func (x *Index) ownLevel(id graph.ID) int {
+	rank := -1
+	for _, m := range x.Of(id) {
+		if !m.Propagated() {
+			rank = max(rank, slices.Index(x.Config.Levels, m.Name))
+		}
+	}
+	if rank < 0 && id.IsColumn() {
+		return x.ownLevel(id.Base())
+	}
+	return rank
+}
+
+// levelRows returns a row for each data store, tag and result of the comparison.
+func (x *Index) levelRows() []*securityRow {
+	type key struct {
+		store     graph.ID
+		kind, tag string
+	}
+	found := map[key]*securityRow{}
+	for id, marks := range x.marks {
+		if id.Kind() != graph.DataStoreKind {
+			continue
+		}
+		own := x.ownLevel(id)
+		for _, m := range marks {
+			d, _ := x.Config.Definition(m.Name)
+			needs, kind, isLevel := slices.Index(x.Config.Levels, d.Level), withinLevel, d.Level == m.Name
+			switch {
+			case needs < 0:
+				kind = notCompared
+			case own < 0:
+				kind = noLevel
+			case own < needs:
+				kind = levelTooLow
+			case isLevel:
+				continue // a level that is met says nothing about the data
+			}
+			k := key{id.Base(), kind, m.Name}
+			if found[k] == nil {
+				found[k] = &securityRow{kind: kind, tag: m.Name}
+			}
+			found[k].nodes = append(found[k].nodes, id)
+		}
+	}
+	rows := slices.Collect(maps.Values(found))
+	for _, row := range rows {
+		slices.SortFunc(row.nodes, func(a, b graph.ID) int {
+			m, n := x.Find(a, row.tag), x.Find(b, row.tag)
+			return cmp.Or(graph.CompareBools(m.Possible, n.Possible), cmp.Compare(m.Hops, n.Hops), cmp.Compare(a.ColumnHash(), b.ColumnHash()))
+		})
+		subject := row.nodes[0]
+		row.path, row.possible = x.Path(subject, row.tag), x.Find(subject, row.tag).Possible
+		if own := x.ownLevel(subject); own >= 0 {
+			row.level = x.Config.Levels[own]
+		}
+	}
+	return rows
+}
+
+// crossingRows returns a row for each tag and pair of data stores in different regions. Of the levels, only those in the upper half
+// of the scale count: most data is internal.
+func (x *Index) crossingRows() (rows []*securityRow) {
+	crossings := slices.DeleteFunc(slices.Clone(x.Crossings), func(c Crossing) bool {
+		rank := slices.Index(x.Config.Levels, c.Tag)
+		return rank >= 0 && rank < len(x.Config.Levels)/2
+	})
+	byRow := func(a, b Crossing) int {
+		return cmp.Or(strings.Compare(a.Tag, b.Tag), a.To.Base().Compare(b.To.Base()), a.From.Base().Compare(b.From.Base()))
+	}
+	slices.SortFunc(crossings, func(a, b Crossing) int {
+		return cmp.Or(byRow(a, b), graph.CompareBools(a.Possible, b.Possible), a.To.Compare(b.To), a.From.Compare(b.From))
+	})
+	for i, c := range crossings {
+		if i == 0 || byRow(c, crossings[i-1]) != 0 {
+			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, possible: c.Possible, path: append(x.Path(c.From, c.Tag), c.To)})
+			if own := x.ownLevel(c.To); own >= 0 {
+				rows[len(rows)-1].level = x.Config.Levels[own]
+			}
+		}
+		if row := rows[len(rows)-1]; !slices.Contains(row.nodes, c.To) {
+			row.nodes = append(row.nodes, c.To)
+		}
+	}
+	return rows
+}
+
+// A securityNode is what the report shows of a node.
+type securityNode struct {
+	name    graph.Name
+	kind    string
+	owners  []string
+	deleted bool
+}
+
+func (n *securityNode) String() string { return strings.TrimSuffix(n.name.Name+"#"+n.name.Column, "#") }
+
+// describe returns the row of the report. It returns false if the subject does not exist, or data only returns to its region.
+func (row *securityRow) describe(c *Config, nodes map[graph.ID]*securityNode) (_ report.Row, ok bool) {
+	hops := len(row.path) - 1
+	before := row.path[max(0, hops-1)]
+	n, source, parent := nodes[row.nodes[0]], nodes[row.path[0]], nodes[before]
+	if n == nil || n.deleted || row.kind == leavesRegion && source != nil && source.name.Region == n.name.Region {
+		return report.Row{}, false
+	}
+	d, _ := c.Definition(row.tag)
+	verb, certainty := "receives", "certain"
+	if row.possible {
+		verb, certainty = "may receive", "possible"
+	}
+	reason := "It is tagged " + row.tag
+	if hops > 0 {
+		reason = fmt.Sprintf("It %s %s data from %s upstream", verb, row.tag, report.Plural(hops, "hop"))
+	}
+	if hops > 0 && source != nil {
+		reason = fmt.Sprintf("It %s %s data from %s, %s upstream", verb, row.tag, source, report.Plural(hops, "hop"))
+	}
+	switch {
+	case row.kind == leavesRegion && parent != nil:
+		reason += fmt.Sprintf("; it passes from %s in region %s to region %s", parent, parent.name.Region, n.name.Region)
+	case row.kind == levelTooLow:
+		reason += fmt.Sprintf("; that needs the level %s, but it is %s", d.Level, row.level)
+	}
+	if reason += "."; len(row.nodes) > 1 {
+		reason += fmt.Sprintf(" The same is true of %s of its data store.", report.Plural(len(row.nodes)-1, "other column"))
+	}
+	return report.Row{
+		Subject:     report.Subject{Kind: row.kind, Node: row.nodes[0], Name: n.String(), Namespace: n.name.Namespace, Owners: n.owners},
+		Explanation: report.Explanation{Reason: reason, Path: row.path, Mentions: []graph.ID{row.path[0], before}},
+		Cells: []report.Cell{
+			report.TextCell(row.tag), report.TextCell(d.Level), report.TextCell(row.level), report.TextCell(certainty),
+			report.NumberCell(hops), report.TextCell(n.kind),
+		},
+	}, true
+}

@@ -1,0 +1,136 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/gateway/catalog"
+)
+
+const tagRuleFields = "name tag value match { namespace name tag } column except type description"
+
+const tagSettingsQuery = `{ answer: tagSettings {
+	levels definitions { name level propagates why } rules { ` + tagRuleFields + ` } starterRules { ` + tagRuleFields + ` } } }`
+
+// A tagSettings is the GraphQL type TagSettings.
+type tagSettings struct {
+	Levels              []string
+	Definitions         []tagDefinition
+	Rules, StarterRules []catalog.TagRule
+}
+
+type tagDefinition struct {
+	Name, Level, Why string
+	Propagates       bool
+}
+
+func (s *tagSettings) print(out io.Writer) error {
+	fmt.Fprintf(out, "levels: %s\n\n", escapeControls(strings.Join(s.Levels, " < ")))
+	if len(s.Definitions) == 0 {
+		fmt.Fprintln(out, "No tag is defined. `headwater tag define TAG` makes one propagate.")
+	}
+	var definitions, rules [][]any
+	for _, d := range s.Definitions {
+		definitions = append(definitions, []any{d.Name, cmp.Or(d.Level, "-"), map[bool]string{true: "yes", false: "no"}[d.Propagates], d.Why})
+	}
+	for _, r := range s.Rules {
+		var conditions []string
+		for _, c := range [][2]string{{"namespace", r.Match.Namespace}, {"name", r.Match.Name}, {"tagged", r.Match.Tag},
+			{"column", r.Column}, {"except", r.Except}, {"type", r.Type}, {"description", r.Description}} {
+			if c[1] != "" {
+				conditions = append(conditions, fmt.Sprintf("--%s '%s'", c[0], c[1]))
+			}
+		}
+		rules = append(rules, []any{r.Name, tagText(r.Tag, r.Value), strings.Join(conditions, " ")})
+	}
+	if err := printTable(out, "TAG\tLEVEL\tPROPAGATES\tWHY", definitions); err != nil || len(rules) == 0 {
+		return err
+	}
+	fmt.Fprintln(out)
+	return printTable(out, "RULE\tTAG\tCONDITIONS", rules)
+}
+
+func tagText(name, value string) string { return strings.TrimSuffix(name+"="+value, "=") }
+
+// A tagDryRun is the GraphQL type TagRuleDryRun.
+type tagDryRun struct {
+	Matches []struct {
+		Rule string
+		Node briefNode
+	}
+	TotalCount, Examined int
+	coverage
+}
+
+func (r *tagDryRun) print(out io.Writer) error {
+	var rows [][]any
+	for _, m := range r.Matches {
+		rows = append(rows, []any{m.Rule, m.Node, m.Node.Namespace})
+	}
+	slices.SortFunc(rows, func(a, b []any) int { return strings.Compare(fmt.Sprintln(a...), fmt.Sprintln(b...)) })
+	err := printTable(out, "RULE\tNODE\tNAMESPACE", rows)
+	fmt.Fprintf(out, "%d found in %d data stores; nothing was changed\n", r.TotalCount, r.Examined)
+	if r.TotalCount > len(rows) {
+		fmt.Fprintf(out, "only %d are shown; raise --limit\n", len(rows))
+	}
+	r.coverage.print(out)
+	return err
+}
+
+// taggedPlaces is the GraphQL type Tagged.
+type taggedPlaces struct {
+	withPaths bool
+	Places    []struct {
+		Node struct {
+			briefNode
+			DeletedAt time.Time
+			Kind      string
+			DataStore struct{ Kind string }
+		}
+		Tag struct {
+			Name, Value, Why string
+			Possible         bool
+		}
+		Path []briefNode
+	}
+	TotalCount int
+	coverage
+}
+
+func (r *taggedPlaces) print(out io.Writer) error {
+	var rows [][]any
+	for _, p := range r.Places {
+		tag := tagText(p.Tag.Name, p.Tag.Value)
+		if r.withPaths {
+			fmt.Fprintf(out, "%s: %s, %s\n", p.Node.briefNode, escapeControls(tag), escapeControls(p.Tag.Why))
+			for i := 0; i < len(p.Path) && len(p.Path) > 1; i++ {
+				fmt.Fprintf(out, "  %s %s\n", map[bool]string{true: " ", false: "→"}[i == 0], p.Path[i])
+			}
+			continue
+		}
+		kind, why := strings.ToLower(cmp.Or(p.Node.Kind, p.Node.DataStore.Kind, "process")), p.Tag.Why
+		if !p.Node.DeletedAt.IsZero() {
+			kind += ", deleted"
+		}
+		if hops := len(p.Path) - 1; hops > 0 {
+			why = "from " + p.Path[0].String()
+		}
+		if p.Tag.Possible {
+			why = "possibly " + why
+		}
+		rows = append(rows, []any{len(p.Path) - 1, p.Node.briefNode, kind, tag, why})
+	}
+	err := printTable(out, "HOPS\tNODE\tTYPE\tTAG\tWHY", rows)
+	switch {
+	case r.TotalCount == 0:
+		fmt.Fprintln(out, "no defined tag was found; `headwater tag list` has the definitions")
+	case r.TotalCount > len(r.Places):
+		fmt.Fprintf(out, "the first %d of %d are shown; raise --limit\n", len(r.Places), r.TotalCount)
+	}
+	r.coverage.print(out)
+	return err
+}

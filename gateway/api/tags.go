@@ -1,0 +1,212 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"headwater/analysis/tags"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// tagShare is the share of its remaining time for which a request waits until tags are propagated.
+const tagShare = 0.3
+
+// loadTags sets the index from which the nodes of a list get their propagated tags. It waits only for the first index.
+func (l *nodeList) loadTags(ctx context.Context) []view.Gap {
+	s := l.session
+	if l.tags = s.curation.tags; l.tags == nil && s.options.Tags.Governs() {
+		s.preventCaching()
+		var gaps []view.Gap
+		if l.tags, gaps = s.awaitTags(ctx, l.view); l.tags == nil {
+			return gaps
+		}
+	}
+	if l.tags.Complete() {
+		return nil
+	}
+	s.preventCaching()
+	return tagGaps(l.view, l.tags)
+}
+
+// awaitTags returns an index that has all changes in a view. If that takes too long, it returns the last one, and a gap.
+func (s *session) awaitTags(ctx context.Context, v view.View) (*tags.Index, []view.Gap) {
+	ctx, cancel := s.readContextFor(ctx, tagShare)
+	defer cancel()
+	x, err := s.options.Tags.Await(ctx, v.Marks())
+	if err != nil {
+		return s.options.Tags.Current(), gapsEverywhere(v, "has changes that tags are still following; try again in a few seconds")
+	}
+	return x, tagGaps(v, x)
+}
+
+// tagGaps returns what an index lacks.
+func tagGaps(v view.View, x *tags.Index) []view.Gap {
+	switch {
+	case x == nil:
+		return nil
+	case x.Cut:
+		return gapsEverywhere(v, fmt.Sprintf("may lack tags, which were propagated to the first %d places only", tags.MaxMarks))
+	}
+	return x.Gaps
+}
+
+// gapsEverywhere returns a gap for each region of a view.
+func gapsEverywhere(v view.View, reason string) (gaps []view.Gap) {
+	for region := range v.Marks() {
+		gaps = append(gaps, view.Gap{Region: region, Reason: reason})
+	}
+	return gaps
+}
+
+// Tags implements the GraphQL field Node.tags.
+func (n listedNode) Tags() (list []*Tag) {
+	for _, t := range n.Node.Facts.Tags {
+		if t.Column == "" || n.Node.Column != nil {
+			list = append(list, n.list.ownTag(n.Node.ID, t))
+		}
+	}
+	return n.list.addMarks(list, n.Node.ID)
+}
+
+// ColumnTags implements the GraphQL field DataStore.columnTags.
+func (d *dataStore) ColumnTags() (list []*Tag) {
+	for _, t := range d.Node.Facts.Tags {
+		if t.Column != "" && !slices.ContainsFunc(list, hasTagName(t.Name)) {
+			list = append(list, d.list.ownTag(d.Node.ID.Column(t.Column), t))
+		}
+	}
+	for _, column := range d.list.tags.Columns(d.Node.ID) {
+		list = d.list.addMarks(list, column)
+	}
+	slices.SortFunc(list, compareTagNames)
+	return list
+}
+
+func hasTagName(name string) func(*Tag) bool {
+	return func(t *Tag) bool { return strings.EqualFold(t.Name, name) }
+}
+
+func compareTagNames(a, b *Tag) int { return strings.Compare(a.Name, b.Name) }
+
+// ownTag converts a tag that is among the facts of a node.
+func (l *nodeList) ownTag(id graph.ID, t graph.Tag) *Tag {
+	tag := &Tag{Name: t.Name, Value: optional(t.Value)}
+	if l.tags != nil {
+		for _, name := range l.tags.Config.Names(t) {
+			if m := l.tags.Find(id, name); m != nil && !m.Propagated() {
+				marked := newTag(l.tags, id, m)
+				tag.Level, tag.Why = marked.Level, marked.Why
+			}
+		}
+	}
+	return tag
+}
+
+// addMarks adds the tags that a node has from rules or by propagation, unless a list has their names.
+func (l *nodeList) addMarks(list []*Tag, id graph.ID) []*Tag {
+	marks := l.tags.Of(id)
+	for i := range marks {
+		m := &marks[i]
+		if m.Rule == "" && !m.Propagated() {
+			continue
+		}
+		switch at := slices.IndexFunc(list, hasTagName(m.Name)); {
+		case at < 0:
+			list = append(list, newTag(l.tags, id, m))
+			slices.SortFunc(list, compareTagNames)
+		case list[at].Why == nil, list[at].Possible && !m.Possible: // the first is such as pii=false, which the flow contradicts
+			list[at] = newTag(l.tags, id, m)
+		}
+	}
+	return list
+}
+
+func newTag(x *tags.Index, id graph.ID, m *tags.Mark) *Tag {
+	d, _ := x.Config.Definition(m.Name)
+	t := &Tag{Name: m.Name, Value: optional(m.Value), Level: optional(d.Level), Possible: m.Possible, Why: new(m.Why())}
+	if m.Propagated() {
+		t.From = new(m.Source.String())
+	}
+	return t
+}
+
+// Tagged implements the GraphQL field Query.tagged.
+func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int, after *string) (*Tagged, error) {
+	if _, err := checkFirst(&first, 0); err != nil {
+		return nil, err
+	}
+	offset, err := strconv.Atoi(cmp.Or(deref(after), "0"))
+	if err != nil || offset < 0 {
+		return nil, badInput("after: must be the `next` of an earlier page")
+	}
+	if q.options.Tags == nil {
+		return nil, errNoCatalog
+	}
+	a, err := newRunAnalysis(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	x, gaps := a.awaitTags(ctx, a.view)
+	name := strings.ToLower(deref(tag))
+	if _, defined := a.catalogState().TagDefinition(name); name != "" && !defined && !slices.Contains(a.catalogState().SecurityLevels(), name) {
+		return nil, badInput("tag: %q is not defined, so it does not propagate; define it first", truncate(name))
+	}
+	var ids []graph.ID
+	if of != nil {
+		n, err := a.find(ctx, "of", *of)
+		if err != nil {
+			return nil, err
+		}
+		ids = append([]graph.ID{n.ID}, x.Columns(n.ID)...)
+	} else {
+		for id := range x.All() {
+			ids = append(ids, id)
+		}
+	}
+	places := taggedPlaces(x, ids, name)
+	answer := &Tagged{TotalCount: len(places)}
+	if places = places[min(offset, len(places)):]; len(places) > first {
+		places, answer.Next = places[:first], new(strconv.Itoa(offset+first))
+	}
+	ids = nil
+	for _, p := range places {
+		ids = append(ids, x.Path(p.node, p.Name)...)
+	}
+	if err := a.load(ctx, ids, []string{"places", "node"}, []string{"places", "path"}); err != nil {
+		return nil, fmt.Errorf("tagged nodes: %w", err)
+	}
+	for _, p := range places {
+		answer.Places = append(answer.Places, &TaggedNode{
+			Node: a.nodes.typed(p.node), Tag: newTag(x, p.node, p.Mark), Path: a.nodes.allTyped(x.Path(p.node, p.Name)),
+		})
+	}
+	answer.Complete, _, answer.Gaps = a.completeness(false, gaps)
+	return answer, nil
+}
+
+// A taggedPlace is a mark with its node.
+type taggedPlace struct {
+	node graph.ID
+	*tags.Mark
+}
+
+// taggedPlaces returns the marks of some nodes that have a name, or all if it is empty: the certain ones first, then by hops.
+func taggedPlaces(x *tags.Index, ids []graph.ID, name string) (places []taggedPlace) {
+	for _, id := range ids {
+		marks := x.Of(id)
+		for i := range marks {
+			if name == "" || marks[i].Name == name {
+				places = append(places, taggedPlace{id, &marks[i]})
+			}
+		}
+	}
+	slices.SortFunc(places, func(a, b taggedPlace) int {
+		return cmp.Or(graph.CompareBools(a.Possible, b.Possible), cmp.Compare(a.Hops, b.Hops), a.node.Compare(b.node), strings.Compare(a.Name, b.Name))
+	})
+	return places
+}

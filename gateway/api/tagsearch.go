@@ -1,0 +1,84 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"headwater/analysis/tags"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A taggedView searches among the nodes that have a tag in an index, and the data stores of such columns.
+type taggedView struct {
+	view.View
+	tags *tags.Index
+	gaps []view.Gap
+}
+
+// withPropagatedTags returns the view in which to search for a tag, which may be empty.
+func (s *session) withPropagatedTags(ctx context.Context, v view.View, tag string) view.View {
+	if tag == "" || !s.options.Tags.Governs() {
+		return v
+	}
+	x, gaps := s.awaitTags(ctx, v)
+	return taggedView{v, x, gaps}
+}
+
+func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.SearchPage, err error) {
+	tag, text := view.FoldText(q.Tag), view.FoldText(q.Text)
+	if v.tags == nil {
+		page, err = v.View.Search(ctx, q)
+		page.Gaps = append(page.Gaps, v.gaps...)
+		return page, err
+	}
+	if _, defined := v.tags.Config.Definition(tag); !defined {
+		return v.View.Search(ctx, q)
+	}
+	after, err := view.ParseRank(q.After)
+	if err != nil {
+		return page, err
+	}
+	var ids []graph.ID
+	for id := range v.tags.All() {
+		if v.tags.Find(id, tag) != nil {
+			ids = append(ids, id, id.Base())
+		}
+	}
+	ids = sortedSet(slices.DeleteFunc(ids, func(id graph.ID) bool { return !q.Includes(id) }))
+	q.Tag = ""
+	gaps, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
+		rank := view.RankName(view.SearchText(n.Name), text, n.ID)
+		for i := 0; i < len(n.Aliases) && rank.Class == view.NoMatch && !n.ID.IsColumn(); i++ {
+			rank = view.RankName(view.SearchText(n.Aliases[i]), text, n.ID)
+		}
+		if rank.Class != view.NoMatch && rank.Compare(after) > 0 && q.Selects(&n) {
+			page.Ranks = append(page.Ranks, rank)
+		}
+		return ctx.Err()
+	})
+	if slices.SortFunc(page.Ranks, view.Rank.Compare); len(page.Ranks) > q.Limit {
+		page.Ranks, page.Next = page.Ranks[:q.Limit], page.Ranks[q.Limit-1].String()
+	}
+	for _, r := range page.Ranks {
+		page.IDs = append(page.IDs, r.ID)
+	}
+	page.Gaps = slices.Concat(v.gaps, gaps)
+	return page, err
+}
+
+// markedTags returns the tags that an index has for a node and its columns, for the filters of walks. It returns nil for a nil
+// index.
+func markedTags(x *tags.Index) func(graph.ID) []graph.Tag {
+	if x == nil {
+		return nil
+	}
+	return func(id graph.ID) (list []graph.Tag) {
+		for _, node := range append([]graph.ID{id}, x.Columns(id)...) {
+			for _, m := range x.Of(node) {
+				list = append(list, graph.Tag{Name: m.Name, Value: m.Value})
+			}
+		}
+		return list
+	}
+}

@@ -1,0 +1,255 @@
+// Package tagging keeps the propagated tags of a server up to date. Package analysis/tags computes them.
+//
+// Nothing is stored: each gateway, and a server that runs alone, derives them from the graph and the catalog. While the catalog
+// defines no tag, nothing is read.
+package tagging
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"headwater/analysis/tags"
+	"headwater/gateway/catalog"
+	"headwater/gateway/feed"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Catalog has the definitions of tags and their rules.
+type Catalog interface {
+	Now() (*catalog.State, catalog.Age)
+}
+
+// Options configure a Tracker.
+type Options struct {
+	Feed    *feed.Feed
+	Catalog Catalog
+	Log     *slog.Logger
+}
+
+const (
+	// pollInterval is how often the tracker looks for changes while nobody waits for it.
+	pollInterval = 500 * time.Millisecond
+	// rescanPause is how many times as long as a scan with gaps took the tracker waits before the next.
+	rescanPause = 10
+)
+
+// A Tracker has the index of tags, and computes it again after each change that can affect it. It is safe for concurrent use.
+// A nil Tracker, which is that of one of several regions, has no tags.
+//
+// It works in rounds, each of which reads the catalog and the revisions of the regions, then all changes, and then propagates.
+// So the index that a round publishes is at least as new as anything that was visible when the round began.
+type Tracker struct {
+	options Options
+	// Propagations counts how often the index was computed, and Took is how long that took last, in nanoseconds.
+	Propagations atomic.Uint64
+	Took         atomic.Int64
+
+	published atomic.Pointer[published]
+	wake      chan struct{}
+
+	mu   sync.Mutex // guards next
+	next *round
+
+	// The rest belongs to Run.
+	roots roots
+	// dirty is set from a change that affects the index until the index has it.
+	dirty bool
+	// rescanAt is when a scan that had gaps is repeated.
+	rescanAt time.Time
+}
+
+// published is the result of a round. It is immutable.
+type published struct {
+	index    *tags.Index
+	settings settings
+	// version is that of the catalog, and marks are those of the regions, when the round began.
+	version uint64
+	marks   map[string]graph.Mark
+	roots   []graph.ID
+}
+
+// A round can be waited for. err is set before done is closed.
+type round struct {
+	done chan struct{}
+	err  error
+}
+
+// New returns a tracker, which works while Run does.
+func New(o Options) *Tracker {
+	t := &Tracker{options: o, wake: make(chan struct{}, 1), next: &round{done: make(chan struct{})}}
+	t.published.Store(&published{})
+	return t
+}
+
+// Governs reports whether the catalog has anything to propagate.
+func (t *Tracker) Governs() bool {
+	if t == nil {
+		return false
+	}
+	state, _ := t.options.Catalog.Now()
+	return state.GovernsTags()
+}
+
+// Current returns the latest index. It is nil if there is nothing to propagate, and until the first has been computed.
+func (t *Tracker) Current() *tags.Index {
+	if !t.Governs() {
+		return nil
+	}
+	return t.published.Load().index
+}
+
+// Await returns an index that has the present catalog, and all changes of a view with the given marks. With nil marks it has
+// all changes that regions had applied when it was called. It returns graph.ErrUnavailable if ctx ends before there is one.
+func (t *Tracker) Await(ctx context.Context, marks map[string]graph.Mark) (*tags.Index, error) {
+	if !t.Governs() {
+		return nil, nil
+	}
+	state, _ := t.options.Catalog.Now()
+	sameRevision := func(a, b graph.Mark) bool { return a.Revision == b.Revision }
+	if p := t.published.Load(); p.index != nil && marks != nil && p.version == state.Version() && maps.EqualFunc(p.marks, marks, sameRevision) {
+		return p.index, nil
+	}
+	t.mu.Lock()
+	r := t.next
+	t.mu.Unlock()
+	select {
+	case t.wake <- struct{}{}:
+	default:
+	}
+	select {
+	case <-ctx.Done():
+		return nil, fmt.Errorf("%w: tags are still being propagated; try again in a few seconds", graph.ErrUnavailable)
+	case <-r.done:
+	}
+	if r.err != nil {
+		return nil, fmt.Errorf("%w: tags cannot be propagated at the moment; the server's log has the cause", graph.ErrUnavailable)
+	}
+	return t.published.Load().index, nil
+}
+
+// Run keeps the index up to date until ctx ends.
+func (t *Tracker) Run(ctx context.Context) {
+	failed := false
+	for ctx.Err() == nil {
+		t.mu.Lock()
+		r := t.next
+		t.next = &round{done: make(chan struct{})}
+		t.mu.Unlock()
+		began := time.Now()
+		r.err = t.update(ctx)
+		close(r.done)
+		if r.err != nil && !failed && ctx.Err() == nil {
+			t.options.Log.Warn("propagating tags failed; retrying", "err", r.err)
+		}
+		failed = r.err != nil
+		// Unless somebody waits, a graph that changes all the time takes at most half of a core.
+		select {
+		case <-time.After(min(max(pollInterval, time.Since(began)), time.Minute)):
+		case <-t.wake:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// update runs one round.
+func (t *Tracker) update(ctx context.Context) error {
+	state, _ := t.options.Catalog.Now()
+	last := t.published.Load()
+	if !state.GovernsTags() {
+		if last.index != nil {
+			t.roots = roots{}
+			t.published.Store(&published{})
+		}
+		return nil
+	}
+	next := *last
+	if next.version = state.Version(); next.version != last.version {
+		next.settings = settingsOf(state)
+		t.dirty = t.dirty || !next.settings.equal(&last.settings)
+	}
+	err := t.withView(ctx, view.At{}, func(v view.View) error {
+		next.marks = v.Marks()
+		return nil
+	})
+	if err == nil {
+		err = t.readRoots(ctx, &next)
+	}
+	if err == nil && t.dirty {
+		err = t.propagate(ctx, &next)
+	}
+	if err != nil {
+		return err
+	}
+	t.dirty = false
+	t.published.Store(&next)
+	return nil
+}
+
+// readRoots brings the roots up to date, and sets dirty if the index is not.
+func (t *Tracker) readRoots(ctx context.Context, p *published) error {
+	r := &t.roots
+	sameRules := slices.Equal(r.rules, p.settings.rules)
+	if r.cursor != "" && sameRules && p.index != nil {
+		affects, err := r.follow(ctx, t.options.Feed, p.index)
+		// The index is computed again when a region goes or returns, and when it was missing only while tags were propagated.
+		sameGaps := len(r.gaps) == len(p.index.Gaps) && !slices.ContainsFunc(r.gaps, func(g view.Gap) bool {
+			return !slices.ContainsFunc(p.index.Gaps, func(o view.Gap) bool { return o.Region == g.Region })
+		})
+		if t.dirty = t.dirty || affects || !sameGaps; err != nil || r.cursor != "" {
+			return err
+		}
+	} else if sameRules && p.index != nil && p.index.Unread && time.Now().Before(t.rescanAt) {
+		return nil
+	}
+	began := time.Now()
+	err := r.scan(ctx, t.options.Feed, p.settings.rules)
+	t.dirty, t.rescanAt = true, time.Now().Add(min(rescanPause*time.Since(began), 10*time.Minute))
+	return err
+}
+
+func (t *Tracker) propagate(ctx context.Context, p *published) error {
+	began := time.Now()
+	q := tags.Query{Config: p.settings.config(), Gaps: t.roots.gaps, Unread: t.roots.cursor == "", Previous: p.index}
+	q.Roots = t.roots.of(q.Config)
+	p.roots = q.Roots
+	err := t.withView(ctx, view.At{}, func(v view.View) (err error) {
+		p.index, err = tags.Propagate(ctx, v, q)
+		return err
+	})
+	t.Propagations.Add(1)
+	t.Took.Store(int64(time.Since(began)))
+	return err
+}
+
+// Past returns what today's roots, definitions and rules give in the graph as it was at some time. It is computed at each call.
+func (t *Tracker) Past(ctx context.Context, at time.Time) (x *tags.Index, err error) {
+	p := t.published.Load()
+	if p.index == nil {
+		return nil, nil
+	}
+	err = t.withView(ctx, view.At{AsOf: at}, func(v view.View) (err error) {
+		x, err = tags.Propagate(ctx, v, tags.Query{Config: p.index.Config, Roots: p.roots})
+		return err
+	})
+	return x, err
+}
+
+func (t *Tracker) withView(ctx context.Context, at view.At, use func(view.View) error) error {
+	g, err := t.options.Feed.Graph()
+	if err != nil {
+		return err
+	}
+	v, err := g.Reader.View(ctx, at)
+	if err != nil {
+		return err
+	}
+	return errors.Join(use(v), v.Close())
+}
