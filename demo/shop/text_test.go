@@ -208,12 +208,12 @@ func TestColumnLineageOfSQL(t *testing.T) {
 		{"select a.id, a.price * 2 as twice, 1 as one from raw.a a where a.n > 0 order by a.at",
 			"id bigint <- raw.a.id:IDENTITY\ntwice decimal(12,2) <- raw.a.price:TRANSFORMATION\none int <-\nall <- raw.a.n:FILTER raw.a.at:SORT\n"},
 		{"select a.state, sum(a.price * b.rate) as total, max(a.n) / count(a.id) as share from raw.a a join raw.b b on b.id = a.id group by a.state having count(a.n) > 1",
-			"state string <- raw.a.state:IDENTITY\ntotal double <- raw.b.rate:AGGREGATION raw.a.price:AGGREGATION\nshare double <- raw.a.id:AGGREGATION raw.a.n:AGGREGATION\n" +
+			"state string <- raw.a.state:IDENTITY\ntotal double <- raw.b.rate:AGGREGATION raw.a.price:AGGREGATION\nshare double <- raw.a.id:AGGREGATION:masked raw.a.n:AGGREGATION\n" +
 				"all <- raw.a.id:JOIN raw.b.id:JOIN raw.a.state:GROUP_BY raw.a.n:FILTER\n"},
 		{"select case when a.state = 'X' then a.price else 0 end as p, if(a.n > 1, a.at, null) as at from raw.a a",
 			"p decimal(12,2) <- raw.a.state:CONDITIONAL raw.a.price:TRANSFORMATION\nat timestamp <- raw.a.n:CONDITIONAL raw.a.at:TRANSFORMATION\n"},
 		{"select sum(a.n) over (partition by a.state order by a.at) as n, count(a.id) filter (where a.n > 0) as c, sha2(lower(a.state), 256) as s from raw.a a",
-			"n int <- raw.a.state:WINDOW raw.a.at:WINDOW raw.a.n:AGGREGATION\nc bigint <- raw.a.n:CONDITIONAL raw.a.id:AGGREGATION\ns string <- raw.a.state:TRANSFORMATION:masked\n"},
+			"n int <- raw.a.state:WINDOW raw.a.at:WINDOW raw.a.n:AGGREGATION\nc bigint <- raw.a.n:CONDITIONAL raw.a.id:AGGREGATION:masked\ns string <- raw.a.state:TRANSFORMATION:masked\n"},
 		{"with v as (select a.id, sum(a.price) as p, row_number() over (partition by a.id order by a.at) as nth from raw.a a where a.n > 0 group by a.id) select v.id, v.p, v.p + 1 as q from v where v.nth = 1",
 			"id bigint <- raw.a.id:IDENTITY\np decimal(12,2) <- raw.a.price:AGGREGATION\nq decimal(12,2) <- raw.a.price:AGGREGATION\nall <- raw.a.n:FILTER raw.a.id:FILTER:GROUP_BY raw.a.at:FILTER\n"},
 		{"select a.id from raw.a a union all select b.id from raw.b b", "id bigint <- raw.a.id:IDENTITY raw.b.id:IDENTITY\n"},
