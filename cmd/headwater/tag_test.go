@@ -133,7 +133,6 @@ func TestDemoTagReachesPages(t *testing.T) {
 	output(t, url, "tag set contact mysql://crm-db.shop.example:3306 crm.users#email")
 	shown := output(t, url, "tag show contact")
 	_, security, _ := runCommand("report", "security", "--server", url)
-	t.Log(security)
 	wantParts(t, security, "level-too-low", "newsletter/recipients.csv#email", "that needs the level confidential, but it is public",
 		"it passes from crm.users#email in region us to region eu")
 	places := placesOf(t, url, "contact")
