@@ -242,7 +242,7 @@ func (w *remoteWalk) Flows(
 		for i := range e.hops {
 			hop := &e.hops[i]
 			flows = append(flows, view.Flow{
-				From: handles.ID(hop.From), To: handles.ID(hop.To), Kinds: hop.Kinds, Coarse: hop.Coarse,
+				From: handles.ID(hop.From), To: handles.ID(hop.To), Kinds: hop.Kinds, Coarse: hop.Coarse, ToDeleted: hop.ToDeleted,
 				Contribution: handles.Contribution(hop.Contribution), Via: handles.Via(hop.Contribution),
 			})
 		}
