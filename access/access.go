@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 )
@@ -82,6 +83,8 @@ type Identity struct {
 	// Name is what has been proven, for the audit trail: a person's name, or a kind and a name such as "token airflow".
 	Name  string
 	Roles []Role
+	// Groups are those to which policies can give tags.
+	Groups []string
 	// Namespaces, if there are any, limit what the identity may report: see MayReport.
 	Namespaces []string
 	// DataStores, if there are any, are the only ones that its reports may change.
@@ -99,6 +102,12 @@ func (i *Identity) Check(r Right) error {
 	}
 	least := slices.IndexFunc(Roles, func(role Role) bool { return slices.Contains(rights[role], r) })
 	return Refuse(ErrForbidden, "this requires the role %s, which %s does not have", Roles[least], i.Name)
+}
+
+// IsNamed reports whether the identity has a name. A person never has that of a program, whatever their provider lets them enter.
+func (i *Identity) IsNamed(name string) bool {
+	ofProgram := name == AnonymousName || name == sharedTokenName || strings.HasPrefix(name, "token ") || strings.HasPrefix(name, "certificate ")
+	return i.Name == name && i.Program == ofProgram
 }
 
 // A refusal is an error for the client.

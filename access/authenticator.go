@@ -14,6 +14,9 @@ import (
 // AnonymousName is the name of all clients that have not been authenticated.
 const AnonymousName = "anonymous"
 
+// sharedTokenName is the name of those that present Authenticator.SharedToken.
+const sharedTokenName = "shared token"
+
 // An Authenticator finds out who makes a request. The zero value knows nobody.
 type Authenticator struct {
 	// Open lets everybody do everything without an identity. The other fields are ignored then.
@@ -83,7 +86,7 @@ func (a *Authenticator) byToken(r *http.Request, token string) (*Identity, error
 	case IsNamed(token) && a.Tokens != nil:
 		return a.Tokens.identify(token)
 	case a.SharedToken != "" && equal(token, a.SharedToken):
-		return &Identity{Name: "shared token", Roles: []Role{Editor, Monitor}, Program: true}, nil
+		return &Identity{Name: sharedTokenName, Roles: []Role{Producer, Editor, Monitor}, Program: true}, nil
 	case strings.Count(token, ".") == 2 && a.Provider != nil:
 		return a.Provider.identify(r.Context(), token)
 	}

@@ -29,6 +29,8 @@ type ProviderOptions struct {
 	RolesClaim string
 	// Roles has the role for each value of the claim. If it is empty, the values are the names of roles.
 	Roles map[string]Role
+	// GroupsClaim is the claim with the groups that policies name, by default groups. A dot works as in RolesClaim.
+	GroupsClaim string
 }
 
 // A Provider verifies tokens of an OpenID Connect provider. It contacts the provider when it sees the first token.
@@ -51,6 +53,9 @@ func NewProvider(o ProviderOptions) *Provider {
 	}
 	if o.RolesClaim == "" {
 		o.RolesClaim = "roles"
+	}
+	if o.GroupsClaim == "" {
+		o.GroupsClaim = "groups"
 	}
 	return &Provider{o: o, http: &http.Client{Transport: &recentResponses{}, Timeout: 10 * time.Second}}
 }
@@ -153,7 +158,7 @@ func (p *Provider) identify(ctx context.Context, jwt string) (*Identity, error) 
 	if err := token.Claims(&claims); err != nil {
 		return nil, err
 	}
-	i := &Identity{Name: token.Subject}
+	i := &Identity{Name: token.Subject, Groups: texts(claim(claims, p.o.GroupsClaim))}
 	if name, ok := claims[p.o.NameClaim].(string); ok && name != "" && (p.o.NameClaim != "email" || fmt.Sprint(claims["email_verified"]) != "false") {
 		i.Name = name
 	}

@@ -181,3 +181,14 @@ func TestProviderIsDown(t *testing.T) {
 		t.Errorf("with known keys: %v", err)
 	}
 }
+
+func TestProviderReadsGroups(t *testing.T) {
+	p := startProvider(t)
+	claims := p.claims(t, map[string]any{"groups": []string{"staff", "privacy"}, "org": map[string]any{"team": "finance"}})
+	for claim, want := range map[string][]string{"": {"staff", "privacy"}, "org.team": {"finance"}, "missing": nil} {
+		a := &Authenticator{Provider: NewProvider(ProviderOptions{Issuer: p.url, Audience: "headwater", GroupsClaim: claim}), Log: slog.New(slog.DiscardHandler)}
+		if i, err := identify(a, oidctest.SignIDToken(p.key, "k1", oidc.ES256, claims)); err != nil || !slices.Equal(i.Groups, want) {
+			t.Errorf("claim %q: %+v, %v; want the groups %s", claim, i, err, want)
+		}
+	}
+}

@@ -32,6 +32,8 @@ type Token struct {
 	// Hash is the SHA-256 hash of the token, which is random, so that it cannot be guessed from the hash.
 	Hash  string `json:"sha256"`
 	Roles []Role `json:"roles"`
+	// Groups are those to which policies can give tags.
+	Groups []string `json:"groups,omitempty"`
 	// Namespaces, if there are any, limit what a producer may report. A * at the end matches any text.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// DataStores, if there are any, are the only ones that it may change; see Bind.
@@ -193,5 +195,5 @@ func (f *TokenFile) identify(secret string) (*Identity, error) {
 	case !time.Now().Before(t.Expires):
 		return nil, fmt.Errorf("token %s of %s has expired", id, t.Name)
 	}
-	return &Identity{Name: "token " + t.Name, Roles: t.Roles, Namespaces: t.Namespaces, DataStores: t.DataStores, Program: true}, nil
+	return &Identity{Name: "token " + t.Name, Roles: t.Roles, Groups: t.Groups, Namespaces: t.Namespaces, DataStores: t.DataStores, Program: true}, nil
 }

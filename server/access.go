@@ -23,11 +23,12 @@ type AccessConfig struct {
 	// Tokens is the path of an access.TokenFile.
 	Tokens string `yaml:"tokens"`
 	OIDC   struct {
-		Issuer     string    `yaml:"issuer"`
-		Audience   string    `yaml:"audience"`
-		NameClaim  string    `yaml:"nameClaim"`
-		RolesClaim string    `yaml:"rolesClaim"`
-		Roles      RoleNames `yaml:"roles"`
+		Issuer      string    `yaml:"issuer"`
+		Audience    string    `yaml:"audience"`
+		NameClaim   string    `yaml:"nameClaim"`
+		RolesClaim  string    `yaml:"rolesClaim"`
+		Roles       RoleNames `yaml:"roles"`
+		GroupsClaim string    `yaml:"groupsClaim"`
 	} `yaml:"oidc"`
 	ClientCA string `yaml:"clientCA"`
 	Insecure Bool   `yaml:"insecure"`
@@ -45,6 +46,7 @@ func (c *AccessConfig) settings() []setting {
 		{"oidc-name-claim", "`claim` with a person's name for the audit trail (default: email, or the subject without one)", (*Text)(&c.OIDC.NameClaim)},
 		{"oidc-roles-claim", "`claim` with a person's roles or groups, like groups or realm_access.roles (default: roles)", (*Text)(&c.OIDC.RolesClaim)},
 		{"oidc-roles", "the role of each `group`, as GROUP=ROLE separated by commas (default: the claim has the names of roles)", &c.OIDC.Roles},
+		{"oidc-groups-claim", "`claim` with a person's groups, to which policies give tags (default: groups)", (*Text)(&c.OIDC.GroupsClaim)},
 		{"client-ca", "PEM `file` with the CA that issues client certificates to programs; their organization is their role", (*Text)(&c.ClientCA)},
 		{"anonymous", "`roles` of clients without a token or certificate, separated by commas, like reader,monitor", (*Text)(&c.Anonymous)},
 		{"insecure", "if nothing says who may do what, let everybody do everything, also from other machines", &c.Insecure},
@@ -139,7 +141,7 @@ func checkRight(who *access.Identity, needs access.Right) error {
 func (c *AccessConfig) provider() (*access.Provider, error) {
 	o := c.OIDC
 	if o.Issuer == "" {
-		if o.Audience != "" || o.RolesClaim != "" || o.NameClaim != "" || len(o.Roles) > 0 {
+		if o.Audience != "" || o.RolesClaim != "" || o.NameClaim != "" || o.GroupsClaim != "" || len(o.Roles) > 0 {
 			return nil, errors.New("oidc-issuer: must be set, as other settings of OpenID Connect are")
 		}
 		return nil, nil
@@ -158,7 +160,8 @@ func (c *AccessConfig) provider() (*access.Provider, error) {
 			return nil, fmt.Errorf("oidc-roles: %s: %w", group, err)
 		}
 	}
-	return access.NewProvider(access.ProviderOptions{Issuer: o.Issuer, Audience: o.Audience, NameClaim: o.NameClaim, RolesClaim: o.RolesClaim, Roles: o.Roles}), nil
+	return access.NewProvider(access.ProviderOptions{Issuer: o.Issuer, Audience: o.Audience, NameClaim: o.NameClaim, RolesClaim: o.RolesClaim, Roles: o.Roles,
+		GroupsClaim: o.GroupsClaim}), nil
 }
 
 // onLoopback reports whether only this machine can connect to an address.

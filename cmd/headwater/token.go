@@ -24,7 +24,14 @@ func tokenCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 		roles := f.String("role", "", "create: the token's `roles`, separated by commas: reader, producer, editor, monitor, auditor or admin")
 		expires := server.Duration(365 * 24 * time.Hour)
 		f.Var(&expires, "expires", "create: how long the token is valid, as a `duration` like 90d")
-		var namespaces, dataStores []string
+		var namespaces, dataStores, groups []string
+		f.Func("group", "create: a `group` of the token, to which policies can give tags; can be repeated", func(s string) error {
+			if strings.TrimSpace(s) == "" {
+				return errors.New("must not be empty")
+			}
+			groups = append(groups, s)
+			return nil
+		})
 		f.Func("namespace", "create: a producer may report only about jobs of this `namespace`; a * at its end matches any text, and the flag can be repeated", func(s string) error {
 			namespaces = append(namespaces, s)
 			return nil
@@ -36,7 +43,7 @@ func tokenCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 		return func(_ context.Context, args []string) error {
 			switch {
 			case len(args) == 2 && args[0] == "create" && *roles != "":
-				return createToken(out, *file, args[1], strings.Split(*roles, ","), namespaces, dataStores, time.Duration(expires))
+				return createToken(out, *file, args[1], strings.Split(*roles, ","), groups, namespaces, dataStores, time.Duration(expires))
 			case len(args) == 1 && args[0] == "list":
 				return listTokens(out, *file)
 			case len(args) == 2 && args[0] == "revoke":
@@ -48,7 +55,7 @@ func tokenCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 }
 
 // createToken adds a token to the file, and prints it. It cannot be shown again.
-func createToken(out io.Writer, file, name string, roleNames, namespaces, dataStores []string, lifetime time.Duration) error {
+func createToken(out io.Writer, file, name string, roleNames, groups, namespaces, dataStores []string, lifetime time.Duration) error {
 	tokens, err := access.ReadTokens(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -61,6 +68,7 @@ func createToken(out io.Writer, file, name string, roleNames, namespaces, dataSt
 	if err != nil {
 		return err
 	}
+	t.Groups = groups
 	if err := t.Bind(dataStores); err != nil {
 		return err
 	}
@@ -82,6 +90,10 @@ func listTokens(out io.Writer, file string) error {
 	if bound {
 		header += "\tDATA STORES"
 	}
+	grouped := slices.ContainsFunc(tokens, func(t access.Token) bool { return len(t.Groups) > 0 })
+	if grouped {
+		header += "\tGROUPS"
+	}
 	fmt.Fprintln(w, header)
 	for _, t := range tokens {
 		var roles []string
@@ -95,6 +107,9 @@ func listTokens(out io.Writer, file string) error {
 		row := []string{t.ID, t.Name, strings.Join(roles, ","), expires, strings.Join(t.Namespaces, " ")}
 		if bound {
 			row = append(row, strings.Join(t.DataStores, ", "))
+		}
+		if grouped {
+			row = append(row, strings.Join(t.Groups, ", "))
 		}
 		fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
