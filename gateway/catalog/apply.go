@@ -129,6 +129,9 @@ func lastN[T any](all []T, n int) []T { return all[max(0, len(all)-n):] }
 // fingerprint returns a hash of who wants which change. It tells a repeated
 // command from a different one with the same id.
 func fingerprint(c Command) uint64 {
+	if p, ok := c.Change.(SetPolicy); ok {
+		c.Change = SetPolicy{Policy: p.Policy} // each attempt has a new key
+	}
 	// Encoding the decoded command normalizes white space and the order of
 	// keys.
 	b, err := Command{Who: c.Who, Change: c.Change}.Encode()

@@ -74,6 +74,8 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	RemoveTagDefinition{}.kind(): decode[RemoveTagDefinition],
 	SetTagRules{}.kind():         decode[SetTagRules],
 	RemoveTagRule{}.kind():       decode[RemoveTagRule],
+	SetPolicy{}.kind():           decode[SetPolicy],
+	RemovePolicy{}.kind():        decode[RemovePolicy],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -117,7 +117,7 @@ func checkLocal(c Change) error {
 	case SetFilter, RemoveFilter, SetNotice, RemoveNotice, SetDeadline, RemoveDeadline, SignDeadline,
 		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return nil
-	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule:
+	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy:
 		return nil
 	case SetAlias, RemoveAlias:
 		return refused("this server runs alone, and takes aliases from the key `aliases` of its configuration file")

@@ -24,6 +24,8 @@ type snapshotHeader struct {
 	// Both are omitted at level 0, which older releases can then read.
 	Level          int    `json:"level,omitempty"`
 	LedgerRevision uint64 `json:"ledgerRevision,omitempty"`
+	// PlaceholderKey is omitted until the first policy.
+	PlaceholderKey string `json:"placeholderKey,omitempty"`
 }
 
 // A snapshotTrailer is the last line. If it is missing or its checksum differs,
@@ -43,7 +45,7 @@ type snapshotRow struct {
 // second copy in memory at either end. Equal states write equal bytes.
 func (s *State) Snapshot(w io.Writer) error {
 	out := &snapshotWriter{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New()}
-	out.writeLine(snapshotHeader{snapshotFormat, s.seq, s.version, s.lastGeneration, s.level, s.ledger.revision})
+	out.writeLine(snapshotHeader{snapshotFormat, s.seq, s.version, s.lastGeneration, s.level, s.ledger.revision, s.placeholderKey})
 	writeRows(out, "region", s.regions)
 	writeRows(out, "gateway", s.gateways)
 	writeRows(out, "namespace", s.namespaces)
@@ -52,6 +54,7 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "table", s.tables)
 	writeRows(out, "filter", s.filters)
 	writeRows(out, "notice", s.notices)
+	writeRows(out, "policy", s.policies)
 	writeRows(out, "generation", s.generations)
 	writeRows(out, "layers", s.layerings)
 	writeRows(out, "deadline", s.deadlines)
@@ -141,7 +144,7 @@ func restore(r *bufio.Reader) (*State, error) {
 			knownLevel)
 	}
 	s := &State{seq: h.Seq, version: h.Version, lastGeneration: h.LastGeneration, level: h.Level,
-		ledger: Ledger{revision: h.LedgerRevision}}
+		ledger: Ledger{revision: h.LedgerRevision}, placeholderKey: h.PlaceholderKey}
 	sum := sha256.New()
 	for rows := 0; ; rows++ {
 		sum.Write(b)
@@ -193,6 +196,8 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.filters, func(f Filter) string { return f.Name })
 	case "notice":
 		return readRow(l.Value, &s.notices, func(n Notice) string { return n.Name })
+	case "policy":
+		return readRow(l.Value, &s.policies, func(p Policy) string { return p.Tag })
 	case "generation":
 		return readRow(l.Value, &s.generations, func(g Generation) string { return g.Region })
 	case "layers":

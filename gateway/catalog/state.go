@@ -82,6 +82,8 @@ type State struct {
 	securityLevels list[[]string] // has at most one row
 	tagDefinitions list[TagDefinition]
 	tagRules       list[TagRule]
+	policies       list[Policy]
+	placeholderKey string
 
 	// memberships is derived from tables: the table of each member, by the key
 	// of the name that the member resolves to.

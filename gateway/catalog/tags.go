@@ -146,6 +146,9 @@ func (c RemoveTagDefinition) apply(d *draft) error {
 			return refused("rule %q sets the tag %q; remove it first", r.Name, name)
 		}
 	}
+	if _, ok := d.policies.get(name); ok {
+		return refused("the tag %q has a policy; remove that first", name)
+	}
 	if !removeEntry(d, &d.tagDefinitions, name) {
 		return refused("there is no definition of a tag %q", c.Name)
 	}
