@@ -55,7 +55,7 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 	derived := map[graph.ID]map[string]*graph.Content{}
 	gaps, err := l.view.Contributions(ctx, missing, func(v plan.Version) error {
 		origin, isDerived := graph.SourceOrigin(v.Record.Origin)
-		if v.Content == nil || !isDerived && v.Content.SQL == "" {
+		if v.Content == nil || !isDerived && (v.Content.SQL == "" || v.Content.SQL == graph.Withheld) {
 			return nil
 		}
 		id := v.Record.Subject.ID()

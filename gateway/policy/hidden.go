@@ -1,0 +1,252 @@
+package policy
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+
+	"headwater/analysis/tags"
+	"headwater/gateway/border"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// namespace is that of placeholders.
+const namespace = "restricted"
+
+// A hiddenSet has the nodes that some tags hide today. It is immutable.
+type hiddenSet struct {
+	key    []byte
+	config *tags.Config
+	// global is nil on a server that runs alone.
+	global *border.Index
+	// nodes has the data stores and processes that are hidden as a whole, and the columns that are hidden by themselves. partly
+	// has the data stores of these columns.
+	nodes, partly map[graph.ID]bool
+	// byPlaceholder has the data stores and processes of nodes.
+	byPlaceholder map[graph.ID]graph.ID
+}
+
+// newHiddenSet returns what some tags hide. global may be nil.
+func newHiddenSet(index *tags.Index, denied []string, global *border.Index, key string) *hiddenSet {
+	s := &hiddenSet{
+		key: []byte(key), config: index.Config, global: global,
+		nodes: map[graph.ID]bool{}, partly: map[graph.ID]bool{}, byPlaceholder: map[graph.ID]graph.ID{},
+	}
+	for id, marks := range index.All() {
+		if !slices.ContainsFunc(marks, func(m tags.Mark) bool { return slices.Contains(denied, m.Name) }) {
+			continue
+		}
+		s.add(id)
+		if global == nil {
+			continue
+		}
+		// A global table has the facts of its members, and they have those of the table.
+		if table := global.TableOf(id.Base()); table != nil {
+			s.add(id.WithBase(table.ID))
+		}
+		if table := global.Table(id.Base()); table != nil {
+			for _, member := range table.Members {
+				s.add(id.WithBase(member.ID))
+			}
+		}
+	}
+	return s
+}
+
+func (s *hiddenSet) add(id graph.ID) {
+	if s.nodes[id] = true; id.IsColumn() {
+		s.partly[id.Base()] = true
+	} else {
+		s.byPlaceholder[s.placeholder(id).ID()] = id
+	}
+}
+
+// pseudonym returns what replaces a name or an ID. It is the same at all gateways, and without the key it confirms no guess.
+func (s *hiddenSet) pseudonym(of []byte) string {
+	mac := hmac.New(sha256.New, s.key)
+	mac.Write(of)
+	return "restricted-" + hex.EncodeToString(mac.Sum(nil)[:8])
+}
+
+// placeholder returns the name that replaces that of a data store or process. Its ID is that of the placeholder.
+func (s *hiddenSet) placeholder(node graph.ID) graph.Name {
+	return graph.Name{Kind: node.Kind(), Namespace: namespace, Name: s.pseudonym(node[:])}
+}
+
+// byCatalog returns the ID of the name that the catalog gives a data store. A view knows that only for names that a region has
+// flows or facts of, and a declaration can have others.
+func (s *hiddenSet) byCatalog(n graph.Name) graph.ID {
+	if s.global != nil {
+		n = s.global.Resolve(n)
+	}
+	return n.ID()
+}
+
+// hides reports whether a node is hidden. The caller has called learn for it.
+func (v *View) hides(node graph.ID) bool {
+	if v.set.nodes[node] || v.set.nodes[node.Base()] {
+		return true
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.learnt[node] || v.learnt[node.Base()]
+}
+
+// conceal returns the ID under which the reader knows a node. The caller has called learn for it.
+func (v *View) conceal(node graph.ID) graph.ID {
+	if !v.hides(node) {
+		return node
+	}
+	v.mu.Lock()
+	shown, ok := v.placeholders[node]
+	v.mu.Unlock()
+	if ok {
+		return shown
+	}
+	switch {
+	case node.IsColumn():
+		shown = v.conceal(node.Base()).Column(v.set.pseudonym(node[:]))
+	case node.IsHub():
+		shown = node.WithBase(v.conceal(node.Base()))
+	default:
+		shown = v.set.placeholder(node).ID()
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.placeholders[node], v.concealed[shown] = shown, node
+	return shown
+}
+
+// reveal returns the node behind a placeholder. It returns any other ID as it is, and false.
+func (v *View) reveal(id graph.ID) (graph.ID, bool) {
+	if node, ok := v.set.byPlaceholder[id]; ok {
+		return node, true
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if node, ok := v.concealed[id]; ok {
+		return node, true
+	}
+	return id, false
+}
+
+// revealAll returns the IDs to ask the inner view for, sorted, and those among them that were given as placeholders.
+func (v *View) revealAll(ids []graph.ID) (inner []graph.ID, byPlaceholder map[graph.ID]bool) {
+	inner, byPlaceholder = make([]graph.ID, len(ids)), map[graph.ID]bool{}
+	for i, id := range ids {
+		var ok bool
+		if inner[i], ok = v.reveal(id); ok {
+			byPlaceholder[inner[i]] = true
+		}
+	}
+	return sortedSet(inner), byPlaceholder
+}
+
+func sortedSet(ids []graph.ID) []graph.ID {
+	slices.SortFunc(ids, graph.ID.Compare)
+	return slices.Compact(ids)
+}
+
+// concealName returns the name under which the reader knows a node that has been reported as n.
+func (v *View) concealName(n graph.Name, node graph.ID) graph.Name {
+	if !v.hides(node) {
+		return n
+	}
+	v.conceal(node) // the reader may come back with the ID of the name
+	if v.hides(node.Base()) {
+		n = v.set.placeholder(node.Base())
+	}
+	if node.IsColumn() {
+		n.Column = v.set.pseudonym(node[:])
+	}
+	return n
+}
+
+// learn reads the data stores and processes of some nodes if something of them is hidden, or may be in a view of the past. It
+// finds what is hidden beside the hiddenSet: the fields within a hidden column, and what had a denied tag at the time of the view.
+func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
+	var missing []graph.ID
+	v.mu.Lock()
+	for _, id := range nodes {
+		base := id.Base()
+		if _, known := v.loaded[base]; !known && !base.IsZero() && (v.past || v.set.partly[base] || v.set.nodes[base]) {
+			missing = append(missing, base)
+		}
+	}
+	v.mu.Unlock()
+	if len(missing) == 0 {
+		return nil
+	}
+	found := map[graph.ID]*view.Node{}
+	gaps, err := v.inner.Nodes(ctx, sortedSet(missing), view.WantColumns, func(n view.Node) error {
+		found[n.ID] = &n
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for _, id := range missing {
+		n := found[id]
+		if v.loaded[id] = n; n != nil {
+			v.learnFrom(n)
+		} else if len(gaps) > 0 && v.past {
+			v.learnt[id] = true // its tags are not known
+		}
+	}
+	return nil
+}
+
+// learnFrom adds what is hidden of a data store or process to v.learnt. v.mu is held.
+func (v *View) learnFrom(n *view.Node) {
+	for _, t := range n.Facts.Tags {
+		switch {
+		case !v.past || !slices.ContainsFunc(v.set.config.Names(t), func(name string) bool { return slices.Contains(v.denied, name) }):
+		case t.Column != "" && n.ID.Kind() == graph.DataStoreKind:
+			v.learnt[n.ID.Column(t.Column)] = true
+		default:
+			v.learnt[n.ID] = true
+		}
+	}
+	for _, c := range n.Facts.Columns {
+		for i := range len(c.Path) {
+			if c.Path[i] != '.' {
+				continue
+			}
+			if outer := n.ID.Column(c.Path[:i]); v.set.nodes[outer] || v.learnt[outer] {
+				v.learnt[n.ID.Column(c.Path)] = true
+			}
+		}
+	}
+}
+
+// loadedNode returns a data store or process that learn has read, or nil.
+func (v *View) loadedNode(id graph.ID) *view.Node {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.loaded[id]
+}
+
+// resolveAll returns the nodes that some names of data stores and processes resolve to, and calls learn for them.
+func (v *View) resolveAll(ctx context.Context, names []graph.ID) (map[graph.ID]graph.ID, []view.Gap, error) {
+	var gaps []view.Gap
+	var err error
+	stores := slices.DeleteFunc(slices.Clone(names), func(id graph.ID) bool { return id.Kind() != graph.DataStoreKind })
+	if v.remote && len(stores) > 0 { // a federation knows the aliases of the data stores that it has read
+		if gaps, err = v.inner.Nodes(ctx, sortedSet(stores), view.WantBrief, func(view.Node) error { return nil }); err != nil {
+			return nil, nil, err
+		}
+	}
+	resolved, nodes := make(map[graph.ID]graph.ID, len(names)), make([]graph.ID, len(names))
+	for i, name := range names {
+		if nodes[i], err = v.inner.Resolve(ctx, name); err != nil {
+			return nil, nil, err
+		}
+		resolved[name] = nodes[i]
+	}
+	return resolved, gaps, v.learn(ctx, nodes)
+}

@@ -1,0 +1,131 @@
+package policy
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// Nodes implements view.View. A node of a region that is a gap is left out: only that region knows whether its name is an alias of
+// a hidden node.
+func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error) ([]view.Gap, error) {
+	inner, byPlaceholder := v.revealAll(ids)
+	var nodes []view.Node
+	var found []graph.ID
+	gaps, err := v.inner.Nodes(ctx, inner, want, func(n view.Node) error {
+		nodes, found = append(nodes, n), append(found, n.ID)
+		return nil
+	})
+	if err == nil {
+		err = v.learn(ctx, found)
+	}
+	if err != nil {
+		return nil, err
+	}
+	nodes = slices.DeleteFunc(nodes, func(n view.Node) bool {
+		if v.hides(n.ID) {
+			return !byPlaceholder[n.ID]
+		}
+		return v.remote && slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Region == n.Name.Region })
+	})
+
+	var withText []graph.ID
+	for i := range nodes {
+		n := &nodes[i]
+		if want == view.WantBrief { // some views have more than was asked for
+			n.Facts = graph.Facts{Kind: n.Facts.Kind, Platform: n.Facts.Platform, URL: n.Facts.URL, Display: n.Facts.Display}
+			n.Declared, n.Observed, n.Partitions = nil, nil, nil
+			if n.Column != nil {
+				n.Column = &graph.Field{Path: n.Column.Path, Type: n.Column.Type, Ordinal: n.Column.Ordinal}
+			}
+		}
+		if !v.hides(n.ID) && (hasText(n) || v.loadedNode(n.ID.Base()) != nil) {
+			withText = append(withText, n.ID.Base())
+		}
+	}
+	secrets, err := v.secretsOf(ctx, withText)
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range nodes {
+		if v.hides(n.ID) {
+			n = v.placeholderOf(&n)
+		} else if s := secrets[n.ID.Base()]; s.any() {
+			n = v.withholdFrom(n, s)
+		}
+		if err := emit(n); err != nil {
+			return gaps, err
+		}
+	}
+	return gaps, nil
+}
+
+// hasText reports whether a node has a text in which people or producers may mention other nodes.
+func hasText(n *view.Node) bool {
+	return n.Facts.Description != "" || n.Facts.URL != "" || len(n.Observed)+len(n.Partitions)+len(n.Declared) > 0 ||
+		slices.ContainsFunc(n.Facts.Tags, func(t graph.Tag) bool { return t.Value != "" }) ||
+		slices.ContainsFunc(n.Facts.Columns, func(c graph.Field) bool { return c.Description != "" })
+}
+
+// placeholderOf returns the placeholder of a hidden node. It lists what is kept, so that a new fact of nodes is hidden.
+func (v *View) placeholderOf(n *view.Node) view.Node {
+	p := view.Node{ID: v.conceal(n.ID), Name: v.concealName(n.Name, n.ID), Updated: n.Updated, Deleted: n.Deleted}
+	p.Name.Region, p.Facts.Kind = n.Name.Region, n.Facts.Kind
+	p.Facts.Columns = v.concealColumns(n.ID, n.Facts.Columns, nil)
+	if n.Column != nil {
+		p.Column = &graph.Field{Path: p.Name.Column, Ordinal: n.Column.Ordinal}
+	}
+	return p
+}
+
+// concealColumns returns the columns of a data store as the reader sees them.
+func (v *View) concealColumns(store graph.ID, columns []graph.Field, s *secrets) []graph.Field {
+	columns = slices.Clone(columns)
+	for i, c := range columns {
+		if id := store.Column(c.Path); v.hides(id) {
+			columns[i] = graph.Field{Path: v.concealName(graph.Name{}, id).Column, Ordinal: c.Ordinal}
+		} else {
+			columns[i] = s.field(c)
+		}
+	}
+	return columns
+}
+
+// withholdFrom returns a visible node without its hidden columns and the texts that tell secrets.
+func (v *View) withholdFrom(n view.Node, s *secrets) view.Node {
+	f, base := n.Facts, n.ID.Base()
+	shown := view.Node{ID: n.ID, Name: n.Name, Aliases: n.Aliases, Updated: n.Updated, Deleted: n.Deleted, Facts: graph.Facts{
+		Kind: f.Kind, Platform: f.Platform, Display: f.Display, Owners: f.Owners, Description: s.prose(f.Description),
+		Columns: v.concealColumns(base, f.Columns, s),
+	}}
+	if !s.mentionedIn(f.URL) {
+		shown.Facts.URL = f.URL
+	}
+	if n.Column != nil {
+		shown.Column = new(s.field(*n.Column))
+	}
+	for _, t := range f.Tags {
+		if t.Column == "" || !v.hides(base.Column(t.Column)) {
+			shown.Facts.Tags = append(shown.Facts.Tags, graph.Tag{Name: t.Name, Value: s.prose(t.Value), Column: t.Column})
+		}
+	}
+	for _, d := range n.Declared { // Facts include what they say
+		shown.Declared = append(shown.Declared, view.DeclaredFacts{From: d.From})
+	}
+	for _, p := range n.Partitions {
+		shown.Partitions = append(shown.Partitions, view.Partition{Name: v.label(p.Name, s), Created: p.Created})
+	}
+	if len(n.Observed) > 0 {
+		shown.Observed = make(map[string][]byte, len(n.Observed))
+	}
+	for name, facet := range n.Observed {
+		if s.mentionedIn(name) || s.output(string(facet)) == graph.Withheld {
+			facet = []byte(strconv.Quote(graph.Withheld))
+		}
+		shown.Observed[s.prose(name)] = facet
+	}
+	return shown
+}

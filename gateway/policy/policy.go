@@ -1,0 +1,152 @@
+// Package policy enforces access by tag. A policy of the catalog restricts a tag, and gives it to some groups and identities. To
+// everybody else but admins, the nodes that have the tag are placeholders.
+//
+// [Guard.Reader] is the one wrapper around a view.Reader that does this. Whatever is computed from its views knows nothing that
+// the reader may not know. What comes from beside the graph passes through the same view: [View.Runs], [View.Usage] and
+// [View.Select].
+//
+//	policy.go     who is restricted, and the reader
+//	hidden.go     which nodes are hidden, and their placeholders
+//	view.go       IDs in and out, flows, search
+//	nodes.go      the facts of nodes
+//	contents.go   what contributions report: SQL, expressions, declarations
+//	secrets.go    which texts of visible nodes are withheld
+//	overview.go   containers
+//	beside.go     runs and usage
+//	reports.go    the rows of reports
+package policy
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"headwater/access"
+	"headwater/analysis/tags"
+	"headwater/gateway/border"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+)
+
+// A Guard applies the policies of a catalog to requests, whose contexts have an access.Identity. It is safe for concurrent use.
+// A nil Guard restricts nobody.
+type Guard struct {
+	Catalog interface {
+		Now() (*catalog.State, catalog.Age)
+	}
+	// Tags returns an index that is at least as new as some marks and as the catalog.
+	Tags func(ctx context.Context, marks map[string]graph.Mark) (*tags.Index, error)
+	// Border returns the index with the global tables. It is nil on a server that runs alone.
+	Border func() *border.Index
+
+	mu sync.Mutex // guards the fields below
+	// sets has what is hidden by each list of denied tags, in the state that setsOf identifies.
+	sets   map[string]func() *hiddenSet
+	setsOf hiddenVersion
+}
+
+// A hiddenVersion identifies all that a hiddenSet is computed from, except for the denied tags.
+type hiddenVersion struct {
+	tags   uint64
+	border *border.Index
+	key    string
+}
+
+// Denied returns the restricted tags that the client may not see, sorted and in lower case. A client with none is not restricted.
+func (g *Guard) Denied(ctx context.Context) (denied []string) {
+	if g == nil {
+		return nil
+	}
+	state, _ := g.Catalog.Now()
+	if !state.HasPolicies() {
+		return nil
+	}
+	who := access.FromContext(ctx)
+	if who.Check(access.Administer) == nil {
+		return nil
+	}
+	for p := range state.Policies() {
+		inGroup := slices.ContainsFunc(p.Groups, func(group string) bool { return slices.Contains(who.Groups, group) })
+		if !inGroup && !slices.ContainsFunc(p.Identities, who.IsNamed) {
+			denied = append(denied, p.Tag)
+		}
+	}
+	return denied
+}
+
+// Refuse returns an access.ErrForbidden which says that something is not for a client who is denied some tags.
+func Refuse(what string, denied []string) error {
+	return access.Refuse(access.ErrForbidden, "%s is only for those who may see all restricted tags, and no policy gives you %s",
+		what, strings.Join(denied, ", "))
+}
+
+// Reader returns a reader whose views show what the client in the context may see. They are a *View if the client is restricted,
+// and otherwise those of r. If it is not known which nodes have the restricted tags, the error is a graph.ErrUnavailable.
+func (g *Guard) Reader(r view.Reader) view.Reader { return reader{g, r} }
+
+type reader struct {
+	guard *Guard
+	inner view.Reader
+}
+
+// View implements view.Reader.
+func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
+	inner, err := r.inner.View(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	// The policies are read after the view has been opened: a gateway has no views until it has a catalog.
+	denied := r.guard.Denied(ctx)
+	if len(denied) == 0 {
+		return inner, nil
+	}
+	set, err := r.guard.hiddenIn(ctx, inner, denied)
+	if err != nil {
+		return nil, errors.Join(err, inner.Close())
+	}
+	return newView(inner, set, denied, !at.AsOf.IsZero()), nil
+}
+
+// hiddenIn returns what some tags hide in a view.
+func (g *Guard) hiddenIn(ctx context.Context, v view.View, denied []string) (*hiddenSet, error) {
+	// A federation reads each region at the state that it has at the first request. Asking all of them now fixes the marks, so
+	// that nothing in the view is newer than the index.
+	if _, remote := v.(walk.RemoteView); remote {
+		if _, _, err := v.Changes(ctx, 1); err != nil {
+			return nil, err
+		}
+	}
+	const unknown = "%w: access is restricted by tag, and it is not known yet which nodes have the tags: %s"
+	index, err := g.Tags(ctx, v.Marks())
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return nil, fmt.Errorf(unknown, graph.ErrUnavailable, "they are still being propagated; try again")
+	case err != nil: // its text may have names
+		return nil, fmt.Errorf(unknown, graph.ErrUnavailable, "they can't be propagated; see the server's log")
+	case index == nil || !index.Complete():
+		return nil, fmt.Errorf(unknown, graph.ErrUnavailable, "a region has not been read")
+	}
+	state, _ := g.Catalog.Now()
+	version := hiddenVersion{tags: index.Version(), key: state.PlaceholderKey()}
+	if g.Border != nil {
+		version.border = g.Border()
+	}
+
+	g.mu.Lock()
+	if g.sets == nil || g.setsOf != version {
+		g.sets, g.setsOf = map[string]func() *hiddenSet{}, version
+	}
+	name := strings.Join(denied, "\x00")
+	set := g.sets[name]
+	if set == nil {
+		set = sync.OnceValue(func() *hiddenSet { return newHiddenSet(index, denied, version.border, version.key) })
+		g.sets[name] = set
+	}
+	g.mu.Unlock()
+	return set(), nil
+}
