@@ -12,6 +12,7 @@
 //	changeTracker  decides when cached answers are invalid     changetracker.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
+//	Restriction    tells regions that policies exist           restrict.go
 //	Gateway.Delete forwards a change to its region             write.go
 //
 // MembersHandler (members.go) takes the members of global tables from the data catalogs of the regions. status.go
@@ -228,6 +229,7 @@ func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
 	for _, f := range added {
 		own, stop := context.WithCancel(ctx)
 		f.stop = stop
+		following.Go(func() { g.restrictRegion(own, f) })
 		following.Go(func() {
 			f.run(own)
 			if err := f.link.Close(); err != nil {

@@ -34,7 +34,9 @@ type Link struct {
 	Runs func(ctx context.Context, q health.Question) (health.Answer, error)
 	// Changes scans the region and reads its edits. If it is nil, the region is a gap of exports and of the change feed.
 	Changes cdc.Source
-	Close   func() error
+	// Restrict tells the region whether there are policies. If it is nil, the region is not told.
+	Restrict func(ctx context.Context, r Restriction) error
+	Close    func() error
 }
 
 // dial is the default of Options.Connect. It doesn't wait for a connection.
@@ -56,6 +58,9 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
 	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Runs: c.Runs, Changes: changes, Close: c.Close}
+	link.Restrict = func(ctx context.Context, r Restriction) error {
+		return sendRestriction(ctx, changes.HTTP, changes.URLs, r)
+	}
 	if len(o.Kafka.Addresses) > 0 {
 		topic := &kafka.Stream{Options: KafkaOptions(o.Kafka, o.Topic, r.Name), From: link.Stream}
 		link.Stream = &bus.Fallback{Preferred: topic, Direct: link.Stream, Log: o.Log.With("region", r.Name)}

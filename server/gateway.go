@@ -20,6 +20,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
 	"headwater/gateway/notify"
+	"headwater/gateway/policy"
 	"headwater/gateway/reports"
 	"headwater/gateway/tagging"
 	"headwater/ingest/derive"
@@ -137,14 +138,16 @@ func (s *Gateway) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.openReports()
+	guard := &policy.Guard{Catalog: s.Gateway.Catalog, Tags: s.tags.Await, Border: s.Gateway.BorderIndex}
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Notifier: s.notifier, Reports: s.reports, Tags: s.tags,
+		Notifier: s.notifier, Reports: s.reports, Tags: s.tags, Policy: guard,
 		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
 	}
 	s.router = newRouter(s.auth, s.members)
+	s.router.guard = guard
 	s.router.handle("/graphql", access.Read, withUser(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())

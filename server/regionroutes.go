@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"headwater/access"
+	"headwater/gateway"
 	"headwater/gateway/api"
+	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/ingest/source"
 	"headwater/ingest/trace"
@@ -32,8 +34,12 @@ func (s *Region) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.openReports(catalog)
+	var guard *policy.Guard
+	if catalog != nil {
+		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
+	}
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports, Tags: s.tags,
+		Notifier: notifier, Reports: s.reports, Tags: s.tags, Policy: guard,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
@@ -45,6 +51,7 @@ func (s *Region) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.router = newRouter(s.auth, s.members)
+	s.router.guard = guard
 	s.router.handle("/graphql", access.Read, withUser(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
@@ -97,6 +104,10 @@ func (s *Region) routeGateways() (err error) {
 		}
 		s.partialWalks.ServeHTTP(w, r)
 	})
+	if s.router.restriction, err = openRestriction(s.Log); err != nil {
+		return err
+	}
+	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)
 	s.router.handle(term.Path, access.Members, s.standbys)
 	s.router.handle(standby.LogPath, access.Members, s.standbys)
 	s.router.handle(standby.GraphPath, access.Members, s.standbys)

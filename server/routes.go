@@ -14,6 +14,7 @@ import (
 	"headwater/access"
 	"headwater/gateway/atlasapi"
 	"headwater/gateway/feed"
+	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/member"
 )
@@ -26,6 +27,9 @@ type router struct {
 	needs   map[string]access.Right // by pattern
 	// recheck is how often the client of an endless response is authenticated again.
 	recheck time.Duration
+	// guard is nil in a region behind gateways, and restriction everywhere else.
+	guard       *policy.Guard
+	restriction *regionRestriction
 }
 
 func newRouter(a *access.Authenticator, members *tls.Config) *router {
@@ -59,7 +63,7 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 			}
 			who, err := identify(r)
 			if err == nil {
-				err = checkRight(who, needs)
+				err = s.check(r.Context(), who, pattern)
 			}
 			if err != nil {
 				refuse(w, r, err)
@@ -68,8 +72,11 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 			ctx := access.NewContext(r.Context(), who)
 			if r.URL.Path == feed.ChangesPath || strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
 				var stop context.CancelFunc
-				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, needs)
+				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, pattern)
 				defer stop()
+			}
+			if r.URL.Path == feed.ChangesPath {
+				w = checkedWriter{w, func() error { return s.checkRestricted(ctx, pattern) }}
 			}
 			r = r.WithContext(ctx)
 		}
@@ -77,9 +84,18 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 	})
 }
 
-// whileAllowed returns a context for an endless response. It ends when the client's token has expired or been revoked.
+// check returns an error if an identity may not use a route.
+func (s *router) check(ctx context.Context, who *access.Identity, pattern string) error {
+	if err := checkRight(who, s.needs[pattern]); err != nil {
+		return err
+	}
+	return s.checkRestricted(access.NewContext(ctx, who), pattern)
+}
+
+// whileAllowed returns a context for an endless response. It ends when the client's token has expired or been revoked, or a policy
+// keeps the client from the route.
 func (s *router) whileAllowed(ctx context.Context, r *http.Request, identify func(*http.Request) (*access.Identity, error),
-	needs access.Right) (context.Context, context.CancelFunc) {
+	pattern string) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {
 		defer cancel()
@@ -89,7 +105,7 @@ func (s *router) whileAllowed(ctx context.Context, r *http.Request, identify fun
 				return
 			case <-time.After(s.recheck):
 			}
-			if who, err := identify(r); err != nil || checkRight(who, needs) != nil {
+			if who, err := identify(r); err != nil || s.check(ctx, who, pattern) != nil {
 				return
 			}
 		}
@@ -205,6 +221,8 @@ var fieldRights = map[string]access.Right{
 	"Mutation.setNotificationRule":      access.Edit,
 	"Mutation.removeNotificationRule":   access.Edit,
 	"Mutation.announceChange":           access.Edit,
+	"Mutation.setPolicy":                access.Administer,
+	"Mutation.removePolicy":             access.Administer,
 	"Mutation.joinGateway":              access.Administer,
 	"Mutation.leaveGateway":             access.Administer,
 }

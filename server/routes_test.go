@@ -85,6 +85,9 @@ func compareTable(t *testing.T, file, got string) {
 
 var wildcard = regexp.MustCompile(`\{\$\}|\{[a-z]+\}`)
 
+// wildcards replaces those in the patterns of routes.
+var wildcards = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{format}", "queries")
+
 // routeTable requests each route with each token.
 func routeTable(t *testing.T, s *router, tokens map[string]string) string {
 	t.Helper()
@@ -93,7 +96,7 @@ func routeTable(t *testing.T, s *router, tokens map[string]string) string {
 		if !ok {
 			method, path = http.MethodGet, pattern
 		}
-		path = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{format}", "queries").Replace(path)
+		path = wildcards.Replace(path)
 		if wildcard.MatchString(path) {
 			t.Fatalf("the test has no value for a wildcard in %s", pattern)
 		}

@@ -82,31 +82,41 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 			}
 		}
 		return func(ctx context.Context, args []string) error {
-			for _, v := range adminVerbs() {
-				words := v.words()
-				if len(args) < len(words) || !slices.Equal(args[:len(words)], words) {
-					continue
-				}
-				args = args[len(words):]
-				if len(args) < v.least || v.most >= 0 && len(args) > v.most || *limit < 1 || !checkFlags(f, &v) {
-					return errUsage
-				}
-				a := &admin{client: connect(), in: in, out: out, flags: f, limit: *limit}
-				a.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
-				return v.do(ctx, a, args)
+			v, args := findVerb(f, "admin", adminVerbs(), args)
+			if v == nil || *limit < 1 {
+				return errUsage
 			}
-			return errUsage
+			a := &admin{client: connect(), in: in, out: out, flags: f, limit: *limit}
+			a.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
+			return v.do(ctx, a, args)
 		}
 	}
 }
 
+// findVerb returns the verb of a command that a command line begins with, and its arguments. It returns nil if there is none, or
+// if the arguments or flags do not fit it.
+func findVerb(f *flag.FlagSet, command string, verbs []adminVerb, args []string) (*adminVerb, []string) {
+	for _, v := range verbs {
+		words := v.words()
+		if len(args) < len(words) || !slices.Equal(args[:len(words)], words) {
+			continue
+		}
+		args = args[len(words):]
+		if len(args) < v.least || v.most >= 0 && len(args) > v.most || !checkFlags(f, command, &v) {
+			break
+		}
+		return &v, args
+	}
+	return nil, nil
+}
+
 // checkFlags reports whether a verb accepts all flags that were given, and prints those that it does not.
-func checkFlags(f *flag.FlagSet, v *adminVerb) bool {
+func checkFlags(f *flag.FlagSet, command string, v *adminVerb) bool {
 	ok := true
 	takes := strings.Fields(adminFlags + " " + v.flags)
 	f.Visit(func(given *flag.Flag) {
 		if !slices.Contains(takes, given.Name) {
-			fmt.Fprintf(f.Output(), "headwater admin %s has no flag -%s\n", strings.Join(v.words(), " "), given.Name)
+			fmt.Fprintf(f.Output(), "headwater %s %s has no flag -%s\n", command, strings.Join(v.words(), " "), given.Name)
 			ok = false
 		}
 	})

@@ -55,6 +55,7 @@ func commands(out, log io.Writer) []command {
 		{"delete", "NAMESPACE NAME", "mark a data store or process as deleted", deleteCommand(plain)},
 		{"temporary", "check [PATTERN ...] | prune", "count the stored tables that rules for temporary tables match, or remove them", temporaryCommand(plain)},
 		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},
+		{"policy", "list | set TAG | remove TAG", "restrict a tag to some groups and identities", policyCommand(plain)},
 		{"admin", "SUBJECT list|set|remove [ARGUMENT ...]", "show and change the catalog of regions, names and global tables", adminCommand(os.Stdin, plain)},
 		{"backup", "FILE|-", "save all that a running server has in an archive", backupCommand(out, log)},
 		{"restore", "FILE", "fill an empty data folder from an archive, with or without NebulaGraph", restoreCommand(plain, log)},

@@ -11,6 +11,7 @@
 //	query.go, lineage.go, sqlchain.go               the fields of Query
 //	subscription.go, events.go                      the field of Subscription, and Server-Sent Events
 //	mutation.go, catalog*.go, authorize.go          changes, the catalog that gateways share, and who may do what
+//	restricted*.go, policies.go                     what readers get from whom a policy keeps a tag
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
 //	usage.go                                        what query logs show
 //	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
@@ -48,6 +49,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/cache"
 	"headwater/gateway/notify"
+	"headwater/gateway/policy"
 	"headwater/gateway/reports"
 	"headwater/gateway/tagging"
 	"headwater/graph"
@@ -98,6 +100,8 @@ type Options struct {
 	// Mutation.setRegion. If it is nil, all may be used. Who may send requests at all is for the server to decide: cached
 	// responses are served without a call of Authorize.
 	Authorize func(ctx context.Context, field string) error
+	// Policy restricts what clients see by the tags of nodes. If it is nil, nobody is restricted.
+	Policy *policy.Guard
 	// Timeout limits the time that a request may spend reading, counted from its arrival. What was read until then is
 	// returned. The default is 10 s.
 	Timeout time.Duration
@@ -243,6 +247,7 @@ func newAPI(o Options, walk walkFunc) *api {
 	if a.options.Authorize != nil {
 		srv.AroundOperations(a.authorize)
 	}
+	srv.AroundOperations(a.checkRestricted)
 	srv.AroundOperations(a.admit)
 	srv.AroundFields(limitFields)
 	srv.AroundFields(useObjectWriters)
@@ -263,6 +268,7 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}()
 	s := newSession(&a.options, &a.details, memory)
 	s.client = clientOf(r)
+	s.restrict(r.Context())
 	defer s.close()
 	w.Header().Set("Cache-Control", "no-store")
 	if r.Body != nil {

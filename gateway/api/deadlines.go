@@ -23,6 +23,9 @@ func (a *runAnalysis) predict(ctx context.Context, name *string, limit int) (dea
 	if err != nil {
 		return deadline.Answer{}, err
 	}
+	if list.Cores, err = a.visibleCores(ctx, list.Cores); err != nil {
+		return deadline.Answer{}, err
+	}
 	// All are predicted, since the priority of a task comes from every core that needs it.
 	answer, err := deadline.Predict(ctx, a.view.View, a.options.Runs, list.Cores, a.at, limit)
 	answer.Cut, answer.Gaps = answer.Cut || list.Cut, append(answer.Gaps, list.Gaps...)
@@ -38,6 +41,25 @@ func (a *runAnalysis) predict(ctx context.Context, name *string, limit int) (dea
 	default:
 		return answer, &clientError{code: codeNotFound, message: missing}
 	}
+}
+
+// visibleCores leaves out the cores whose nodes the client may not see.
+func (a *runAnalysis) visibleCores(ctx context.Context, cores []deadline.Core) ([]deadline.Core, error) {
+	ids := make([]graph.ID, len(cores))
+	for i, c := range cores {
+		ids[i] = c.Node
+	}
+	shown, err := a.view.restricted.Conceal(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	visible := cores[:0]
+	for i, c := range cores {
+		if shown[i] == c.Node {
+			visible = append(visible, c)
+		}
+	}
+	return visible, nil
 }
 
 // Deadlines implements the GraphQL field Query.deadlines.

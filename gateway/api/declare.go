@@ -66,10 +66,13 @@ func (m *mutation) Declare(ctx context.Context, inputs []*DeclarationInput, crea
 // parseChange finds the nodes of a change, and validates it. prefix is its path among the arguments.
 func (s *session) parseChange(ctx context.Context, v view.View, prefix string, in *DeclarationInput,
 	create bool) (c declared.Change, err error) {
+	if err := s.checkDeclaration(prefix, in); err != nil {
+		return c, err
+	}
 	c.Kind, c.Action, c.Value, c.Why = in.Kind, in.Action, strings.TrimSpace(deref(in.Value)), strings.TrimSpace(deref(in.Why))
 	isFlow := c.Kind == graph.FlowDeclaration
-	// What a withdrawn declaration was about may be gone.
-	mayLack := create && isFlow && c.Action == graph.Declare || c.Action == graph.Withdraw
+	// What a withdrawn declaration was about may be gone. For a restricted editor it may also be hidden.
+	mayLack := (create && isFlow && c.Action == graph.Declare || c.Action == graph.Withdraw) && len(s.denied) == 0
 	if c.Of, c.OfAliases, err = s.findEnd(ctx, v, prefix+"of", *in.Of, isFlow, mayLack); err != nil {
 		return c, err
 	}

@@ -148,6 +148,7 @@ type ComplexityRoot struct {
 		NamespaceRules     func(childComplexity int) int
 		NamingRules        func(childComplexity int) int
 		Notices            func(childComplexity int) int
+		Policies           func(childComplexity int) int
 		ProbableDuplicates func(childComplexity int, query string, first int) int
 		Regions            func(childComplexity int) int
 		Suspects           func(childComplexity int) int
@@ -253,6 +254,7 @@ type ComplexityRoot struct {
 		Path         func(childComplexity int) int
 		Producers    func(childComplexity int) int
 		Region       func(childComplexity int) int
+		Restricted   func(childComplexity int) int
 		Tags         func(childComplexity int) int
 		Type         func(childComplexity int) int
 		UpdatedAt    func(childComplexity int) int
@@ -295,6 +297,7 @@ type ComplexityRoot struct {
 		Platform     func(childComplexity int) int
 		Producers    func(childComplexity int) int
 		Region       func(childComplexity int) int
+		Restricted   func(childComplexity int) int
 		Tags         func(childComplexity int) int
 		URL          func(childComplexity int) int
 		UpdatedAt    func(childComplexity int) int
@@ -546,6 +549,7 @@ type ComplexityRoot struct {
 		RemoveNamingRule         func(childComplexity int, region string, namespace string, prefix string, clientMutationID *string) int
 		RemoveNotice             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveNotificationRule   func(childComplexity int, name string, clientMutationID *string) int
+		RemovePolicy             func(childComplexity int, tag string, clientMutationID *string) int
 		RemoveRegion             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveTagDefinition      func(childComplexity int, name string, clientMutationID *string) int
 		RemoveTagRule            func(childComplexity int, name string, clientMutationID *string) int
@@ -557,6 +561,7 @@ type ComplexityRoot struct {
 		SetNamingRule            func(childComplexity int, region string, namespace string, prefix string, toRegion string, toNamespace string, toPrefix string, why string, clientMutationID *string) int
 		SetNotice                func(childComplexity int, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) int
 		SetNotificationRule      func(childComplexity int, name *string, rule NotificationRuleInput, clientMutationID *string) int
+		SetPolicy                func(childComplexity int, tag string, groups []string, identities []string, why string, clientMutationID *string) int
 		SetRegion                func(childComplexity int, name string, addresses []string, note string, clientMutationID *string) int
 		SetSecurityLevels        func(childComplexity int, levels []string, clientMutationID *string) int
 		SetTagRules              func(childComplexity int, rules []*TagRuleInput, clientMutationID *string) int
@@ -721,6 +726,13 @@ type ComplexityRoot struct {
 		Snippet  func(childComplexity int) int
 	}
 
+	Policy struct {
+		Groups     func(childComplexity int) int
+		Identities func(childComplexity int) int
+		Tag        func(childComplexity int) int
+		Why        func(childComplexity int) int
+	}
+
 	ProbableDuplicate struct {
 		From   func(childComplexity int) int
 		Reason func(childComplexity int) int
@@ -752,6 +764,7 @@ type ComplexityRoot struct {
 		Provisional  func(childComplexity int) int
 		Reads        func(childComplexity int) int
 		Region       func(childComplexity int) int
+		Restricted   func(childComplexity int) int
 		SQL          func(childComplexity int) int
 		Tags         func(childComplexity int) int
 		Unresolved   func(childComplexity int) int
@@ -1744,6 +1757,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Catalog.Notices(childComplexity), true
+	case "Catalog.policies":
+		if e.ComplexityRoot.Catalog.Policies == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Catalog.Policies(childComplexity), true
 	case "Catalog.probableDuplicates":
 		if e.ComplexityRoot.Catalog.ProbableDuplicates == nil {
 			break
@@ -2158,6 +2177,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Column.Region(childComplexity), true
+	case "Column.restricted":
+		if e.ComplexityRoot.Column.Restricted == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Column.Restricted(childComplexity), true
 	case "Column.tags":
 		if e.ComplexityRoot.Column.Tags == nil {
 			break
@@ -2352,6 +2377,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.DataStore.Region(childComplexity), true
+	case "DataStore.restricted":
+		if e.ComplexityRoot.DataStore.Restricted == nil {
+			break
+		}
+
+		return e.ComplexityRoot.DataStore.Restricted(childComplexity), true
 	case "DataStore.tags":
 		if e.ComplexityRoot.DataStore.Tags == nil {
 			break
@@ -3426,6 +3457,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.RemoveNotificationRule(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.removePolicy":
+		if e.ComplexityRoot.Mutation.RemovePolicy == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_removePolicy_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.RemovePolicy(childComplexity, args["tag"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.removeRegion":
 		if e.ComplexityRoot.Mutation.RemoveRegion == nil {
 			break
@@ -3547,6 +3589,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SetNotificationRule(childComplexity, args["name"].(*string), args["rule"].(NotificationRuleInput), args["clientMutationId"].(*string)), true
+	case "Mutation.setPolicy":
+		if e.ComplexityRoot.Mutation.SetPolicy == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_setPolicy_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.SetPolicy(childComplexity, args["tag"].(string), args["groups"].([]string), args["identities"].([]string), args["why"].(string), args["clientMutationId"].(*string)), true
 	case "Mutation.setRegion":
 		if e.ComplexityRoot.Mutation.SetRegion == nil {
 			break
@@ -4200,6 +4253,31 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.PlanNode.Snippet(childComplexity), true
 
+	case "Policy.groups":
+		if e.ComplexityRoot.Policy.Groups == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Policy.Groups(childComplexity), true
+	case "Policy.identities":
+		if e.ComplexityRoot.Policy.Identities == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Policy.Identities(childComplexity), true
+	case "Policy.tag":
+		if e.ComplexityRoot.Policy.Tag == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Policy.Tag(childComplexity), true
+	case "Policy.why":
+		if e.ComplexityRoot.Policy.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Policy.Why(childComplexity), true
+
 	case "ProbableDuplicate.from":
 		if e.ComplexityRoot.ProbableDuplicate.From == nil {
 			break
@@ -4346,6 +4424,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Process.Region(childComplexity), true
+	case "Process.restricted":
+		if e.ComplexityRoot.Process.Restricted == nil {
+			break
+		}
+
+		return e.ComplexityRoot.Process.Restricted(childComplexity), true
 	case "Process.sql":
 		if e.ComplexityRoot.Process.SQL == nil {
 			break
@@ -6729,6 +6813,12 @@ interface Node {
   also has those of its columns.
   """
   declarations: [Declaration!]!
+  """
+  Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the flows, the kind, the
+  region and the times of that node, but an ID and a name of its own, and no other facts. Texts of other nodes that may
+  tell of such a node, like SQL, expressions, facets and the errors of runs, are replaced by ` + "`" + `[withheld]` + "`" + `.
+  """
+  restricted: Boolean!
 }
 
 "What a declaration is about."
@@ -6952,6 +7042,8 @@ type DataStore implements Node {
   hiddenBy: CatalogFilter
   "See Node."
   declarations: [Declaration!]!
+  "See Node."
+  restricted: Boolean!
   """
   TABLE, VIEW, MATERIALIZED_VIEW, TOPIC, KEY_VALUE, FILE, STREAM, API, ENDPOINT, PAGE, EVENT, DASHBOARD, CHART, METRIC,
   MODEL, or a kind that a producer defines. If no producer reports the kind, it is guessed from the namespace.
@@ -7013,6 +7105,8 @@ type Column implements Node {
   hiddenBy: CatalogFilter
   "See Node."
   declarations: [Declaration!]!
+  "See Node."
+  restricted: Boolean!
   "The path of the column within its data store, for example ` + "`" + `address.city` + "`" + `."
   path: String!
   "The data type as the producer writes it, if known."
@@ -7055,6 +7149,8 @@ type Process implements Node {
   hiddenBy: CatalogFilter
   "See Node."
   declarations: [Declaration!]!
+  "See Node."
+  restricted: Boolean!
   """
   The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a type that a task system
   defines. It is UNKNOWN if no producer reports it.
@@ -8990,6 +9086,26 @@ type Mutation {
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange!
+  "Adds or replaces the policy of a tag. It requires the role admin."
+  setPolicy(
+    "The tag to restrict. It must be defined."
+    tag: String!
+    "See Policy."
+    groups: [String!]! = []
+    "See Policy."
+    identities: [String!]! = []
+    "The reason for the policy."
+    why: String! = ""
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Removes the policy of a tag, so that all readers see the nodes that have it. It requires the role admin."
+  removePolicy(
+    "The name of the tag."
+    tag: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
   "Removes a notice."
   removeNotice(
     "The name of the notice."
@@ -9492,6 +9608,8 @@ type Catalog {
   filters: [CatalogFilter!]!
   "The notices, sorted by name, including expired ones."
   notices: [CatalogNotice!]!
+  "The policies, sorted by tag."
+  policies: [Policy!]!
   "The last 1000 changes of the catalog, the newest first."
   audit(
     "The length of the page, 1 to 10000."
@@ -9499,6 +9617,18 @@ type Catalog {
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): AuditConnection!
+}
+
+"A policy restricts a tag: only admins and those that it names see the nodes that have the tag. See ` + "`" + `Node.restricted` + "`" + `."
+type Policy {
+  "The name of the tag, in lower case."
+  tag: String!
+  "The groups whose members may see the tag."
+  groups: [String!]!
+  "Who else may, by their names in the audit trail, such as ` + "`" + `ann@example.com` + "`" + ` or ` + "`" + `token airflow` + "`" + `."
+  identities: [String!]!
+  "The reason for the policy, or an empty string."
+  why: String!
 }
 
 "A region in the catalog."
@@ -10194,6 +10324,8 @@ func (ec *executionContext) childFields_Catalog(ctx context.Context, field graph
 		return ec.fieldContext_Catalog_filters(ctx, field)
 	case "notices":
 		return ec.fieldContext_Catalog_notices(ctx, field)
+	case "policies":
+		return ec.fieldContext_Catalog_policies(ctx, field)
 	case "audit":
 		return ec.fieldContext_Catalog_audit(ctx, field)
 	}
@@ -10392,6 +10524,8 @@ func (ec *executionContext) childFields_Column(ctx context.Context, field graphq
 		return ec.fieldContext_Column_hiddenBy(ctx, field)
 	case "declarations":
 		return ec.fieldContext_Column_declarations(ctx, field)
+	case "restricted":
+		return ec.fieldContext_Column_restricted(ctx, field)
 	case "path":
 		return ec.fieldContext_Column_path(ctx, field)
 	case "type":
@@ -10470,6 +10604,8 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 		return ec.fieldContext_DataStore_hiddenBy(ctx, field)
 	case "declarations":
 		return ec.fieldContext_DataStore_declarations(ctx, field)
+	case "restricted":
+		return ec.fieldContext_DataStore_restricted(ctx, field)
 	case "kind":
 		return ec.fieldContext_DataStore_kind(ctx, field)
 	case "platform":
@@ -11264,6 +11400,20 @@ func (ec *executionContext) childFields_PlanNode(ctx context.Context, field grap
 	return nil, fmt.Errorf("no field named %q was found under type PlanNode", field.Name)
 }
 
+func (ec *executionContext) childFields_Policy(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "tag":
+		return ec.fieldContext_Policy_tag(ctx, field)
+	case "groups":
+		return ec.fieldContext_Policy_groups(ctx, field)
+	case "identities":
+		return ec.fieldContext_Policy_identities(ctx, field)
+	case "why":
+		return ec.fieldContext_Policy_why(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Policy", field.Name)
+}
+
 func (ec *executionContext) childFields_ProbableDuplicate(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "from":
@@ -11314,6 +11464,8 @@ func (ec *executionContext) childFields_Process(ctx context.Context, field graph
 		return ec.fieldContext_Process_hiddenBy(ctx, field)
 	case "declarations":
 		return ec.fieldContext_Process_declarations(ctx, field)
+	case "restricted":
+		return ec.fieldContext_Process_restricted(ctx, field)
 	case "kind":
 		return ec.fieldContext_Process_kind(ctx, field)
 	case "parent":
@@ -12972,6 +13124,28 @@ func (ec *executionContext) field_Mutation_removeNotificationRule_args(ctx conte
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_removePolicy_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "tag",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["tag"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_removeRegion_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -13419,6 +13593,52 @@ func (ec *executionContext) field_Mutation_setNotificationRule_args(ctx context.
 		return nil, err
 	}
 	args["clientMutationId"] = arg2
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_setPolicy_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "tag",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["tag"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "groups",
+		func(ctx context.Context, v any) ([]string, error) {
+			return ec.unmarshalNString2ᚕstringᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["groups"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "identities",
+		func(ctx context.Context, v any) ([]string, error) {
+			return ec.unmarshalNString2ᚕstringᚄ(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["identities"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "why",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNString2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["why"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg4
 	return args, nil
 }
 
@@ -16768,6 +16988,38 @@ func (ec *executionContext) fieldContext_Catalog_notices(_ context.Context, fiel
 	return fc, nil
 }
 
+func (ec *executionContext) _Catalog_policies(ctx context.Context, field graphql.CollectedField, obj *catalogState) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Catalog_policies(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Policies(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Policy) graphql.Marshaler {
+			return ec.marshalNPolicy2ᚕᚖheadwaterᚋgatewayᚋapiᚐPolicyᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Catalog_policies(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Catalog",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Policy(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Catalog_audit(ctx context.Context, field graphql.CollectedField, obj *catalogState) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -18295,6 +18547,29 @@ func (ec *executionContext) fieldContext_Column_declarations(_ context.Context, 
 	return fc, nil
 }
 
+func (ec *executionContext) _Column_restricted(ctx context.Context, field graphql.CollectedField, obj *column) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Column_restricted(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Restricted(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Column_restricted(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Column", field, true, false, "Boolean")
+}
+
 func (ec *executionContext) _Column_path(ctx context.Context, field graphql.CollectedField, obj *column) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -19013,6 +19288,29 @@ func (ec *executionContext) fieldContext_DataStore_declarations(_ context.Contex
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _DataStore_restricted(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DataStore_restricted(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Restricted(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DataStore_restricted(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DataStore", field, true, false, "Boolean")
 }
 
 func (ec *executionContext) _DataStore_kind(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
@@ -23793,6 +24091,94 @@ func (ec *executionContext) fieldContext_Mutation_setNotice(ctx context.Context,
 	return fc, nil
 }
 
+func (ec *executionContext) _Mutation_setPolicy(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_setPolicy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).SetPolicy(ctx, fc.Args["tag"].(string), fc.Args["groups"].([]string), fc.Args["identities"].([]string), fc.Args["why"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_setPolicy(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_setPolicy_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_removePolicy(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_removePolicy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).RemovePolicy(ctx, fc.Args["tag"].(string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_removePolicy(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_removePolicy_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Mutation_removeNotice(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -26808,6 +27194,98 @@ func (ec *executionContext) fieldContext_PlanNode_snippet(_ context.Context, fie
 	return graphql.NewScalarFieldContext("PlanNode", field, false, false, "String")
 }
 
+func (ec *executionContext) _Policy_tag(ctx context.Context, field graphql.CollectedField, obj *Policy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Policy_tag(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tag, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Policy_tag(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Policy", field, false, false, "String")
+}
+
+func (ec *executionContext) _Policy_groups(ctx context.Context, field graphql.CollectedField, obj *Policy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Policy_groups(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Groups, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Policy_groups(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Policy", field, false, false, "String")
+}
+
+func (ec *executionContext) _Policy_identities(ctx context.Context, field graphql.CollectedField, obj *Policy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Policy_identities(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Identities, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Policy_identities(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Policy", field, false, false, "String")
+}
+
+func (ec *executionContext) _Policy_why(ctx context.Context, field graphql.CollectedField, obj *Policy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Policy_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Policy_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Policy", field, false, false, "String")
+}
+
 func (ec *executionContext) _ProbableDuplicate_from(ctx context.Context, field graphql.CollectedField, obj *ProbableDuplicate) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -27283,6 +27761,29 @@ func (ec *executionContext) fieldContext_Process_declarations(_ context.Context,
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _Process_restricted(ctx context.Context, field graphql.CollectedField, obj *process) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Process_restricted(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Restricted(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Process_restricted(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Process", field, true, false, "Boolean")
 }
 
 func (ec *executionContext) _Process_kind(ctx context.Context, field graphql.CollectedField, obj *process) (ret graphql.Marshaler) {
@@ -38709,6 +39210,11 @@ func (ec *executionContext) _Catalog(ctx context.Context, sel ast.SelectionSet, 
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
+		case "policies":
+			out.Values[i] = ec._Catalog_policies(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
 		case "audit":
 			out.Values[i] = ec._Catalog_audit(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -39373,6 +39879,11 @@ func (ec *executionContext) _Column(ctx context.Context, sel ast.SelectionSet, o
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
+		case "restricted":
+			out.Values[i] = ec._Column_restricted(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
 		case "path":
 			out.Values[i] = ec._Column_path(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -39620,6 +40131,11 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 			}
 		case "declarations":
 			out.Values[i] = ec._DataStore_declarations(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
+		case "restricted":
+			out.Values[i] = ec._DataStore_restricted(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
@@ -41369,6 +41885,20 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "setPolicy":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_setPolicy(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "removePolicy":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_removePolicy(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "removeNotice":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_removeNotice(ctx, field)
@@ -42527,6 +43057,54 @@ func (ec *executionContext) _PlanNode(ctx context.Context, sel ast.SelectionSet,
 	return out
 }
 
+var policyImplementors = []string{"Policy"}
+
+func (ec *executionContext) _Policy(ctx context.Context, sel ast.SelectionSet, obj *Policy) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, policyImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Policy")
+		case "tag":
+			out.Values[i] = ec._Policy_tag(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "groups":
+			out.Values[i] = ec._Policy_groups(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "identities":
+			out.Values[i] = ec._Policy_identities(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._Policy_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var probableDuplicateImplementors = []string{"ProbableDuplicate"}
 
 func (ec *executionContext) _ProbableDuplicate(ctx context.Context, sel ast.SelectionSet, obj *ProbableDuplicate) graphql.Marshaler {
@@ -42681,6 +43259,11 @@ func (ec *executionContext) _Process(ctx context.Context, sel ast.SelectionSet, 
 			}
 		case "declarations":
 			out.Values[i] = ec._Process_declarations(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
+		case "restricted":
+			out.Values[i] = ec._Process_restricted(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
@@ -48344,6 +48927,30 @@ func (ec *executionContext) marshalNPlanNode2ᚖheadwaterᚋgatewayᚋapiᚐPlan
 		return graphql.Null
 	}
 	return ec._PlanNode(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNPolicy2ᚕᚖheadwaterᚋgatewayᚋapiᚐPolicyᚄ(ctx context.Context, sel ast.SelectionSet, v []*Policy) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNPolicy2ᚖheadwaterᚋgatewayᚋapiᚐPolicy(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNPolicy2ᚖheadwaterᚋgatewayᚋapiᚐPolicy(ctx context.Context, sel ast.SelectionSet, v *Policy) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Policy!")
+		return graphql.Null
+	}
+	return ec._Policy(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNProbableDuplicate2ᚕᚖheadwaterᚋgatewayᚋapiᚐProbableDuplicateᚄ(ctx context.Context, sel ast.SelectionSet, v []*ProbableDuplicate) graphql.Marshaler {

@@ -91,7 +91,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
 	}
 	m := &impact{result: result, asOf: v.asOf, Truncated: s.truncation(result.Cut)}
-	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(v.View), asOf: v.asOf}, root.ID)
+	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(v.View), restricted: v.restricted, asOf: v.asOf}, root.ID)
 	if err != nil {
 		return nil, fmt.Errorf("details of the impact of %s: %w", root.Name, err)
 	}

@@ -113,9 +113,6 @@ func (q *query) newWalk(direction graph.Direction, granularity graph.Granularity
 		return w, err
 	}
 	w = walk.LineageQuery{Direction: direction, Granularity: granularity, Depth: depth, Limit: limit, Filter: newNodeFilter(filter)}
-	if len(w.Filter.Tags) > 0 {
-		w.Filter.MoreTags = markedTags(q.options.Tags.Current())
-	}
 	var operators []string
 	if filter != nil {
 		operators = filter.Operators
@@ -155,7 +152,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	if err != nil {
 		return nil, err
 	}
-	walkQuery.Root = root.ID
+	walkQuery.Root, walkQuery.Filter.MoreTags = root.ID, v.markedTags(&walkQuery.Filter, s.curation.tags)
 	walkCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	answer, err := q.walk(walkCtx, v.View, walkQuery)

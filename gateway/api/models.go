@@ -641,6 +641,18 @@ type PlanNode struct {
 	Snippet *string `json:"snippet"`
 }
 
+// A policy restricts a tag: only admins and those that it names see the nodes that have the tag. See `Node.restricted`.
+type Policy struct {
+	// The name of the tag, in lower case.
+	Tag string `json:"tag"`
+	// The groups whose members may see the tag.
+	Groups []string `json:"groups"`
+	// Who else may, by their names in the audit trail, such as `ann@example.com` or `token airflow`.
+	Identities []string `json:"identities"`
+	// The reason for the policy, or an empty string.
+	Why string `json:"why"`
+}
+
 // Two data stores of a region that are probably one. `setAlias` with `from` and `to` confirms it.
 type ProbableDuplicate struct {
 	// The name that would become an alias.

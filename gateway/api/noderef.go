@@ -93,7 +93,7 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 	case err != nil:
 		return nil, nil, fmt.Errorf("find %s: %w", r, err)
 	case len(found) == 1:
-		return &found[0], gaps, nil
+		return &found[0], gaps, checkNotPlaceholder(ctx, v, arg, found[0].ID)
 	case len(found) > 1:
 		return nil, nil, r.ambiguous(found)
 	case len(gaps) > 0:

@@ -45,7 +45,7 @@ func findWhole(ctx context.Context, arg string, ref NodeRef) (*view.Node, error)
 // sameNode returns a function that reports whether a name in the catalog is one of a node. If of is nil, all are.
 func sameNode(ctx context.Context, of *NodeRef) (func(catalog.Node) bool, error) {
 	if of == nil {
-		return func(catalog.Node) bool { return true }, nil
+		return func(catalog.Node) bool { return true }, sessionOf(ctx).refuseRestricted("this list without the argument of")
 	}
 	n, err := findWhole(ctx, "of", *of)
 	return func(other catalog.Node) bool {

@@ -232,7 +232,9 @@ func (q *query) Regions(ctx context.Context) ([]*Region, error) {
 			if lag := status.Lag.Seconds(); status.Lag >= 0 {
 				r.LagSeconds = &lag
 			}
-			r.sources = status.Sources
+			if r.sources = status.Sources; len(s.denied) > 0 {
+				r.withholdErrors()
+			}
 			regions = append(regions, r)
 		}
 		return regions, nil

@@ -67,7 +67,13 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	case after != nil && result.Version != version:
 		return nil, badInput("after: the report has changed since the previous page; begin again")
 	}
-	page, err := result.Select(report.Query{
+	a, err := newRunAnalysis(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	readCtx, cancel := a.readContext(ctx)
+	defer cancel()
+	page, err := a.view.restricted.Select(readCtx, result.Report, report.Query{
 		Kinds: kinds, Namespace: deref(namespace), Owner: deref(owner), Sort: deref(sort), Descending: descending, Offset: offset, Limit: first,
 	})
 	if err != nil {
@@ -78,10 +84,6 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	if r.Computing = computing; offset+first < page.Listed {
 		service.Keep(result)
 		r.Next = new(fmt.Sprintf("%s.%d", result.Version, offset+first))
-	}
-	a, err := newRunAnalysis(ctx, nil)
-	if err != nil {
-		return nil, err
 	}
 	if r.Rows, err = a.reportRows(ctx, page.Rows); err != nil {
 		return nil, fmt.Errorf("report %s: %w", name, err)

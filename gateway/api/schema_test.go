@@ -83,20 +83,20 @@ fragment graph on Overview { groups { ...group } flows { from to count } }
 fragment numbers on Traffic { firstSeen lastSeen calls callsPerDay errorRate p50 p99 }
 fragment all on Node {
 	id region namespace name description owners tags { name value from possible level why } updatedAt deletedAt facets notices { name } hiddenBy { name }
-	declarations { kind removed column from { id } fromColumn value who time why }
+	declarations { kind removed column from { id } fromColumn value who time why } restricted
 	... on DataStore {
-		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } kind platform url aliases
+		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind platform url aliases
 		columnTags { name }
 		columns(first: 2) { nodes { path } edges { cursor node { id path type } } pageInfo { hasNextPage } totalCount }
 		partitions(first: 2) { nodes { name createdAt expectedBy } edges { cursor node { name } } pageInfo { hasNextPage } }
 		producers { id } consumers { id }
 	}
 	... on Column {
-		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } path type ordinal
+		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted path type ordinal
 		dataStore { id } producers { id } consumers { id }
 	}
 	... on Process {
-		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } kind parent { id } sql dialect
+		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind parent { id } sql dialect
 		plan { number operator inputs snippet } unresolved overruled { from to kinds } reads { id } writes { id } lastRun { id runId state startedAt endedAt } provisional
 	}
 }
@@ -111,6 +111,8 @@ query tags {
 		rules { name tag value match { name } column except type description } }
 	tagRuleDryRun(rules: []) { matches { node { id } rule } totalCount examined complete gaps { region } }
 }
+query policies { catalog { policies { tag groups identities why } } }
+mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
 mutation changeTags {
 	setSecurityLevels(levels: []) { version } defineTag(name: "") { version } removeTagDefinition(name: "") { version }
 	setTagRules(rules: []) { version } removeTagRule(name: "") { version }

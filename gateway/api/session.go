@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -26,6 +27,8 @@ type session struct {
 	deadline time.Time // for reading
 	client   string    // see clientOf
 	curation *curation
+	// denied has the restricted tags that the client may not see; see restrict.
+	denied []string
 	// fields has an element for each field of Query that is being resolved.
 	fields       chan struct{}
 	scripts      atomic.Int32 // how many scripts Query.analyzeSql has analysed
@@ -95,6 +98,8 @@ type sharedView struct {
 	err  error
 
 	view.View
+	// restricted is the view that was opened, if it is that of a restricted reader.
+	restricted *policy.View
 	// asOf is the time that the view is of, as it is written in IDs. It is empty for the present.
 	asOf string
 	// gaps are the regions that have not reached the requested position.
@@ -147,6 +152,10 @@ func (v *sharedView) open(ctx context.Context, s *session, at view.At) error {
 	if err != nil {
 		return fmt.Errorf("open a view: %w", err)
 	}
+	if len(s.denied) == 0 && len(s.options.Policy.Denied(ctx)) > 0 {
+		return errors.Join(fmt.Errorf("%w: the policies have just changed; try again", graph.ErrUnavailable), opened.Close())
+	}
+	v.restricted, _ = opened.(*policy.View)
 	if v.View = opened; s.reads != nil {
 		if len(at.AtLeast) > 0 || !at.AsOf.IsZero() {
 			s.preventCaching()

@@ -1,8 +1,10 @@
 package api
 
 import (
+	"slices"
 	"time"
 
+	"headwater/graph"
 	"headwater/ingest"
 )
 
@@ -34,6 +36,28 @@ func (r Region) Sources() []*Source {
 		sources = append(sources, source)
 	}
 	return sources
+}
+
+// withholdErrors replaces the texts of errors and problems, which may have any name in them.
+func (r *Region) withholdErrors() {
+	if r.Problem != nil {
+		r.Problem = new(graph.Withheld)
+	}
+	if r.sources == nil {
+		return
+	}
+	sources := slices.Clone(*r.sources)
+	for i := range sources {
+		s := &sources[i]
+		if s.Error != "" {
+			s.Error = graph.Withheld
+		}
+		s.Problems = slices.Clone(s.Problems)
+		for j, p := range s.Problems {
+			s.Problems[j] = ingest.Problem{Reason: graph.Withheld, Unread: p.Unread}
+		}
+	}
+	r.sources = &sources
 }
 
 // timeText returns nil for the zero time.

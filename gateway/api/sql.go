@@ -80,9 +80,9 @@ func onlyRegion(marks map[string]graph.Mark) string {
 	return ""
 }
 
-// analyze analyses a script. It returns nil if x has no SQL or if Options.SQL is nil.
+// analyze analyses a script. It returns nil if x has no SQL that the client may see, or if Options.SQL is nil.
 func (s *session) analyze(ctx context.Context, v view.View, x script) (*derive.Trace, []view.Gap, error) {
-	if s.options.SQL == nil || x.content == nil || x.content.SQL == "" {
+	if s.options.SQL == nil || x.content == nil || x.content.SQL == "" || x.content.SQL == graph.Withheld {
 		return nil, nil, nil
 	}
 	derived := new(graph.Content) // nothing is derived from SQL that has no tables, or only unknown ones

@@ -158,14 +158,17 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 			}
 			gaps, traces[key] = append(gaps, more...), trace
 		}
-		if trace == nil {
-			continue
-		}
 		step := sqlChainStep{
 			Process: &process{processes.get(o.process, nil)}, DataStore: &dataStore{tables.get(o.column.Base(), nil)},
-			Distance: distances[o.column], Dialect: trace.Analysis().Dialect,
+			Distance: distances[o.column],
 		}
-		c.addColumn(step, trace, o.column.Base(), columns[o.column])
+		if content := details.scripts[o.origin].content; trace != nil {
+			step.Dialect = trace.Analysis().Dialect
+			c.addColumn(step, trace, o.column.Base(), columns[o.column])
+		} else if content != nil && content.SQL == graph.Withheld {
+			step.Column, step.SQL, step.Dialect = columns[o.column].Name.Column, graph.Withheld, content.Dialect
+			c.Steps = append(c.Steps, &step)
+		}
 	}
 	return gaps, nil
 }

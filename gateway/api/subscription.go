@@ -109,9 +109,11 @@ func (w *watch) follow(ctx context.Context, state *watchedState, changes chan<- 
 	}
 }
 
-// newSession returns a session for reading once.
-func (w *watch) newSession() *session {
-	return newSession(&w.api.options, &w.api.details, &requestMemory{})
+// newSession returns a session for reading once, under the policies of that moment.
+func (w *watch) newSession(ctx context.Context) *session {
+	s := newSession(&w.api.options, &w.api.details, &requestMemory{})
+	s.restrict(ctx)
+	return s
 }
 
 // unchanged reports whether it is certain that nothing has changed since a state.
@@ -119,7 +121,7 @@ func (w *watch) unchanged(ctx context.Context, state *watchedState) bool {
 	if state.reads.Incomplete || state.reads.Source == nil {
 		return false
 	}
-	s := w.newSession()
+	s := w.newSession(ctx)
 	defer s.close()
 	current := s.validator(ctx)
 	return current != nil && s.curation.stamp == state.stamp && current.StillValid(state.reads)
@@ -133,7 +135,7 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 		return nil, &clientError{code: codeOverloaded, message: "the server is busy with large queries; ask again in a moment"}
 	}
 	defer w.api.large.release()
-	s := w.newSession()
+	s := w.newSession(ctx)
 	defer s.close()
 	state := &watchedState{reads: &view.ReadSet{}, stamp: s.curation.stamp}
 	s.reads = state.reads
@@ -155,6 +157,7 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	defer cancel()
 	walkQuery := w.query
 	walkQuery.Root, walkQuery.Hiding = root.ID, s.curation.hiding(w.filter)
+	walkQuery.Filter.MoreTags = v.markedTags(&walkQuery.Filter, s.curation.tags)
 	answer, err := w.api.walk(readCtx, v.View, walkQuery)
 	if err != nil {
 		return nil, fmt.Errorf("lineage of %s: %w", root.Name, err)

@@ -99,7 +99,7 @@ func (l *nodeList) ownTag(id graph.ID, t graph.Tag) *Tag {
 	if l.tags != nil {
 		for _, name := range l.tags.Config.Names(t) {
 			if m := l.tags.Find(id, name); m != nil && !m.Propagated() {
-				marked := newTag(l.tags, id, m)
+				marked := newTag(l.view, l.tags, id, m)
 				tag.Level, tag.Why = marked.Level, marked.Why
 			}
 		}
@@ -112,27 +112,37 @@ func (l *nodeList) addMarks(list []*Tag, id graph.ID) []*Tag {
 	marks := l.tags.Of(id)
 	for i := range marks {
 		m := &marks[i]
-		if m.Rule == "" && !m.Propagated() {
+		if m.Rule == "" && !m.Propagated() && l.view.showsMark(id, m) { // it is among the facts
 			continue
 		}
 		switch at := slices.IndexFunc(list, hasTagName(m.Name)); {
 		case at < 0:
-			list = append(list, newTag(l.tags, id, m))
+			list = append(list, newTag(l.view, l.tags, id, m))
 			slices.SortFunc(list, compareTagNames)
 		case list[at].Why == nil, list[at].Possible && !m.Possible: // the first is such as pii=false, which the flow contradicts
-			list[at] = newTag(l.tags, id, m)
+			list[at] = newTag(l.view, l.tags, id, m)
 		}
 	}
 	return list
 }
 
-func newTag(x *tags.Index, id graph.ID, m *tags.Mark) *Tag {
+func newTag(v *sharedView, x *tags.Index, id graph.ID, m *tags.Mark) *Tag {
 	d, _ := x.Config.Definition(m.Name)
 	t := &Tag{Name: m.Name, Value: optional(m.Value), Level: optional(d.Level), Possible: m.Possible, Why: new(m.Why())}
-	if m.Propagated() {
-		t.From = new(m.Source.String())
+	if source, ok := v.restricted.ConcealNow(m.Source); ok && m.Propagated() {
+		t.From = new(source.String())
+	}
+	if !v.showsMark(id, m) {
+		t.Value, t.Why = nil, new(graph.Withheld)
 	}
 	return t
+}
+
+// showsMark reports whether the client may see the value and the reason of a node's mark. These say what its source holds.
+func (v *sharedView) showsMark(id graph.ID, m *tags.Mark) bool {
+	node, _ := v.restricted.ConcealNow(id)
+	source, _ := v.restricted.ConcealNow(m.Source)
+	return node == id && source == m.Source
 }
 
 // Tagged implements the GraphQL field Query.tagged.
@@ -168,45 +178,56 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 			ids = append(ids, id)
 		}
 	}
-	places := taggedPlaces(x, ids, name)
+	readCtx, cancel := a.readContext(ctx)
+	defer cancel()
+	shown, err := a.view.restricted.Conceal(readCtx, ids...)
+	if err != nil {
+		return nil, fmt.Errorf("tagged nodes: %w", err)
+	}
+	places := taggedPlaces(x, ids, shown, name)
 	answer := &Tagged{TotalCount: len(places)}
 	if places = places[min(offset, len(places)):]; len(places) > first {
 		places, answer.Next = places[:first], new(strconv.Itoa(offset+first))
 	}
 	ids = nil
-	for _, p := range places {
+	ends := make([]int, len(places)+1) // of their paths in ids
+	for i, p := range places {
 		ids = append(ids, x.Path(p.node, p.Name)...)
+		ends[i+1] = len(ids)
+	}
+	if ids, err = a.view.restricted.Conceal(readCtx, ids...); err != nil {
+		return nil, fmt.Errorf("tagged nodes: %w", err)
 	}
 	if err := a.load(ctx, ids, []string{"places", "node"}, []string{"places", "path"}); err != nil {
 		return nil, fmt.Errorf("tagged nodes: %w", err)
 	}
-	for _, p := range places {
+	for i, p := range places {
 		answer.Places = append(answer.Places, &TaggedNode{
-			Node: a.nodes.typed(p.node), Tag: newTag(x, p.node, p.Mark), Path: a.nodes.allTyped(x.Path(p.node, p.Name)),
+			Node: a.nodes.typed(p.shown), Tag: newTag(a.view, x, p.node, p.Mark), Path: a.nodes.allTyped(ids[ends[i]:ends[i+1]]),
 		})
 	}
 	answer.Complete, _, answer.Gaps = a.completeness(false, gaps)
 	return answer, nil
 }
 
-// A taggedPlace is a mark with its node.
+// A taggedPlace is a mark with its node, and the ID under which the client knows that.
 type taggedPlace struct {
-	node graph.ID
+	node, shown graph.ID
 	*tags.Mark
 }
 
 // taggedPlaces returns the marks of some nodes that have a name, or all if it is empty: the certain ones first, then by hops.
-func taggedPlaces(x *tags.Index, ids []graph.ID, name string) (places []taggedPlace) {
-	for _, id := range ids {
+func taggedPlaces(x *tags.Index, ids, shown []graph.ID, name string) (places []taggedPlace) {
+	for n, id := range ids {
 		marks := x.Of(id)
 		for i := range marks {
 			if name == "" || marks[i].Name == name {
-				places = append(places, taggedPlace{id, &marks[i]})
+				places = append(places, taggedPlace{id, shown[n], &marks[i]})
 			}
 		}
 	}
 	slices.SortFunc(places, func(a, b taggedPlace) int {
-		return cmp.Or(graph.CompareBools(a.Possible, b.Possible), cmp.Compare(a.Hops, b.Hops), a.node.Compare(b.node), strings.Compare(a.Name, b.Name))
+		return cmp.Or(graph.CompareBools(a.Possible, b.Possible), cmp.Compare(a.Hops, b.Hops), a.shown.Compare(b.shown), strings.Compare(a.Name, b.Name))
 	})
 	return places
 }

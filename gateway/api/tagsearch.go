@@ -7,6 +7,7 @@ import (
 	"headwater/analysis/tags"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/graph/walk"
 )
 
 // A taggedView searches among the nodes that have a tag in an index, and the data stores of such columns.
@@ -67,15 +68,18 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 	return page, err
 }
 
-// markedTags returns the tags that an index has for a node and its columns, for the filters of walks. It returns nil for a nil
-// index.
-func markedTags(x *tags.Index) func(graph.ID) []graph.Tag {
-	if x == nil {
+// markedTags returns the tags that an index has for a node and its columns, for the filter of a walk. It returns nil for a nil
+// index, and if the filter has no tags.
+func (v *sharedView) markedTags(filter *walk.NodeFilter, x *tags.Index) func(graph.ID) []graph.Tag {
+	if x == nil || len(filter.Tags) == 0 {
 		return nil
 	}
 	return func(id graph.ID) (list []graph.Tag) {
 		for _, node := range append([]graph.ID{id}, x.Columns(id)...) {
 			for _, m := range x.Of(node) {
+				if !v.showsMark(node, &m) {
+					m.Value = ""
+				}
 				list = append(list, graph.Tag{Name: m.Name, Value: m.Value})
 			}
 		}

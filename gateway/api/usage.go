@@ -52,10 +52,10 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 		}
 		question.Names = append([]graph.Name{a.node.Name}, a.node.Aliases...)
 	}
-	if q.options.Usage != nil {
+	if s.options.Usage != nil {
 		ctx, cancel := s.readContext(ctx)
 		defer cancel()
-		if a.Answer, unanswered, err = q.options.Usage(ctx, question); err != nil {
+		if a.Answer, unanswered, err = s.options.Usage(ctx, question); err != nil {
 			return a, fmt.Errorf("usage: %w", err)
 		}
 	}

@@ -363,6 +363,8 @@ func columnField(ctx context.Context, f graphql.CollectedField) fieldWriter[*col
 		return orNull(writeField(f, (*column).HiddenBy, pointerOrNull(newCatalogFilterWriter(ctx, f.Selections).write)))
 	case "declarations":
 		return writeField(f, (*column).Declarations, each(newDeclarationWriter(ctx, f.Selections).write))
+	case "restricted":
+		return func(w *jsonWriter, v *column) { w.bool(v.Restricted()) }
 	case "path":
 		return func(w *jsonWriter, v *column) { w.string(v.Path()) }
 	case "type":
@@ -449,6 +451,8 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return orNull(writeField(f, (*dataStore).HiddenBy, pointerOrNull(newCatalogFilterWriter(ctx, f.Selections).write)))
 	case "declarations":
 		return writeField(f, (*dataStore).Declarations, each(newDeclarationWriter(ctx, f.Selections).write))
+	case "restricted":
+		return func(w *jsonWriter, v *dataStore) { w.bool(v.Restricted()) }
 	case "kind":
 		return func(w *jsonWriter, v *dataStore) { w.string(v.Kind()) }
 	case "platform":
@@ -1173,6 +1177,8 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 		return orNull(writeField(f, (*process).HiddenBy, pointerOrNull(newCatalogFilterWriter(ctx, f.Selections).write)))
 	case "declarations":
 		return writeField(f, (*process).Declarations, each(newDeclarationWriter(ctx, f.Selections).write))
+	case "restricted":
+		return func(w *jsonWriter, v *process) { w.bool(v.Restricted()) }
 	case "kind":
 		return func(w *jsonWriter, v *process) { w.string(v.Kind()) }
 	case "parent":

@@ -15,7 +15,7 @@ var added = map[string][]string{
 		"NotificationRules", "NotificationReceivers", "Notifications", "NotificationDryRun", "Announcements"},
 	"Mutation": {"SetLayers", "SetSecurityLevels", "DefineTag", "RemoveTagDefinition", "SetTagRules", "RemoveTagRule",
 		"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline",
-		"SetNotificationRule", "RemoveNotificationRule", "AnnounceChange"},
+		"SetNotificationRule", "RemoveNotificationRule", "AnnounceChange", "SetPolicy", "RemovePolicy"},
 }
 
 // bindAdded changes the executor in a file to call these methods on the package's own resolvers.

@@ -1,0 +1,28 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"slices"
+
+	"headwater/gateway/catalog"
+)
+
+// Policies implements the GraphQL field Catalog.policies.
+func (c *catalogState) Policies() (list []*Policy) {
+	for p := range c.state.Policies() {
+		list = append(list, &Policy{Tag: p.Tag, Groups: slices.Clone(p.Groups), Identities: slices.Clone(p.Identities), Why: p.Why})
+	}
+	return list
+}
+
+// SetPolicy implements the GraphQL field Mutation.setPolicy.
+func (m *mutation) SetPolicy(ctx context.Context, tag string, groups, identities []string, why string, id *string) (*CatalogChange, error) {
+	p := catalog.Policy{Tag: tag, Groups: groups, Identities: identities, Why: why}
+	return m.change(ctx, id, catalog.SetPolicy{Policy: p, Key: rand.Text()})
+}
+
+// RemovePolicy implements the GraphQL field Mutation.removePolicy.
+func (m *mutation) RemovePolicy(ctx context.Context, tag string, id *string) (*CatalogChange, error) {
+	return m.change(ctx, id, catalog.RemovePolicy{Tag: tag})
+}

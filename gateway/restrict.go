@@ -1,0 +1,96 @@
+package gateway
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+)
+
+// RestrictionPath is where a region takes a Restriction, by PUT.
+const RestrictionPath = "/internal/region/v1/restriction"
+
+// A Restriction tells a region whether a version of the catalog has policies. A region can't apply them, since it knows neither
+// them nor the tags that come from other regions. So while there are any, it answers only admins itself.
+type Restriction struct {
+	Version  uint64 `json:"version"`
+	Policies bool   `json:"policies"`
+}
+
+// restrictInterval is how often regions are told, and so how long one that was down during a change does not know of it.
+const restrictInterval = time.Second
+
+// restrictRegion keeps the region of a follower informed until ctx ends. It sends nothing before the first policy.
+func (g *Gateway) restrictRegion(ctx context.Context, f *follower) {
+	if f.link.Restrict == nil {
+		return
+	}
+	changed := make(chan struct{}, 1)
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	watching.Go(func() {
+		for range g.Catalog.Watch(ctx, 0) {
+			select {
+			case changed <- struct{}{}:
+			default:
+			}
+		}
+	})
+	var repeat <-chan time.Time
+	for failing := false; ; {
+		select {
+		case <-changed:
+		case <-repeat:
+		case <-ctx.Done():
+			return
+		}
+		state, _ := g.Catalog.Now()
+		if state.PlaceholderKey() == "" {
+			continue
+		}
+		repeat = time.After(restrictInterval)
+		sending, cancel := context.WithTimeout(ctx, 5*restrictInterval)
+		err := f.link.Restrict(sending, Restriction{Version: state.Version(), Policies: state.HasPolicies()})
+		cancel()
+		if err != nil && !failing && ctx.Err() == nil {
+			g.o.Log.Warn("can't tell a region about policies; its own endpoint may show what they restrict", "region", f.region.Name, "err", err)
+		}
+		failing = err != nil
+	}
+}
+
+// sendRestriction sends a restriction to the copies of a region at some URLs, until one takes it: only the primary serves.
+func sendRestriction(ctx context.Context, client *http.Client, urls []string, r Restriction) error {
+	body, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	var errs []error
+	for _, url := range urls {
+		request, err := http.NewRequestWithContext(ctx, http.MethodPut, url+RestrictionPath, bytes.NewReader(body))
+		if err != nil {
+			return err
+		}
+		response, err := client.Do(request)
+		if err != nil {
+			errs = append(errs, err)
+			continue
+		}
+		text, _ := io.ReadAll(io.LimitReader(response.Body, 200)) // only for the error
+		_ = response.Body.Close()
+		switch response.StatusCode {
+		case http.StatusNoContent:
+			return nil
+		case http.StatusNotFound:
+			errs = append(errs, fmt.Errorf("%s runs an older release; upgrade it", url))
+		default:
+			errs = append(errs, fmt.Errorf("%s answered %s: %s", url, response.Status, text))
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,333 @@
+package server
+
+import (
+	"encoding/base64"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vektah/gqlparser/v2/ast"
+
+	"headwater/access"
+	"headwater/gateway/atlasapi"
+	"headwater/gateway/feed"
+	"headwater/graph"
+)
+
+// marker begins each word of the hidden platform that restricted readers must not learn.
+const marker = "zqx"
+
+// markedWords returns all these words.
+func markedWords() []string {
+	text := fmt.Sprint(hiddenEvents(), " zqxdead zqxdeclared zqxreason zqxsteward zqxwrong zqxdeadline zqxannouncement zqxrule")
+	return submatches(regexp.MustCompile(`(`+marker+`[a-z]+)`), text)
+}
+
+// hiddenEvents returns the events of a platform, by region. The tag pii is on columns of users, and flows to contacts. The tag secret
+// is on a table and on the job that writes it. The table former had a tagged column until half an hour ago.
+func hiddenEvents() map[string][]string {
+	const (
+		users = `{"namespace": "db", "name": "crm.users", "facets": {
+			"schema": {"fields": [{"name": "id"}, {"name": "zqxemail", "type": "zqxtype", "description": "zqxabout"},
+				{"name": "zqxhome", "type": "struct", "fields": [{"name": "zqxstreet"}]}]},
+			"tags": {"tags": [{"key": "pii", "value": "zqxvalue", "field": "zqxemail"}, {"key": "PII", "field": "zqxhome"},
+				{"key": "zqxlabel", "field": "zqxemail"}]},
+			"documentation": {"description": "Users with their zqxemail"}, "profile": {"nulls": {"zqxemail": 0}}, "size": {"rows": 7}},
+			"inputFacets": {"dataQualityAssertions": {"assertions": [{"assertion": "zqxtest", "column": "zqxemail", "success": false}]}}}`
+		contacts = `{"namespace": "db", "name": "mart.contacts", "facets": {"schema": {"fields": [{"name": "id"}, {"name": "zqxcontact"}]}},
+			"outputFacets": {"subset": {"outputCondition": {"partitions": [{"dimensions": {"zqxcontact": "zqxbob"}}]}}}}`
+		vault = `{"namespace": "postgres://zqxhost:5432", "name": "zqxdb.zqxschema.zqxvault", "facets": {
+			"schema": {"fields": [{"name": "zqxkey", "description": "zqxmeaning"}]}, "tags": {"tags": [{"key": "secret"}]},
+			"documentation": {"description": "zqxdescription"}, "ownership": {"owners": [{"name": "zqxowner"}]}, "zqxfacet": {"a": "zqxcontent"},
+			"symlinks": {"identifiers": [{"namespace": "hive://zqxstore:9083", "name": "zqxlake.zqxalias", "type": "TABLE"}]}},
+			"outputFacets": {"subset": {"outputCondition": {"partitions": [{"dimensions": {"dt": "zqxpartition"}}]}}}}`
+		totals = `{"namespace": "db", "name": "mart.totals", "facets": {"schema": {"fields": [{"name": "n"}]},
+			"documentation": {"description": "Counts zqxvault"},
+			"columnLineage": {"fields": {"n": {"inputFields": [{"namespace": "postgres://zqxhost:5432", "name": "zqxdb.zqxschema.zqxvault",
+				"field": "zqxkey", "transformations": [{"type": "DIRECT", "subtype": "AGGREGATION", "masking": true,
+				"description": "count(zqxkey) + zqxexpression"}]}]}}}}}`
+		former = `{"namespace": "db", "name": "crm.former", "facets": {"schema": {"fields": [{"name": "id"}%s]}, "tags": {"tags": [%s]}}}`
+	)
+	plain := func(name string) string { return fmt.Sprintf(`{"namespace": "db", "name": %q}`, name) }
+	run := func(minutesAgo int, state, namespace, job, facets, failure, input, output string) string {
+		id := fmt.Sprint(job, minutesAgo)
+		if failure != "" {
+			failure = fmt.Sprintf(`"errorMessage": {"message": %q}`, failure)
+		}
+		return fmt.Sprintf(`{"eventType": %q, "eventTime": %q, "run": {"runId": %q, "facets": {%s}},
+			"job": {"namespace": %q, "name": %q, "facets": {%s}}, "inputs": [%s], "outputs": [%s]}`, state,
+			time.Now().Add(-time.Duration(minutesAgo)*time.Minute).Format(time.RFC3339), id, failure, namespace, job, facets, input, output)
+	}
+	const (
+		ofCopy = `"sql": {"query": "insert into mart.contacts (id, zqxcontact) select id, lower(zqxemail) from crm.users where id <> 'zqxsql'"},
+			"documentation": {"description": "Copies zqxemail"}, "config": {"columns": "zqxemail"}`
+		ofLoad = `"tags": {"tags": [{"key": "secret"}]}, "documentation": {"description": "zqxpurpose"}, "zqxsettings": {"a": 1},
+			"ownership": {"owners": [{"name": "zqxteam"}]}, "sql": {"query": "call zqxprocedure()"}`
+		ofCount = `"config": {"from": "zqxhost"}`
+		ofIDs   = `"sql": {"query": "insert into mart.ids (id) select id from crm.users"}`
+	)
+	return map[string][]string{
+		"eu": {
+			run(60, "COMPLETE", "jobs", "copy", ofCopy, "", users, contacts),
+			run(20, "FAIL", "jobs", "copy", ofCopy, "zqxemail is null: zqxerror", users, contacts),
+			run(60, "COMPLETE", "jobs", "ids", ofIDs, "", plain("crm.users"), plain("mart.ids")),
+			run(60, "COMPLETE", "jobs", "old", "", "", "", fmt.Sprintf(former, `, {"name": "zqxformer"}`, `{"key": "pii", "field": "zqxformer"}`)),
+			run(30, "COMPLETE", "jobs", "old", "", "", "", fmt.Sprintf(former, "", `{"key": "plain"}`)),
+		},
+		"us": {
+			run(55, "COMPLETE", "zqxjobs", "zqxload", ofLoad, "", plain("mart.ids"), vault),
+			run(15, "FAIL", "zqxjobs", "zqxload", ofLoad, "zqxfailure", plain("mart.ids"), vault),
+			run(50, "COMPLETE", "jobs", "count", ofCount, "", vault, totals),
+			run(10, "FAIL", "jobs", "count", ofCount, "no access to zqxhost", vault, totals),
+		},
+	}
+}
+
+// The nodes of the platform.
+const (
+	vaultRef = `{namespace: "postgres://zqxhost:5432", name: "zqxdb.zqxschema.zqxvault"}`
+	loadRef  = `{namespace: "zqxjobs", name: "zqxload"}`
+)
+
+// plant fills a cluster with the hidden platform, and with entries of the catalog about it.
+func (c *policyCluster) plant() {
+	admin := c.as("admin")
+	admin.want(defineTags, `"changed":true`)
+	for region, events := range hiddenEvents() {
+		for _, e := range events {
+			admin.send(c.regions[region], e)
+		}
+	}
+	admin.post(c.regions["eu"]+"/api/v1/lineage", `{"zqxdead": 1}`)
+	if status, answer := admin.post(c.regions["eu"]+"/api/v1/logs/queries?wait=applied&namespace=db",
+		queryLog(0, "ann: select zqxemail, id from crm.users")); status != http.StatusOK {
+		c.t.Fatal(status, answer)
+	}
+	admin.await(`{ lineage(of: `+dbRef("mart.totals")+`, depth: 9) { nodes { node { name } } } }`, "crm.users")
+	admin.change(`kind: DESCRIPTION, of: %s, value: "zqxdeclared", why: "zqxreason"`, dbRef("crm.users#zqxemail"))
+	admin.change(`kind: OWNER, of: %s, value: "zqxsteward"`, vaultRef)
+	admin.change(`kind: FLOW, action: REMOVE, from: %s, of: %s, why: "zqxwrong"`, dbRef("crm.users#zqxhome"), dbRef("mart.ids#id"))
+	admin.want(`mutation { a: setDeadline(name: "zqxdeadline", of: `+vaultRef+`, at: "06:00") { changed }
+		b: setDeadline(name: "totals", of: `+dbRef("mart.totals")+`, at: "07:00") { changed }
+		setTagRules(rules: {name: "r", tag: "pii", column: "zqxrule"}) { changed }
+		announceChange(of: `+vaultRef+`, text: "zqxannouncement") { changed } }`, `"announceChange":{"changed":true}`)
+}
+
+// A leakSearch looks for secrets in answers.
+type leakSearch struct {
+	t *testing.T
+	// secrets are the planted words, and the real IDs of hidden nodes.
+	secrets []string
+}
+
+var base64Word = regexp.MustCompile(`[\w-]{16,}`)
+
+// check reports the secrets in an answer, also within cursors, except for those that the request has.
+func (s *leakSearch) check(request, answer string) {
+	s.t.Helper()
+	text := answer
+	for _, word := range base64Word.FindAllString(answer, -1) {
+		if b, err := base64.RawURLEncoding.DecodeString(word); err == nil {
+			text += " " + string(b)
+		}
+	}
+	text = strings.ToLower(text)
+	for _, secret := range s.secrets {
+		if at := strings.Index(text, strings.ToLower(secret)); at >= 0 && !strings.Contains(request, secret) {
+			s.t.Errorf("%.200s\nhas %s: %s", request, secret, text[max(0, at-150):min(len(text), at+50)])
+			return
+		}
+	}
+}
+
+var (
+	idIs         = regexp.MustCompile(`"id":"([\w-]+)"`)
+	placeholders = regexp.MustCompile(`"id":"([\w-]+)","restricted":true`)
+	refusedField = regexp.MustCompile(`"(\w+\.\w+) is only for those who`)
+)
+
+func submatches(r *regexp.Regexp, text string) (found []string) {
+	for _, m := range r.FindAllStringSubmatch(text, -1) {
+		if !slices.Contains(found, m[1]) {
+			found = append(found, m[1])
+		}
+	}
+	return found
+}
+
+// TestNothingLeaks asks for all fields of the schema and all routes, as an admin and then as restricted clients.
+func TestNothingLeaks(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.plant()
+		c.restrict()
+		s := &leakSearch{t: t, secrets: markedWords()}
+		for _, ref := range []string{vaultRef, loadRef, dbRef("crm.users#zqxemail"), dbRef("mart.contacts#zqxcontact")} {
+			s.secrets = append(s.secrets, submatches(idIs, c.ask("admin", `{ node(of: `+ref+`) { id } }`))...)
+		}
+		around := c.ask("reader", `{ a: node(of: `+dbRef("mart.contacts")+`) { ... on DataStore { columns { nodes { id restricted } } } }
+			lineage(of: `+dbRef("mart.totals")+`) { nodes { node { id restricted } } edges { sources { process { id restricted } } } } }`)
+		hidden := submatches(placeholders, around)
+		if len(s.secrets) != len(markedWords())+4 || len(hidden) != 3 {
+			t.Fatalf("the secrets are %s, and the placeholders %s: %s", s.secrets, hidden, around)
+		}
+		g := c.generator(hidden)
+
+		seen := c.searchFields(s, g, "query", g.schema.Query, "reader") + c.ask("admin", `{ tagSettings { rules { column } } }`)
+		seen += c.searchRoutes(s, hidden)
+		c.searchFields(s, g, "mutation", g.schema.Mutation, "editor")
+		c.searchFields(s, g, "subscription", g.schema.Subscription, "reader")
+		for _, m := range markedWords() {
+			if !strings.Contains(seen, m) {
+				t.Errorf("not even an admin sees %s", m)
+			}
+		}
+	})
+}
+
+// generator returns a generator of queries about the visible nodes of the platform and some placeholders.
+func (c *policyCluster) generator(placeholders []string) *queryGenerator {
+	refs := []string{
+		dbRef("crm.users"), dbRef("crm.former"), dbRef("mart.contacts"), dbRef("mart.totals"), dbRef("mart.totals#n"),
+		`{namespace: "jobs", name: "copy"}`, `{namespace: "jobs", name: "count"}`,
+	}
+	ids := submatches(idIs, c.ask("reader", `{ search(query: "") { nodes { id } } }`))
+	for _, id := range placeholders {
+		refs, ids = append(refs, fmt.Sprintf("{id: %q}", id)), append(ids, id)
+	}
+	past := fmt.Sprintf("%q", time.Now().Add(-40*time.Minute).Format(time.RFC3339))
+	groups := submatches(regexp.MustCompile(`"id":("[^"]+")`), c.ask("reader", `{ a: overview(by: REGION) { groups { id } }
+		b: overview(by: PLATFORM) { groups { id } } c: overview(by: NAMESPACE) { groups { id } } d: overview(by: SCHEMA) { groups { id } } }`))
+	reports := submatches(regexp.MustCompile(`"name":("[^"]+")`), c.ask("reader", `{ reports { name } }`))
+	return newQueryGenerator(c.t, refs, map[string][]string{
+		"report.name": reports,
+		"first":       {"12"}, "limit": {"40"}, "depth": {"9"}, "asOf": {"", past}, "open": {"", "[" + strings.Join(groups, ", ") + "]"},
+		"query": {`""`, `"z"`, `"mail"`}, "search.first": {"30", "1"}, "tag": {`"pii"`, `"secret"`}, "search.tag": {"", `"pii"`, `"secret"`},
+		"lineage.direction": {"BOTH"}, "lineage.limit": {"40", "2"}, "backfill.first": {""}, "backfill.last": {""},
+		"lineage.filter": {"", `{tags: ["pii", "secret"]}`}, "tagged.tag": {"", `"pii"`}, "changes.direction": {"BOTH"}, "changes.granularity": {"COLUMN"},
+		"paths.to": {dbRef("mart.totals")}, "paths.first": {"2"}, "health.of": {`["` + strings.Join(ids, `", "`) + `"]`},
+		"impact.change": {"DATA", "DROP"}, "rootCause.symptom": {""}, "analyzeSql.namespace": {`"db"`},
+		"analyzeSql.sql":  {`"create table t as select * from crm.users, mart.contacts"`},
+		"declare.changes": {`{kind: OWNER, of: ` + dbRef("crm.users") + `, value: "ann"}`},
+	})
+}
+
+// searchFields calls each field of a root type as a restricted client. Queries are first made as an admin, which fills the cache.
+// It returns the admin's answers.
+func (c *policyCluster) searchFields(s *leakSearch, g *queryGenerator, kind string, root *ast.Definition, who string) string {
+	ask := func(call, operation string) string {
+		answer := c.ask(who, operation)
+		if strings.Contains(answer, "nothing says") || strings.Contains(answer, "GRAPHQL_") || strings.Contains(answer, `"INTERNAL"`) {
+			s.t.Fatalf("%s: %.500s\nDecisions are in gateway/api/restrictedfields.go, and arguments in this test's generator.", call, answer)
+		}
+		s.check(call, answer)
+		return answer
+	}
+	var seen strings.Builder
+	for _, f := range root.Fields {
+		if strings.HasPrefix(f.Name, "__") {
+			continue
+		}
+		calls, answered := g.calls(f), kind == "mutation" // their arguments are mostly nonsense
+		probe := kind + " { " + calls[0] + " { __typename } }"
+		if g.schema.Types[f.Type.Name()].IsLeafType() {
+			probe = kind + " { " + calls[0] + " }"
+		}
+		if answer := ask(calls[0], probe); refusedField.MatchString(answer) || strings.Contains(answer, "this requires the role") {
+			continue
+		}
+		for _, call := range calls {
+			for {
+				operation := g.operation(kind, call, f)
+				if kind == "query" {
+					seen.WriteString(c.ask("admin", operation))
+				}
+				answer := ask(call, operation)
+				field := submatches(refusedField, answer)
+				if answered = answered || !strings.Contains(answer, `"errors"`); len(field) == 0 {
+					break
+				}
+				g.without[field[0]] = true
+			}
+		}
+		if !answered {
+			s.t.Errorf("no call of %s has an answer to search; add its arguments to the generator: %s", f.Name, ask(calls[0], g.operation(kind, calls[0], f)))
+		}
+	}
+	return seen.String()
+}
+
+// searchRoutes requests each route of each server as a restricted reader and editor. It returns what an admin gets.
+func (c *policyCluster) searchRoutes(s *leakSearch, placeholders []string) (seen string) {
+	// Paths below those of the patterns, or other ones.
+	paths := map[string][]string{
+		"/graphql":      {"/graphql?query=%7Bsearch(query:%22%22)%7Bnodes%7Bname%7D%7D%7D"},
+		"/api/v1/dead/": {"/api/v1/dead/"},
+		atlasapi.Prefix: {atlasapi.Prefix + "v2/search/basic?typeName=DataSet", atlasapi.Prefix + "v2/search/basic?query=z"},
+	}
+	for _, text := range append(submatches(idIs, c.ask("reader", `{ search(query: "") { nodes { id } } }`)), placeholders...) {
+		id, err := graph.ParseID(text)
+		if err != nil {
+			s.t.Fatal(err)
+		}
+		b := id.Bytes()
+		guid := fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:16])
+		if id.IsColumn() {
+			guid += fmt.Sprintf("-%x", b[16:])
+		}
+		paths[atlasapi.Prefix] = append(paths[atlasapi.Prefix], atlasapi.Prefix+"v2/lineage/"+guid+"?depth=9", atlasapi.Prefix+"v2/entity/guid/"+guid)
+	}
+	for url, router := range c.routers {
+		for _, pattern := range slices.Sorted(maps.Keys(router.needs)) {
+			needs := router.needs[pattern]
+			use, decided := restrictedRoutes[pattern]
+			if !decided && needs != access.Public && needs != access.Members && needs != access.Administer {
+				s.t.Errorf("restrictedRoutes has no decision for %s", pattern)
+			}
+			method, path, ok := strings.Cut(pattern, " ")
+			if !ok {
+				method, path = http.MethodGet, pattern
+			}
+			list := paths[pattern]
+			if list == nil {
+				list = []string{wildcards.Replace(path)}
+			}
+			answered := false
+			for _, path := range list {
+				if method == http.MethodGet && path != feed.ChangesPath && decided {
+					_, answer := c.request("admin", method, url+path)
+					seen += answer
+				}
+				for _, who := range []string{"reader", "editor"} {
+					status, answer := c.request(who, method, url+path)
+					s.check(path, answer)
+					answered = answered || status == http.StatusOK
+					if open := url == c.url && use == filteredUse; !open && needs != access.Public && status != 401 && status != 403 {
+						s.t.Errorf("%s %s answers the %s with %d", method, path, who, status)
+					}
+				}
+			}
+			if url == c.url && use == filteredUse && !answered {
+				s.t.Errorf("%s has no answer to search", pattern)
+			}
+		}
+	}
+	return seen
+}
+
+// request sends a request without a body.
+func (c *policyCluster) request(who, method, url string) (int, string) {
+	response := c.open(who, method, url, "", "")
+	defer response.Body.Close()
+	b, err := io.ReadAll(response.Body)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return response.StatusCode, string(b)
+}
