@@ -6,11 +6,9 @@ package cost
 
 import (
 	"slices"
-	"time"
 
 	"headwater/analysis/dag"
 	"headwater/graph/snapshot"
-	"headwater/ingest/runs"
 )
 
 // The measures of cost. They are never added to each other.
@@ -41,20 +39,6 @@ func (a Amount) partOf(total Amount) (part float64) {
 		}
 	}
 	return part
-}
-
-// OfRuns returns the cost of the runs in a history that have ended since a time.
-func OfRuns(h *runs.History, since time.Time) (a Amount) {
-	for _, r := range h.Runs {
-		switch {
-		case r.End == 0 || r.End < since.UnixNano():
-		case r.Cost > 0:
-			a[Reported] += r.Cost
-		default:
-			a[RunTime] += time.Duration(max(r.End-r.Start, 0)).Seconds()
-		}
-	}
-	return a
 }
 
 // A Model is a snapshot with the costs of its tasks.

@@ -9,12 +9,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/ingest/runs"
 	"headwater/internal/snapshottest"
 )
 
@@ -45,16 +43,6 @@ func sumOfEnds(rows []report.Row, measure int) (sum float64) {
 		}
 	}
 	return sum
-}
-
-func TestOfRuns(t *testing.T) {
-	at := func(seconds int64) int64 { return seconds * int64(time.Second) }
-	h := &runs.History{Runs: []runs.Run{
-		{Start: at(1), End: at(9), Cost: 100}, {Start: at(10), End: at(13)}, {Start: at(20), End: at(90), Cost: 1.5}, {Start: at(95)},
-	}}
-	if got := OfRuns(h, time.Unix(10, 0)); got != (Amount{1.5, 3}) {
-		t.Errorf("got %v", got)
-	}
 }
 
 func TestShares(t *testing.T) {

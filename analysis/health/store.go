@@ -24,6 +24,8 @@ const (
 	Histories Topic = "histories"
 	// Deadlines asks for the tasks that have one.
 	Deadlines Topic = "deadlines"
+	// Spending asks for the sums of the runs that have ended from From through Through. See runs.ReadSpent.
+	Spending Topic = "spending"
 )
 
 // A Question asks about the names with some IDs.
@@ -50,6 +52,8 @@ const MaxTasks = 10_000
 type Found struct {
 	Index   int
 	History *runs.History
+	// Spent is set for the topic Spending, whose histories are empty.
+	Spent runs.Spent `json:",omitzero"`
 	// problems are those of the history, if they are known.
 	problems []Problem
 }
@@ -136,6 +140,8 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 	case Deadlines:
 		tasks, all := runs.Deadlines(state, MaxTasks)
 		return Answer{Tasks: tasks, Cut: !all}, state.Err()
+	case Spending:
+		return s.spending(state, q, now)
 	case Troubled, Histories:
 	default:
 		return a, &graph.BadInputError{What: "the region does not know this question about runs; upgrade it"}
@@ -153,7 +159,7 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 			return a, err
 		case q.Topic == Troubled:
 			if slices.ContainsFunc(e.problems, func(p Problem) bool { return p.During(q.From, q.Through) }) {
-				a.Found = append(a.Found, Found{i, e.history, e.problems})
+				a.Found = append(a.Found, Found{Index: i, History: e.history, problems: e.problems})
 			}
 		case e.history.IsEmpty() && e.history.Plan == runs.Plan{}:
 		case q.Through.IsZero():
@@ -163,6 +169,18 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 		}
 	}
 	return a, nil
+}
+
+// spending answers a question about Spending. It is asked about all tasks, so it bypasses the cache.
+func (s *Store) spending(state State, q Question, now time.Time) (a Answer, _ error) {
+	spent, err := runs.ReadSpent(state, q.IDs, Later(q.From, now.Add(-s.retention)).UnixNano(), q.Through.UnixNano())
+	empty := &runs.History{}
+	for i := range spent {
+		if spent[i] != (runs.Spent{}) {
+			a.Found = append(a.Found, Found{Index: i, History: empty, Spent: spent[i]})
+		}
+	}
+	return a, cmp.Or(err, state.Err())
 }
 
 // entry returns the entry of a name, from the cache if it is there and its writers have not changed.

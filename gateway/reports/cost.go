@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"headwater/analysis/cost"
+	"headwater/analysis/health"
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
@@ -19,16 +21,11 @@ var costReport = Definition{
 	Name: "cost", Title: "Cost", Description: "What each task and data store costs: its own cost, its share, and that of its whole chain.",
 	Options: []Option{Days},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-		m, cut, err := in.costs(ctx)
+		m, err := in.costs(ctx)
 		if err != nil {
 			return nil, err
 		}
-		r, err := m.Report(ctx)
-		if err == nil && cut > 0 {
-			r.Partial = true
-			r.Notes = append(r.Notes, fmt.Sprintf("Only the latest runs count for %s with a very long history.", report.Plural(cut, "task")))
-		}
-		return r, err
+		return m.Report(ctx)
 	},
 }
 
@@ -38,7 +35,7 @@ var unusedReport = Definition{
 	Name: "unused", Title: "Unused", Description: "Tables, columns and materialized views with little or no use, and what removing them would save.",
 	Options: []Option{Days, fewReads},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-		m, _, err := in.costs(ctx)
+		m, err := in.costs(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -62,35 +59,35 @@ var unusedReport = Definition{
 // batchSize is how many nodes are requested at once, so that a region answers well within its time limit.
 const batchSize = 500
 
-// costs returns the snapshot with the costs of the period, and for how many tasks not all runs were read.
-func (in *Input) costs(ctx context.Context) (_ *cost.Model, cut int, _ error) {
+// costs returns the snapshot with the costs of the period.
+func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 	s, err := in.Snapshot(ctx)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
-	since, _ := in.period()
+	from, _ := in.period()
 	spent := make([]cost.Amount, s.Len())
 	for batch := range slices.Chunk(slices.Collect(s.Processes()), batchSize) {
-		nodes := make([]*view.Node, len(batch))
-		for i, n := range batch {
-			nodes[i] = &view.Node{ID: s.ID(n), Name: s.Name(n), Aliases: s.Aliases(n)}
-		}
+		// Producers' clocks may be ahead of the server's by a moment.
+		q := health.Question{Topic: health.Spending, From: from, Through: time.Now().Add(time.Hour)}
 		// A region that is missing would take its whole time limit for each batch.
-		nodes = slices.DeleteFunc(nodes, func(n *view.Node) bool { return in.isGap(n.Name.Region) })
-		histories, gaps, err := in.Runs.Histories(ctx, nodes, since, time.Now())
-		if err != nil {
-			return nil, 0, fmt.Errorf("runs: %w", err)
+		batch = slices.DeleteFunc(batch, func(n snapshot.Node) bool { return in.isGap(s.Name(n).Region) })
+		for _, n := range batch {
+			q.IDs, q.Regions = append(q.IDs, s.ID(n)), append(q.Regions, s.Name(n).Region)
+		}
+		if len(batch) == 0 {
+			continue
+		}
+		a, gaps, err := in.Runs(ctx, q)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, fmt.Errorf("runs: %w", err)
 		}
 		in.AddGaps(gaps)
-		for _, n := range batch {
-			if h := histories[s.ID(n)]; h != nil {
-				if spent[n] = cost.OfRuns(h, since); h.Cut {
-					cut++
-				}
-			}
+		for _, f := range a.Found {
+			spent[batch[f.Index]] = cost.Amount{cost.Reported: f.Spent.Cost, cost.RunTime: f.Spent.Seconds}
 		}
 	}
-	return cost.NewModel(s, spent), cut, nil
+	return cost.NewModel(s, spent), nil
 }
 
 // addChosenViews counts it as a read if a database has answered a query from a materialized view.

@@ -214,8 +214,13 @@ func (h *History) fold(kind graph.Kind, events []event) {
 	h.markBackfills()
 }
 
+// ends reports whether the event is the end of its run.
+func (e *event) ends() bool {
+	return e.state == graph.Completed || e.state == graph.Failed || e.state == graph.Aborted
+}
+
 func (r *Run) add(e *event) {
-	if e.state == graph.Completed || e.state == graph.Failed || e.state == graph.Aborted {
+	if e.ends() {
 		r.State, r.End = e.state, e.time
 	}
 	r.Nominal, r.Error, r.Cost = cmp.Or(e.nominal, r.Nominal), cmp.Or(e.message, r.Error), cmp.Or(e.cost, r.Cost)
