@@ -215,6 +215,9 @@ func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (e
 			if !s.what.Columns {
 				l.want = 0
 			}
+			if l.index == nil {
+				l.want |= view.WantUncached
+			}
 			ids, err = l.fetchAffected(ctx, names)
 			return err
 		})

@@ -129,7 +129,7 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 	if err != nil {
 		return err
 	}
-	facts, err := v.factsOf(ctx, engine, base, names)
+	facts, err := v.factsOf(ctx, engine, base, names, want)
 	if err != nil || facts == nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 
 // factsOf returns the facts of a node, or nil if it does not exist. They are cached until what is reported about one of
 // its names changes.
-func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (*nodeFacts, error) {
+func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID, want Want) (*nodeFacts, error) {
 	if v.topology == nil {
 		return v.loadFacts(ctx, engine, base, names)
 	}
@@ -160,7 +160,7 @@ func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, 
 		return k, nil
 	}
 	k, err := v.loadFacts(ctx, engine, base, names)
-	if err == nil && k != nil {
+	if err == nil && k != nil && want&WantUncached == 0 {
 		k.version = v.factsVersion(base, names)
 		v.cache.Cache(factsKey(base), k, k.size())
 	}

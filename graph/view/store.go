@@ -75,6 +75,9 @@ const (
 	// WantBrief, alone, asks for less than the default: kind, platform, URL and display name are enough. Remote regions
 	// answer it faster.
 	WantBrief
+	// WantUncached is for a scan of a local store: what is read does not enter the cache, which at 100,000 tasks would grow by
+	// 175 MB.
+	WantUncached
 )
 
 // Union returns what satisfies both.

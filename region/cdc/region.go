@@ -96,6 +96,9 @@ func (r Region) Scan(ctx context.Context, layers []graph.Layer, emit func(*Batch
 	}
 	for _, layer := range layers {
 		if err := snapshot.Flows(ctx, layer, func(from graph.ID, by graph.Key, targets []graph.Target) error {
+			if edits.Flows == nil {
+				edits.Flows = make([]plan.EditedFlow, 0, batchFlows+batchFlows/10) // the last row goes beyond the limit
+			}
 			for _, to := range targets {
 				edits.Flows = append(edits.Flows, plan.EditedFlow{Contribution: by, Layer: layer, From: from, To: to})
 			}
