@@ -37,8 +37,8 @@ func check(t *testing.T, s *snapshot.Snapshot, o Options, sql map[string]string)
 func TestCheck(t *testing.T) {
 	var g snapshottest.Graph
 	for _, chain := range []string{
-		"crm.users ODS.users dwd.users dws.users ads.users", "ODS.users dwd.ads_quick", "ads.users dwd.feedback dws.users", "dwd.users dws.copy",
-		"dwd.users dws.other", "a b c d e f",
+		"crm.users ODS.users_tmp ODS.users dwd.users dws.users ads.users", "ODS.users dwd.ads_quick", "ads.users dwd.feedback dws.users", "dwd.users dws.copy",
+		"dwd.users dws.other", "a b c d e f g",
 	} {
 		names := strings.Fields(chain)
 		for i := range names[1:] {
@@ -46,7 +46,7 @@ func TestCheck(t *testing.T) {
 		}
 	}
 	sql := map[string]string{"dws.copy": "SELECT id FROM dwd.users", "dws.other": "select u.id as k from dwd.users u"}
-	s, o := g.Build(), Options{MaxChain: 4, MaxViews: 4, MaxInputs: 6, MaxLeaves: 2}
+	s, o := g.Build(), Options{MaxChain: 5, MaxViews: 4, MaxInputs: 6, MaxLeaves: 2}
 	var got []string
 	for _, row := range snapshottest.Rows(t, check(t, s, o, sql)) {
 		got = append(got, fmt.Sprint(row.Name, ": ", row.Reason, " ", len(row.Path), len(row.Mentions)))
@@ -55,7 +55,7 @@ func TestCheck(t *testing.T) {
 		"dwd.feedback: It is in dwd, but reads from a later layer: ads.users. 2 1",
 		"dws.other: It has the same inputs as dws.copy, and equivalent SQL. 0 1",
 		"dwd.ads_quick: It is in ads, but reads ODS.users without going through dwd and dws. 2 1",
-		"f: It is 5 steps from a; at most 4 are allowed. 6 1",
+		"g: It is 6 steps from a; at most 5 are allowed. 7 1",
 	}; !slices.Equal(got, want) {
 		t.Errorf("got\n%s", strings.Join(got, "\n"))
 	}

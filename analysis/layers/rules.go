@@ -37,7 +37,7 @@ func (c *checker) apply(r rule, n snapshot.Node, inputs, outputs []snapshot.Node
 			involved = filter(inputs, c.isSource)
 		}
 	case stagingOnStaging:
-		involved = filter(inputs, func(in snapshot.Node) bool { return layer == 0 && c.layer[in] == 0 })
+		involved = filter(inputs, func(in snapshot.Node) bool { return layer == 0 && c.layer[in] == 0 && !c.isHelperOf(in, n) })
 	case rejoin:
 		involved = filter(inputs, func(in snapshot.Node) bool { return c.rejoined(in, inputs) != snapshot.None })
 	case rootModel:
@@ -53,6 +53,12 @@ func (c *checker) apply(r rule, n snapshot.Node, inputs, outputs []snapshot.Node
 		involved, allowed = inputs, c.MaxInputs
 	}
 	return involved, len(involved) > allowed
+}
+
+// isHelperOf reports whether an input of a model is a mere step of it: it feeds nothing else, and has the model's name with a
+// suffix, as in stg_orders_tmp.
+func (c *checker) isHelperOf(input, model snapshot.Node) bool {
+	return c.graph.OutputCount(input) == 1 && strings.HasPrefix(c.graph.Name(input).Name, c.graph.Name(model).Name+"_")
 }
 
 // skipped returns the layers between a model or source and a model that are not optional.

@@ -33,7 +33,11 @@ func drawChange(t *rapid.T) Change {
 	kind := rapid.SampledFrom([]TableKind{Partitioned, Replicated, Partitioned, ""}).Draw(t, "kind")
 	n := drawName(t, "at")
 	prefix := rapid.SampledFrom([]string{"", "x.", "x.x."})
-	switch rapid.IntRange(0, 20).Draw(t, "what") {
+	switch rapid.IntRange(0, 21).Draw(t, "what") {
+	case 21:
+		return SetLayers{rapid.SampledFrom([]Layering{
+			{}, {Preset: "dbt"}, {Layers: []Layer{{"t1", []string{"a*"}, false}, {table, []string{"b*"}, true}}},
+		}).Draw(t, "layers")}
 	case 16:
 		return SetDeadline{Deadline{Name: table, Of: NodeOf(n.Graph()), At: "06:00"}}
 	case 17:
