@@ -25,6 +25,8 @@ const (
 	maxEntries = 12
 	// maxPaged is how many results are kept for clients that ask for further pages.
 	maxPaged = 4
+	// maxPollInterval is within which time a client asks again if it waits for a report.
+	maxPollInterval = time.Minute
 )
 
 // A Service computes reports. It is safe for concurrent use.
@@ -61,8 +63,9 @@ type entry struct {
 	options    map[string]string
 
 	last *Result
-	// err is why the last computation failed, until a request has been told.
-	err error
+	// err is why the last computation failed, until a request has been told. asked is when one last looked.
+	err   error
+	asked time.Time
 	// running is closed when the computation in progress ends. It is nil if there is none.
 	running chan struct{}
 }
@@ -120,6 +123,10 @@ func (s *Service) Get(ctx context.Context, d *Definition, options map[string]str
 	if i := slices.IndexFunc(s.paged, func(r *Result) bool { return r.key == e.key && r.Version == version }); i >= 0 {
 		return s.paged[i], false, nil
 	}
+	if arrived.Sub(e.asked) > maxPollInterval {
+		e.err = nil // the client that it was meant for has left, or a search has started the computation
+	}
+	e.asked = arrived
 	for before := e.last; ; {
 		if err, e.err = e.err, nil; err != nil {
 			return nil, false, err

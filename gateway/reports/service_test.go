@@ -130,6 +130,15 @@ func TestLargeGraphRests(t *testing.T) {
 	})
 }
 
+func TestOldFailureIsForgotten(t *testing.T) {
+	inService(t, time.Minute, func(g *fakeGraph, _ *Service, want func(int, bool) *Result) {
+		g.broken.Store(true)
+		want(0, true)
+		time.Sleep(time.Hour)
+		want(0, true)
+	})
+}
+
 func TestBadOptions(t *testing.T) {
 	for name, want := range map[string]string{"days": "days must be a number from 1 to 3650", "weeks": `no option "weeks"; it has days`} {
 		if _, err := sizeReport.settle(map[string]string{name: "0"}); err == nil || !strings.Contains(err.Error(), want) {

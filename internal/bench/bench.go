@@ -62,6 +62,7 @@ var benchmarks = []benchmark{
 	{"dashboards", "time until the queries of 85,000 charts are loaded and can be queried", (*suite).dashboards},
 	{"impact", "the impact of a change, compared with the lineage of the same reach", (*suite).impact},
 	{"cause", "root causes, compared with the lineage of the same reach", (*suite).cause},
+	{"reports", "time and memory of all reports, and the latency of queries meanwhile", (*suite).reports},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},

@@ -1,0 +1,123 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"runtime/metrics"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const reportQuery = `query ($name: String!) { report(name: $name) { ready totalCount
+	rows { kind node { id owners } name reason path { name } cells { text number } } } }`
+
+// reports measures all reports, one after the other, while one client sends small queries. Each task has run for five nights.
+func (r *suite) reports(ctx context.Context) error {
+	dir, err := r.buildPlatform(ctx, r.Tasks)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(filepath.Join(dir, "log")) }() // other benchmarks use the platform without it
+	return r.withServer(ctx, dir, func(s *benchServer, c *client) error {
+		const nights = 5
+		names := r.taskNames(r.Tasks)
+		for ago := nights; ago > 0; ago-- {
+			if err := recordNight(ctx, s.Log, names, time.Now().AddDate(0, 0, -ago), 0); err != nil {
+				return err
+			}
+		}
+		roots, _, _, err := r.typicalRoots(ctx, s, 64)
+		if err != nil {
+			return err
+		}
+		bodies := make([][]byte, len(roots))
+		for i, root := range roots {
+			if bodies[i], err = requestBody(namesQuery, nodeVariables(root)); err != nil {
+				return err
+			}
+		}
+		var idle, busy []time.Duration
+		for range 2 { // the first time warms up the node caches
+			if idle, _, err = c.measure(ctx, bodies, 1, time.Duration(r.Seconds)*time.Second); err != nil {
+				return err
+			}
+		}
+
+		runtime.GC()
+		before, peak, began := liveHeap(), uint64(0), time.Now()
+		var took time.Duration
+		var g errgroup.Group
+		running, stop := context.WithCancel(ctx)
+		g.Go(func() error {
+			defer func() { took = time.Since(began); stop() }()
+			return r.awaitReports(ctx, c)
+		})
+		for running.Err() == nil && err == nil {
+			var more []time.Duration
+			more, _, err = c.measure(ctx, bodies, 1, 200*time.Millisecond)
+			busy, peak = append(busy, more...), max(peak, liveHeap())
+		}
+		if failed := g.Wait(); failed != nil || err != nil {
+			return errors.Join(failed, err)
+		}
+		runtime.GC()
+		millions, mib := float64(r.Tasks)/1e6, func(n uint64) float64 { return (float64(n) - float64(before)) / (1 << 20) }
+		r.check(took.Seconds() <= 60*millions, "60 s for a million", "%d tasks: all reports in %.1f s", r.Tasks, took.Seconds())
+		r.check(mib(peak) <= 1024*millions, "1 GiB for a million", "the live heap grows by up to %.0f MiB, of which %.0f stay", mib(peak), mib(liveHeap()))
+		quiet, loaded := percentile(idle, 0.99), percentile(busy, 0.99)
+		r.check(loaded <= 2*quiet, "at most twice", "p99 of small queries: %.2f ms meanwhile, %.2f ms before", ms(loaded), ms(quiet))
+		return nil
+	})
+}
+
+// liveHeap returns the bytes that the last garbage collection found in use.
+func liveHeap() uint64 {
+	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(sample)
+	return sample[0].Value.Uint64()
+}
+
+// awaitReports asks for each report until it is ready.
+func (r *suite) awaitReports(ctx context.Context, c *client) error {
+	var answer struct {
+		Data struct {
+			Reports []struct{ Name string }
+			Report  struct {
+				Ready      bool
+				TotalCount int
+			}
+		}
+	}
+	ask := func(query string, variables any) error {
+		var raw bytes.Buffer
+		body, err := requestBody(query, variables)
+		if err == nil {
+			err = c.post(ctx, "/graphql", body, &raw)
+		}
+		if err == nil && bytes.Contains(raw.Bytes(), []byte(`"errors"`)) {
+			err = fmt.Errorf("%.300s", raw.Bytes())
+		}
+		return cmp.Or(err, json.Unmarshal(raw.Bytes(), &answer))
+	}
+	if err := ask(`{ reports { name } }`, nil); err != nil {
+		return err
+	}
+	for _, info := range answer.Data.Reports {
+		began := time.Now()
+		for answer.Data.Report.Ready = false; !answer.Data.Report.Ready; {
+			if err := ask(reportQuery, map[string]any{"name": info.Name}); err != nil {
+				return err
+			}
+		}
+		r.report("%s: %d rows in %.1f s", info.Name, answer.Data.Report.TotalCount, time.Since(began).Seconds())
+	}
+	return nil
+}
