@@ -299,8 +299,8 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 	return derived, unresolved, nil
 }
 
-// refusedTag marks a process whose SQL changes a data store that its producer may not change. Its value is one of them.
-const refusedTag = "sql-not-allowed"
+// RefusedTag marks a process whose SQL changes a data store that its producer may not change. Its value is one of them.
+const RefusedTag = "sql-not-allowed"
 
 // confine removes what a derived content, which may be nil, does to data stores outside a set, unless that is empty.
 func confine(derived *graph.Content, writable graph.StoreSet) *graph.Content {
@@ -310,7 +310,7 @@ func confine(derived *graph.Content, writable graph.StoreSet) *graph.Content {
 	derived.Writes = slices.DeleteFunc(derived.Writes, func(w graph.Dataset) bool {
 		name, outside := writable.Outside(&w)
 		if outside {
-			derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: refusedTag, Value: name.Name})
+			derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: RefusedTag, Value: name.Name})
 		}
 		return outside
 	})

@@ -185,6 +185,10 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 		s.tags.Run(gctx)
 		return nil
 	})
+	g.Go(func() error {
+		s.reports.RecordQuality(gctx, s.Gateway.Catalog)
+		return nil
+	})
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

@@ -115,6 +115,7 @@ func (c *policyCluster) plant() {
 	admin.change(`kind: FLOW, action: REMOVE, from: %s, of: %s, why: "zqxwrong"`, dbRef("crm.users#zqxhome"), dbRef("mart.ids#id"))
 	admin.want(`mutation { a: setDeadline(name: "zqxdeadline", of: `+vaultRef+`, at: "06:00") { changed }
 		b: setDeadline(name: "totals", of: `+dbRef("mart.totals")+`, at: "07:00") { changed }
+		c: flagFlow(kind: WRONG, from: `+vaultRef+`, to: `+dbRef("mart.totals")+`, why: "zqxflag") { changed }
 		setTagRules(rules: {name: "r", tag: "pii", column: "zqxrule"}) { changed }
 		announceChange(of: `+vaultRef+`, text: "zqxannouncement") { changed } }`, `"announceChange":{"changed":true}`)
 }

@@ -20,8 +20,11 @@ func (s *Region) openReports(c api.Catalog) {
 	own, _ := s.feedGraph()
 	f := &feed.Feed{Graph: s.feedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
+		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
 	}, c, s.metrics)
+	if local, ok := c.(reports.Recorder); ok {
+		s.senders = append(s.senders, func(ctx context.Context) { s.reports.RecordQuality(ctx, local) })
+	}
 }
 
 // openReports prepares the reports on all regions.
@@ -29,7 +32,7 @@ func (s *Gateway) openReports() {
 	g := s.Gateway
 	f := &feed.Feed{Graph: g.FeedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
+		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
 		Tags: s.tags, Log: s.Logger,
 	}, g.Catalog, s.metrics)
 }

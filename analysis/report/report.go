@@ -101,6 +101,8 @@ type Subject struct {
 	Name      string
 	Namespace string
 	Owners    []string
+	// Public is set for a group whose name and texts tell nothing about any one node, so that restricted readers may see them.
+	Public bool
 }
 
 // About returns the subject of a row about a node of a snapshot.

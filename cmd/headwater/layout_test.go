@@ -91,13 +91,14 @@ var layout = map[string][]string{
 	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
-	"graph/snapshot":  {"graph", "graph/view"},
-	"analysis/report": {"graph", "graph/snapshot", "graph/view"},
-	"analysis/dag":    {"graph/snapshot"},
-	"analysis/heat":   {"analysis/report", "graph", "graph/snapshot", "graph/view"},
-	"analysis/cost":   {"analysis/dag", "analysis/report", "graph/snapshot"},
-	"analysis/layers": {"analysis/dag", "analysis/report", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports": {"analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	"analysis/quality": {"analysis/report", "graph/snapshot"},
+	"graph/snapshot":   {"graph", "graph/view"},
+	"analysis/report":  {"graph", "graph/snapshot", "graph/view"},
+	"analysis/dag":     {"graph/snapshot"},
+	"analysis/heat":    {"analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"analysis/cost":    {"analysis/dag", "analysis/report", "graph/snapshot"},
+	"analysis/layers":  {"analysis/dag", "analysis/report", "graph/snapshot", "ingest/sql", "internal/wildcard"},
+	"gateway/reports":  {"analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
 	// Patterns with *.
 	"internal/wildcard": {},
 

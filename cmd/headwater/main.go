@@ -51,6 +51,7 @@ func commands(out, log io.Writer) []command {
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
 		{"declare", "FILE.csv", "declare or remove flows, owners, descriptions and tags", declareCommand(plain)},
 		{"tag", "VERB [ARGUMENT ...]", "tag columns by hand or by rules, and see where the tags end up", tagCommand(plain)},
+		{"quality", "VERB [ARGUMENT ...]", "flag flows as wrong or missing, resolve flags, and keep a history of the score", qualityCommand(plain)},
 		{"notify", "VERB [ARGUMENT ...]", "set rules for notifications, try them on the last days, and announce planned changes", notifyCommand(plain)},
 		{"delete", "NAMESPACE NAME", "mark a data store or process as deleted", deleteCommand(plain)},
 		{"temporary", "check [PATTERN ...] | prune", "count the stored tables that rules for temporary tables match, or remove them", temporaryCommand(plain)},

@@ -178,13 +178,7 @@ func (c *notifyCall) line(format string, values ...any) {
 
 // change sends a mutation, and prints done if it has changed anything.
 func (c *notifyCall) change(ctx context.Context, parameters, field string, variables map[string]any, done string) error {
-	query := fmt.Sprintf("mutation(%s) { answer: %s { version changed } }", parameters, field)
-	return showAnswer(ctx, c, query, variables, func(a struct{ Changed bool }) {
-		if !a.Changed {
-			done = "unchanged"
-		}
-		c.line("%s", done)
-	})
+	return printChange(ctx, c.client, c.out, c.asJSON, parameters, field, variables, done)
 }
 
 func (c *notifyCall) set(ctx context.Context, args []string) error {

@@ -124,30 +124,15 @@ func (c *tagCall) node(namespace, name string) map[string]any {
 	return of
 }
 
-// A tagChange prints what a mutation has done.
-type tagChange struct {
-	done    string
-	Changed *bool
-}
-
-func (r *tagChange) print(out io.Writer) error {
-	if r.Changed != nil && !*r.Changed {
-		r.done = "unchanged"
-	}
-	_, err := fmt.Fprintln(out, escapeControls(r.done))
-	return err
-}
-
 func (c *tagCall) change(ctx context.Context, parameters, field string, variables map[string]any, done string) error {
-	query := fmt.Sprintf("mutation(%s) { answer: %s { version changed } }", parameters, field)
-	return printAnswer(ctx, c.client, c.out, c.asJSON, query, variables, &tagChange{done: done})
+	return printChange(ctx, c.client, c.out, c.asJSON, parameters, field, variables, done)
 }
 
 func declareTag(action, done string) func(*tagCall, context.Context, []string) error {
 	return func(c *tagCall, ctx context.Context, args []string) error {
 		change := map[string]any{"kind": "TAG", "action": action, "value": args[0], "of": c.node(args[1], args[2]), "why": c.why}
 		const query = `mutation($change: DeclarationInput!) { answer: declare(changes: [$change]) { position } }`
-		return printAnswer(ctx, c.client, c.out, c.asJSON, query, map[string]any{"change": change}, &tagChange{done: done + " " + args[2]})
+		return printAnswer(ctx, c.client, c.out, c.asJSON, query, map[string]any{"change": change}, &changeDone{done: done + " " + args[2]})
 	}
 }
 

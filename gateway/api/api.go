@@ -17,6 +17,7 @@
 //	run*.go, rootcause.go, deadlines.go             the history of runs, and what follows from it
 //	reports.go, layers.go, hotsearch.go             reports on the whole graph; heat in searches
 //	notifications.go                                rules for notifications, their receivers and messages
+//	flags.go                                        flows that readers flag as wrong or missing
 //	tag*.go                                         propagated tags, and what the catalog says about them
 //	curation.go                                     the filters and notices that apply to a request
 //	noderef.go                                      finds the node that a NodeRef names

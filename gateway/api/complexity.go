@@ -67,6 +67,7 @@ func setComplexity(c *ComplexityRoot) {
 		return call(multiply(child, max(first, usage.MaxList))) // it reads all data stores, which makes it a large query
 	}
 	c.TaggedNode.Path = list
+	c.Query.FlowFlags = func(child int, _ *NodeRef, _ bool) int { return multiply(child, 1000) }
 	c.Query.Usage = func(child int, _ NodeRef, days int) int { return call(multiply(child, min(days, 1000))) }
 	c.Query.Reads = func(child int, _ *string, _ *NodeRef, _, _, _ *string, _ int, _ *string) int {
 		return call(multiply(child, usage.MaxList))

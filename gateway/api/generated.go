@@ -383,6 +383,22 @@ type ComplexityRoot struct {
 		Until    func(childComplexity int) int
 	}
 
+	FlowFlag struct {
+		At         func(childComplexity int) int
+		From       func(childComplexity int) int
+		FromColumn func(childComplexity int) int
+		Kind       func(childComplexity int) int
+		Note       func(childComplexity int) int
+		Number     func(childComplexity int) int
+		ResolvedAt func(childComplexity int) int
+		ResolvedBy func(childComplexity int) int
+		State      func(childComplexity int) int
+		To         func(childComplexity int) int
+		ToColumn   func(childComplexity int) int
+		Who        func(childComplexity int) int
+		Why        func(childComplexity int) int
+	}
+
 	FlowSource struct {
 		Declaration func(childComplexity int) int
 		Expression  func(childComplexity int) int
@@ -539,6 +555,7 @@ type ComplexityRoot struct {
 		DeclareGlobalTable       func(childComplexity int, name string, kind catalog.TableKind, members []*catalog.Name, clientMutationID *string) int
 		DefineTag                func(childComplexity int, name string, level *string, propagates bool, why *string, clientMutationID *string) int
 		DeleteNode               func(childComplexity int, of NodeRef) int
+		FlagFlow                 func(childComplexity int, kind FlowFlagKind, from *NodeRef, to NodeRef, why *string, clientMutationID *string) int
 		JoinGateway              func(childComplexity int, name string, raft string, url string) int
 		LeaveGateway             func(childComplexity int, name string) int
 		RemoveAlias              func(childComplexity int, from catalog.Name, clientMutationID *string) int
@@ -553,6 +570,7 @@ type ComplexityRoot struct {
 		RemoveRegion             func(childComplexity int, name string, clientMutationID *string) int
 		RemoveTagDefinition      func(childComplexity int, name string, clientMutationID *string) int
 		RemoveTagRule            func(childComplexity int, name string, clientMutationID *string) int
+		ResolveFlag              func(childComplexity int, number int, accept bool, note *string, clientMutationID *string) int
 		SetAlias                 func(childComplexity int, from catalog.Name, to catalog.Name, why string, clientMutationID *string) int
 		SetDeadline              func(childComplexity int, name string, of NodeRef, at *string, timeZone string, priority string, why string, clientMutationID *string) int
 		SetFilter                func(childComplexity int, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) int
@@ -566,6 +584,7 @@ type ComplexityRoot struct {
 		SetSecurityLevels        func(childComplexity int, levels []string, clientMutationID *string) int
 		SetTagRules              func(childComplexity int, rules []*TagRuleInput, clientMutationID *string) int
 		SignDeadline             func(childComplexity int, name string, owner string) int
+		TrackQuality             func(childComplexity int, on bool, clientMutationID *string) int
 	}
 
 	NamespaceRule struct {
@@ -779,6 +798,7 @@ type ComplexityRoot struct {
 		Backfill              func(childComplexity int, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int) int
 		Catalog               func(childComplexity int) int
 		Deadlines             func(childComplexity int, name *string, through *NodeRef, at *string, first int, limit int) int
+		FlowFlags             func(childComplexity int, of *NodeRef, resolved bool) int
 		Health                func(childComplexity int, of []string, at *string) int
 		Impact                func(childComplexity int, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds, scope []*RowCondition, asOf *string, limit int) int
 		Lineage               func(childComplexity int, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) int
@@ -2729,6 +2749,85 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 
 		return e.ComplexityRoot.Finding.Until(childComplexity), true
 
+	case "FlowFlag.at":
+		if e.ComplexityRoot.FlowFlag.At == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.At(childComplexity), true
+	case "FlowFlag.from":
+		if e.ComplexityRoot.FlowFlag.From == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.From(childComplexity), true
+	case "FlowFlag.fromColumn":
+		if e.ComplexityRoot.FlowFlag.FromColumn == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.FromColumn(childComplexity), true
+	case "FlowFlag.kind":
+		if e.ComplexityRoot.FlowFlag.Kind == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.Kind(childComplexity), true
+	case "FlowFlag.note":
+		if e.ComplexityRoot.FlowFlag.Note == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.Note(childComplexity), true
+	case "FlowFlag.number":
+		if e.ComplexityRoot.FlowFlag.Number == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.Number(childComplexity), true
+	case "FlowFlag.resolvedAt":
+		if e.ComplexityRoot.FlowFlag.ResolvedAt == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.ResolvedAt(childComplexity), true
+	case "FlowFlag.resolvedBy":
+		if e.ComplexityRoot.FlowFlag.ResolvedBy == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.ResolvedBy(childComplexity), true
+	case "FlowFlag.state":
+		if e.ComplexityRoot.FlowFlag.State == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.State(childComplexity), true
+	case "FlowFlag.to":
+		if e.ComplexityRoot.FlowFlag.To == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.To(childComplexity), true
+	case "FlowFlag.toColumn":
+		if e.ComplexityRoot.FlowFlag.ToColumn == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.ToColumn(childComplexity), true
+	case "FlowFlag.who":
+		if e.ComplexityRoot.FlowFlag.Who == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.Who(childComplexity), true
+	case "FlowFlag.why":
+		if e.ComplexityRoot.FlowFlag.Why == nil {
+			break
+		}
+
+		return e.ComplexityRoot.FlowFlag.Why(childComplexity), true
+
 	case "FlowSource.declaration":
 		if e.ComplexityRoot.FlowSource.Declaration == nil {
 			break
@@ -3347,6 +3446,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.DeleteNode(childComplexity, args["of"].(NodeRef)), true
+	case "Mutation.flagFlow":
+		if e.ComplexityRoot.Mutation.FlagFlow == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_flagFlow_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.FlagFlow(childComplexity, args["kind"].(FlowFlagKind), args["from"].(*NodeRef), args["to"].(NodeRef), args["why"].(*string), args["clientMutationId"].(*string)), true
 	case "Mutation.joinGateway":
 		if e.ComplexityRoot.Mutation.JoinGateway == nil {
 			break
@@ -3501,6 +3611,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.RemoveTagRule(childComplexity, args["name"].(string), args["clientMutationId"].(*string)), true
+	case "Mutation.resolveFlag":
+		if e.ComplexityRoot.Mutation.ResolveFlag == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_resolveFlag_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.ResolveFlag(childComplexity, args["number"].(int), args["accept"].(bool), args["note"].(*string), args["clientMutationId"].(*string)), true
 	case "Mutation.setAlias":
 		if e.ComplexityRoot.Mutation.SetAlias == nil {
 			break
@@ -3644,6 +3765,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Mutation.SignDeadline(childComplexity, args["name"].(string), args["owner"].(string)), true
+	case "Mutation.trackQuality":
+		if e.ComplexityRoot.Mutation.TrackQuality == nil {
+			break
+		}
+
+		args, err := ec.field_Mutation_trackQuality_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Mutation.TrackQuality(childComplexity, args["on"].(bool), args["clientMutationId"].(*string)), true
 
 	case "NamespaceRule.apart":
 		if e.ComplexityRoot.NamespaceRule.Apart == nil {
@@ -4522,6 +4654,17 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.Query.Deadlines(childComplexity, args["name"].(*string), args["through"].(*NodeRef), args["at"].(*string), args["first"].(int), args["limit"].(int)), true
+	case "Query.flowFlags":
+		if e.ComplexityRoot.Query.FlowFlags == nil {
+			break
+		}
+
+		args, err := ec.field_Query_flowFlags_args(ctx, rawArgs)
+		if err != nil {
+			return 0, false
+		}
+
+		return e.ComplexityRoot.Query.FlowFlags(childComplexity, args["of"].(*NodeRef), args["resolved"].(bool)), true
 	case "Query.health":
 		if e.ComplexityRoot.Query.Health == nil {
 			break
@@ -6900,6 +7043,54 @@ type Tag {
   why: String
 }
 
+"What a reader claims about a flow."
+enum FlowFlagKind {
+  "The lineage has it, but it does not exist."
+  WRONG
+  "It exists, but the lineage lacks it."
+  MISSING
+}
+
+"What has become of a flag."
+enum FlowFlagState {
+  "No editor has decided yet. It lowers the accuracy of the data store that the flow leads to."
+  OPEN
+  "An editor has agreed."
+  ACCEPTED
+  "An editor has disagreed."
+  REJECTED
+}
+
+"A reader's claim that a flow is wrong or missing."
+type FlowFlag {
+  "The number of the flag, for ` + "`" + `resolveFlag` + "`" + `."
+  number: Int!
+  "The claim."
+  kind: FlowFlagKind!
+  "The data store where the flow begins, or null if the reader does not know."
+  from: ReportedName
+  "Its column, if any."
+  fromColumn: String
+  "The data store that the flow leads to."
+  to: ReportedName!
+  "Its column, if any."
+  toColumn: String
+  "The reader's reason, if one was given."
+  why: String
+  "Who has flagged it."
+  who: String!
+  "When that was."
+  at: DateTime!
+  "What has become of it."
+  state: FlowFlagState!
+  "The editor who has resolved it, if any."
+  resolvedBy: String
+  "When that was."
+  resolvedAt: DateTime
+  "The editor's reason, if one was given."
+  note: String
+}
+
 "Nodes with defined tags."
 type Tagged {
   "A page of them: first those that certainly have their tag, each the nearest to its source first."
@@ -8700,6 +8891,13 @@ type Query {
     "The maximum number of columns to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
     limit: Int! = 200
   ): SqlChain!
+  "Returns the flows that readers have flagged, the newest first."
+  flowFlags(
+    "Only those that lead to this data store or its columns. Default: all."
+    of: NodeRef
+    "Whether to include the last 1000 flags that have been resolved."
+    resolved: Boolean! = false
+  ): [FlowFlag!]!
   "Returns where defined tags are, and by which paths they have got there."
   tagged(
     "Only this tag, which must be defined or a level. Default: all."
@@ -9110,6 +9308,40 @@ type Mutation {
   removeNotice(
     "The name of the notice."
     name: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  """
+  Flags a flow as wrong or missing, unless an open flag does. Every reader may do this. The lineage stays as it is until an editor
+  accepts the flag, whose number is the ` + "`" + `version` + "`" + ` of the answer.
+  """
+  flagFlow(
+    "The claim."
+    kind: FlowFlagKind!
+    "The data store or column where the flow begins. For a missing flow, ` + "`" + `why` + "`" + ` may describe it instead."
+    from: NodeRef
+    "The data store or column that it leads to."
+    to: NodeRef!
+    "The reason, for the editor."
+    why: String
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Closes a flag. Accepting one that has ` + "`" + `from` + "`" + ` removes or declares its flow, as ` + "`" + `declare` + "`" + ` does."
+  resolveFlag(
+    "The number of the flag."
+    number: Int!
+    "Whether the reader is right."
+    accept: Boolean!
+    "The reason, for the reader."
+    note: String
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange!
+  "Starts or stops recording the scores of the report ` + "`" + `quality` + "`" + ` once a day. The catalog keeps the last 180 records."
+  trackQuality(
+    "Whether to record them."
+    on: Boolean!
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange!
@@ -10786,6 +11018,38 @@ func (ec *executionContext) childFields_Finding(ctx context.Context, field graph
 		return ec.fieldContext_Finding_runId(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Finding", field.Name)
+}
+
+func (ec *executionContext) childFields_FlowFlag(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "number":
+		return ec.fieldContext_FlowFlag_number(ctx, field)
+	case "kind":
+		return ec.fieldContext_FlowFlag_kind(ctx, field)
+	case "from":
+		return ec.fieldContext_FlowFlag_from(ctx, field)
+	case "fromColumn":
+		return ec.fieldContext_FlowFlag_fromColumn(ctx, field)
+	case "to":
+		return ec.fieldContext_FlowFlag_to(ctx, field)
+	case "toColumn":
+		return ec.fieldContext_FlowFlag_toColumn(ctx, field)
+	case "why":
+		return ec.fieldContext_FlowFlag_why(ctx, field)
+	case "who":
+		return ec.fieldContext_FlowFlag_who(ctx, field)
+	case "at":
+		return ec.fieldContext_FlowFlag_at(ctx, field)
+	case "state":
+		return ec.fieldContext_FlowFlag_state(ctx, field)
+	case "resolvedBy":
+		return ec.fieldContext_FlowFlag_resolvedBy(ctx, field)
+	case "resolvedAt":
+		return ec.fieldContext_FlowFlag_resolvedAt(ctx, field)
+	case "note":
+		return ec.fieldContext_FlowFlag_note(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type FlowFlag", field.Name)
 }
 
 func (ec *executionContext) childFields_FlowSource(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -12888,6 +13152,52 @@ func (ec *executionContext) field_Mutation_deleteNode_args(ctx context.Context, 
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_flagFlow_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "kind",
+		func(ctx context.Context, v any) (FlowFlagKind, error) {
+			return ec.unmarshalNFlowFlagKind2headwaterᚋgatewayᚋapiᚐFlowFlagKind(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["kind"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "from",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["from"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "to",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["to"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "why",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["why"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg4
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_joinGateway_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -13209,6 +13519,44 @@ func (ec *executionContext) field_Mutation_removeTagRule_args(ctx context.Contex
 		return nil, err
 	}
 	args["clientMutationId"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_resolveFlag_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "number",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["number"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "accept",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["accept"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "note",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["note"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg3
 	return args, nil
 }
 
@@ -13746,6 +14094,28 @@ func (ec *executionContext) field_Mutation_signDeadline_args(ctx context.Context
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_trackQuality_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "on",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["on"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg1
+	return args, nil
+}
+
 func (ec *executionContext) field_Query___type_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -13963,6 +14333,28 @@ func (ec *executionContext) field_Query_deadlines_args(ctx context.Context, rawA
 		return nil, err
 	}
 	args["limit"] = arg4
+	return args, nil
+}
+
+func (ec *executionContext) field_Query_flowFlags_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (*NodeRef, error) {
+			return ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "resolved",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["resolved"] = arg1
 	return args, nil
 }
 
@@ -20952,6 +21344,323 @@ func (ec *executionContext) fieldContext_Finding_runId(_ context.Context, field 
 	return graphql.NewScalarFieldContext("Finding", field, false, false, "String")
 }
 
+func (ec *executionContext) _FlowFlag_number(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_number(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Number, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_number(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "Int")
+}
+
+func (ec *executionContext) _FlowFlag_kind(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v FlowFlagKind) graphql.Marshaler {
+			return ec.marshalNFlowFlagKind2headwaterᚋgatewayᚋapiᚐFlowFlagKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "FlowFlagKind")
+}
+
+func (ec *executionContext) _FlowFlag_from(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_from(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.From, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalOReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_from(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "FlowFlag",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _FlowFlag_fromColumn(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_fromColumn(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.FromColumn, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_fromColumn(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
+func (ec *executionContext) _FlowFlag_to(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_to(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.To, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_to(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "FlowFlag",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _FlowFlag_toColumn(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_toColumn(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ToColumn, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_toColumn(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
+func (ec *executionContext) _FlowFlag_why(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_why(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Why, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
+func (ec *executionContext) _FlowFlag_who(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_who(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Who, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_who(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
+func (ec *executionContext) _FlowFlag_at(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_at(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.At, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_at(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _FlowFlag_state(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v FlowFlagState) graphql.Marshaler {
+			return ec.marshalNFlowFlagState2headwaterᚋgatewayᚋapiᚐFlowFlagState(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "FlowFlagState")
+}
+
+func (ec *executionContext) _FlowFlag_resolvedBy(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_resolvedBy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ResolvedBy, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_resolvedBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
+func (ec *executionContext) _FlowFlag_resolvedAt(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_resolvedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ResolvedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_resolvedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _FlowFlag_note(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowFlag_note(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Note, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowFlag_note(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowFlag", field, false, false, "String")
+}
+
 func (ec *executionContext) _FlowSource_process(ctx context.Context, field graphql.CollectedField, obj *flowSource) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -24217,6 +24926,138 @@ func (ec *executionContext) fieldContext_Mutation_removeNotice(ctx context.Conte
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Mutation_removeNotice_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_flagFlow(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_flagFlow(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).FlagFlow(ctx, fc.Args["kind"].(FlowFlagKind), fc.Args["from"].(*NodeRef), fc.Args["to"].(NodeRef), fc.Args["why"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_flagFlow(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_flagFlow_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_resolveFlag(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_resolveFlag(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).ResolveFlag(ctx, fc.Args["number"].(int), fc.Args["accept"].(bool), fc.Args["note"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_resolveFlag(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_resolveFlag_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_trackQuality(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_trackQuality(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().(*mutation).TrackQuality(ctx, fc.Args["on"].(bool), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_trackQuality(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_trackQuality_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -28779,6 +29620,50 @@ func (ec *executionContext) fieldContext_Query_sqlChain(ctx context.Context, fie
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Query_sqlChain_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_flowFlags(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_flowFlags(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().(*query).FlowFlags(ctx, fc.Args["of"].(*NodeRef), fc.Args["resolved"].(bool))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*FlowFlag) graphql.Marshaler {
+			return ec.marshalNFlowFlag2ᚕᚖheadwaterᚋgatewayᚋapiᚐFlowFlagᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_flowFlags(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_FlowFlag(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_flowFlags_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -40720,6 +41605,99 @@ func (ec *executionContext) _Finding(ctx context.Context, sel ast.SelectionSet, 
 	return out
 }
 
+var flowFlagImplementors = []string{"FlowFlag"}
+
+func (ec *executionContext) _FlowFlag(ctx context.Context, sel ast.SelectionSet, obj *FlowFlag) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, flowFlagImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("FlowFlag")
+		case "number":
+			out.Values[i] = ec._FlowFlag_number(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kind":
+			out.Values[i] = ec._FlowFlag_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "from":
+			out.Values[i] = ec._FlowFlag_from(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "fromColumn":
+			out.Values[i] = ec._FlowFlag_fromColumn(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "to":
+			out.Values[i] = ec._FlowFlag_to(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "toColumn":
+			out.Values[i] = ec._FlowFlag_toColumn(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "why":
+			out.Values[i] = ec._FlowFlag_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "who":
+			out.Values[i] = ec._FlowFlag_who(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "at":
+			out.Values[i] = ec._FlowFlag_at(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._FlowFlag_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "resolvedBy":
+			out.Values[i] = ec._FlowFlag_resolvedBy(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "resolvedAt":
+			out.Values[i] = ec._FlowFlag_resolvedAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "note":
+			out.Values[i] = ec._FlowFlag_note(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var flowSourceImplementors = []string{"FlowSource"}
 
 func (ec *executionContext) _FlowSource(ctx context.Context, sel ast.SelectionSet, obj *flowSource) graphql.Marshaler {
@@ -41902,6 +42880,27 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 		case "removeNotice":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_removeNotice(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "flagFlow":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_flagFlow(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "resolveFlag":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_resolveFlag(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "trackQuality":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_trackQuality(ctx, field)
 			})
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
@@ -43458,6 +44457,12 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_sqlChain(ctx, field)
+				})
+		case "flowFlags":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_flowFlags(ctx, field)
 				})
 		case "tagged":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
@@ -47810,6 +48815,50 @@ func (ec *executionContext) marshalNFloat2float64(ctx context.Context, sel ast.S
 		graphql.AddInvalidNullFromMarshaler(ctx, "Float!")
 	}
 	return graphql.WrapContextMarshaler(ctx, res)
+}
+
+func (ec *executionContext) marshalNFlowFlag2ᚕᚖheadwaterᚋgatewayᚋapiᚐFlowFlagᚄ(ctx context.Context, sel ast.SelectionSet, v []*FlowFlag) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNFlowFlag2ᚖheadwaterᚋgatewayᚋapiᚐFlowFlag(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNFlowFlag2ᚖheadwaterᚋgatewayᚋapiᚐFlowFlag(ctx context.Context, sel ast.SelectionSet, v *FlowFlag) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "FlowFlag!")
+		return graphql.Null
+	}
+	return ec._FlowFlag(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNFlowFlagKind2headwaterᚋgatewayᚋapiᚐFlowFlagKind(ctx context.Context, v any) (FlowFlagKind, error) {
+	var res FlowFlagKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNFlowFlagKind2headwaterᚋgatewayᚋapiᚐFlowFlagKind(ctx context.Context, sel ast.SelectionSet, v FlowFlagKind) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNFlowFlagState2headwaterᚋgatewayᚋapiᚐFlowFlagState(ctx context.Context, v any) (FlowFlagState, error) {
+	var res FlowFlagState
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNFlowFlagState2headwaterᚋgatewayᚋapiᚐFlowFlagState(ctx context.Context, sel ast.SelectionSet, v FlowFlagState) graphql.Marshaler {
+	return v
 }
 
 func (ec *executionContext) marshalNFlowSource2headwaterᚋgatewayᚋapiᚐflowSource(ctx context.Context, sel ast.SelectionSet, v flowSource) graphql.Marshaler {

@@ -255,6 +255,36 @@ type Finding struct {
 	RunID *string `json:"runId"`
 }
 
+// A reader's claim that a flow is wrong or missing.
+type FlowFlag struct {
+	// The number of the flag, for `resolveFlag`.
+	Number int `json:"number"`
+	// The claim.
+	Kind FlowFlagKind `json:"kind"`
+	// The data store where the flow begins, or null if the reader does not know.
+	From *ReportedName `json:"from"`
+	// Its column, if any.
+	FromColumn *string `json:"fromColumn"`
+	// The data store that the flow leads to.
+	To *ReportedName `json:"to"`
+	// Its column, if any.
+	ToColumn *string `json:"toColumn"`
+	// The reader's reason, if one was given.
+	Why *string `json:"why"`
+	// Who has flagged it.
+	Who string `json:"who"`
+	// When that was.
+	At string `json:"at"`
+	// What has become of it.
+	State FlowFlagState `json:"state"`
+	// The editor who has resolved it, if any.
+	ResolvedBy *string `json:"resolvedBy"`
+	// When that was.
+	ResolvedAt *string `json:"resolvedAt"`
+	// The editor's reason, if one was given.
+	Note *string `json:"note"`
+}
+
 // The result of adding or removing a gateway.
 type GatewaysChange struct {
 	// The version of the catalog after the change, or a later one.
@@ -1711,6 +1741,97 @@ func (e *FindingKind) UnmarshalGQL(v any) error {
 }
 
 func (e FindingKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What a reader claims about a flow.
+type FlowFlagKind string
+
+const (
+	// The lineage has it, but it does not exist.
+	FlowFlagKindWrong FlowFlagKind = "WRONG"
+	// It exists, but the lineage lacks it.
+	FlowFlagKindMissing FlowFlagKind = "MISSING"
+)
+
+var AllFlowFlagKind = []FlowFlagKind{
+	FlowFlagKindWrong,
+	FlowFlagKindMissing,
+}
+
+func (e FlowFlagKind) IsValid() bool {
+	switch e {
+	case FlowFlagKindWrong, FlowFlagKindMissing:
+		return true
+	}
+	return false
+}
+
+func (e FlowFlagKind) String() string {
+	return string(e)
+}
+
+func (e *FlowFlagKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = FlowFlagKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid FlowFlagKind", str)
+	}
+	return nil
+}
+
+func (e FlowFlagKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What has become of a flag.
+type FlowFlagState string
+
+const (
+	// No editor has decided yet. It lowers the accuracy of the data store that the flow leads to.
+	FlowFlagStateOpen FlowFlagState = "OPEN"
+	// An editor has agreed.
+	FlowFlagStateAccepted FlowFlagState = "ACCEPTED"
+	// An editor has disagreed.
+	FlowFlagStateRejected FlowFlagState = "REJECTED"
+)
+
+var AllFlowFlagState = []FlowFlagState{
+	FlowFlagStateOpen,
+	FlowFlagStateAccepted,
+	FlowFlagStateRejected,
+}
+
+func (e FlowFlagState) IsValid() bool {
+	switch e {
+	case FlowFlagStateOpen, FlowFlagStateAccepted, FlowFlagStateRejected:
+		return true
+	}
+	return false
+}
+
+func (e FlowFlagState) String() string {
+	return string(e)
+}
+
+func (e *FlowFlagState) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = FlowFlagState(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid FlowFlagState", str)
+	}
+	return nil
+}
+
+func (e FlowFlagState) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

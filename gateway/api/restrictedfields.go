@@ -9,8 +9,8 @@ package api
 var filteredFields = map[string]string{
 	"Query": `node search lineage overview recentChanges runs health rootCause deadlines usage sqlChain impact
 		backfill analyzeSql paths regions notificationRules notificationReceivers announcements tagged tagSettings
-		reports report`,
-	"Mutation":     "setDeadline removeDeadline setFilter removeFilter setNotice removeNotice announceChange declare",
+		reports report flowFlags`,
+	"Mutation":     "setDeadline removeDeadline setFilter removeFilter setNotice removeNotice announceChange declare flagFlow",
 	"Subscription": "changes",
 
 	"Affected":         "node effect cause reason doubt process columns path distance inputs owners priority usage",
@@ -40,6 +40,7 @@ var filteredFields = map[string]string{
 	"Due":                  "time basis why",
 	"ExcludedFlow":         "from to reason",
 	"Finding":              "node kind since until evidence runId",
+	"FlowFlag":             "number kind from fromColumn to toColumn why who at state resolvedBy resolvedAt note",
 	"FlowSource":           "process origin kinds expression operators provisional declaration",
 	"Gap":                  "region reason",
 	"GroupFlow":            "from to count",
@@ -123,7 +124,7 @@ var refusedFields = map[string]string{
 		setNamingRule removeNamingRule declareGlobalTable changeGlobalTableMembers removeGlobalTable
 		signDeadline setPolicy removePolicy setNotificationRule removeNotificationRule joinGateway
 		leaveGateway deleteNode setSecurityLevels defineTag removeTagDefinition setTagRules removeTagRule
-		setLayers`,
+		setLayers resolveFlag trackQuality`,
 	"NotificationReceiver": "lastError",
 	"TagSettings":          "rules",
 }

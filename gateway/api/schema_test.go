@@ -106,6 +106,7 @@ query c ` + queryOfEveryCatalogField + everyReportField + everyNotificationField
 
 const everyTagField = `
 query tags {
+	flowFlags { number kind from { id } fromColumn to { id } toColumn why who at state resolvedBy resolvedAt note }
 	tagged { places { node { id } tag { name } path { id } } totalCount next complete gaps { region } }
 	tagSettings { levels definitions { name level propagates why } starterRules { name }
 		rules { name tag value match { name } column except type description } }
@@ -114,6 +115,7 @@ query tags {
 query policies { catalog { policies { tag groups identities why } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
 mutation changeTags {
+	flagFlow(kind: WRONG, to: {id: "x"}) { version } resolveFlag(number: 1, accept: true) { version } trackQuality(on: true) { version }
 	setSecurityLevels(levels: []) { version } defineTag(name: "") { version } removeTagDefinition(name: "") { version }
 	setTagRules(rules: []) { version } removeTagRule(name: "") { version }
 }`

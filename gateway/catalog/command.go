@@ -76,6 +76,11 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	RemoveTagRule{}.kind():       decode[RemoveTagRule],
 	SetPolicy{}.kind():           decode[SetPolicy],
 	RemovePolicy{}.kind():        decode[RemovePolicy],
+
+	AddFlag{}.kind():       decode[AddFlag],
+	ResolveFlag{}.kind():   decode[ResolveFlag],
+	TrackQuality{}.kind():  decode[TrackQuality],
+	RecordQuality{}.kind(): decode[RecordQuality],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -25,7 +25,8 @@ func levelOf(c Change) int {
 		return 2
 	}
 	switch c.(type) {
-	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy:
+	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
+		AddFlag, ResolveFlag, TrackQuality, RecordQuality:
 		return 2
 	case SetDeadline, RemoveDeadline, SignDeadline, SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return 1

@@ -117,7 +117,8 @@ func checkLocal(c Change) error {
 	case SetFilter, RemoveFilter, SetNotice, RemoveNotice, SetDeadline, RemoveDeadline, SignDeadline,
 		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return nil
-	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy:
+	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
+		AddFlag, ResolveFlag, TrackQuality, RecordQuality:
 		return nil
 	case SetAlias, RemoveAlias:
 		return refused("this server runs alone, and takes aliases from the key `aliases` of its configuration file")

@@ -63,6 +63,9 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "levels", s.securityLevels)
 	writeRows(out, "tag", s.tagDefinitions)
 	writeRows(out, "tagRule", s.tagRules)
+	writeRows(out, "flag", s.flags)
+	writeRows(out, "tracking", s.tracking)
+	writeRows(out, "quality", s.qualityRecords)
 	writeRows(out, "ledger", s.ledger.entries)
 	for _, e := range s.audit {
 		out.writeRow("audit", e)
@@ -214,6 +217,12 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.tagDefinitions, func(t TagDefinition) string { return t.Name })
 	case "tagRule":
 		return readRow(l.Value, &s.tagRules, func(r TagRule) string { return r.Name })
+	case "flag":
+		return readRow(l.Value, &s.flags, func(f Flag) string { return flagKey(f.ID) })
+	case "tracking":
+		return readRow(l.Value, &s.tracking, func(bool) string { return trackingKey })
+	case "quality":
+		return readRow(l.Value, &s.qualityRecords, func(r QualityRecord) string { return r.Day })
 	case "ledger":
 		return readRow(l.Value, &s.ledger.entries, func(e LedgerEntry) string { return e.Key })
 	case "audit":

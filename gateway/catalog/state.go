@@ -85,6 +85,10 @@ type State struct {
 	policies       list[Policy]
 	placeholderKey string
 
+	flags          list[Flag]
+	tracking       list[bool] // has a row while quality is recorded
+	qualityRecords list[QualityRecord]
+
 	// memberships is derived from tables: the table of each member, by the key
 	// of the name that the member resolves to.
 	memberships list[*membership]

@@ -54,6 +54,7 @@ func (r concealedRows) Len() int { return r.inner.Len() }
 func (r concealedRows) Subject(row int) report.Subject {
 	s := r.inner.Subject(row)
 	switch {
+	case s.Public:
 	case s.Node.IsZero():
 		return report.Subject{Kind: s.Kind, Name: graph.Withheld}
 	case r.view.hides(s.Node):
@@ -78,6 +79,9 @@ func (r concealedRows) Explain(row int) report.Explanation {
 
 // secrets returns those that the texts of a row may tell.
 func (r concealedRows) secrets(row int, e report.Explanation) *secrets {
+	if r.inner.Subject(row).Public {
+		return &secrets{}
+	}
 	subject := r.inner.Subject(row).Node
 	s := &secrets{all: subject.IsZero() || r.view.hides(subject)}
 	for _, nodes := range [][]graph.ID{{subject}, e.Mentions, e.Path} {

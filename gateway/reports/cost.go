@@ -14,6 +14,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/ingest/runs"
 	"headwater/ingest/usage"
 )
 
@@ -65,9 +66,20 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	from, _ := in.period()
 	spent := make([]cost.Amount, s.Len())
-	for batch := range slices.Chunk(slices.Collect(s.Processes()), batchSize) {
+	err = in.spending(ctx, s, slices.Collect(s.Processes()), func(n snapshot.Node, sum runs.Spent) {
+		spent[n] = cost.Amount{cost.Reported: sum.Cost, cost.RunTime: sum.Seconds}
+	})
+	if err != nil {
+		return nil, err
+	}
+	return cost.NewModel(s, spent), nil
+}
+
+// spending calls each with the sums of the period for those nodes that have any. The nodes are sorted, and it may change their list.
+func (in *Input) spending(ctx context.Context, s *snapshot.Snapshot, all []snapshot.Node, each func(snapshot.Node, runs.Spent)) error {
+	from, _ := in.period()
+	for batch := range slices.Chunk(all, batchSize) {
 		// Producers' clocks may be ahead of the server's by a moment.
 		q := health.Question{Topic: health.Spending, From: from, Through: time.Now().Add(time.Hour)}
 		// A region that is missing would take its whole time limit for each batch.
@@ -80,14 +92,14 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 		}
 		a, gaps, err := in.Runs(ctx, q)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return nil, fmt.Errorf("runs: %w", err)
+			return fmt.Errorf("runs: %w", err)
 		}
 		in.AddGaps(gaps)
 		for _, f := range a.Found {
-			spent[batch[f.Index]] = cost.Amount{cost.Reported: f.Spent.Cost, cost.RunTime: f.Spent.Seconds}
+			each(batch[f.Index], f.Spent)
 		}
 	}
-	return cost.NewModel(s, spent), nil
+	return nil
 }
 
 // addChosenViews counts it as a read if a database has answered a query from a materialized view.

@@ -25,6 +25,7 @@ type Definition struct {
 func Definitions() []Definition {
 	return []Definition{
 		securityReport,
+		qualityReport,
 		heatReport,
 		costReport,
 		unusedReport,

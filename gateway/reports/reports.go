@@ -3,6 +3,7 @@
 //	registry.go                   the reports by name, and their options
 //	service.go                    when a report is computed, and which result a request gets
 //	input.go                      what a report can read, and the snapshot that all share
+//	history.go                    the daily record of quality
 //	demand.go                     reads and calls, by node of a snapshot
 //	heat.go, cost.go …            load what an analysis needs, and call it
 package reports
@@ -21,6 +22,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
+	"headwater/region/cdc"
 )
 
 // Sources are what reports read. All are required unless they say otherwise.
@@ -32,6 +34,8 @@ type Sources struct {
 	// UsageNames returns the names under which Usage counts the reads of a node with some names. If it is nil, they are the same.
 	UsageNames func([]graph.Name) []graph.Name
 	Runs       health.Source
+	// Arrivals returns when recent changes of processes were received.
+	Arrivals func(context.Context) ([]cdc.Arrival, []view.Gap, error)
 	// Catalog returns the present state. It is nil in a region that has no catalog.
 	Catalog func() *catalog.State
 	// Tags is nil there, too.

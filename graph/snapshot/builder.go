@@ -35,7 +35,7 @@ type Builder struct {
 	}
 }
 
-type classKey struct{ region, namespace, kind, platform, owners string }
+type classKey struct{ region, namespace, kind, platform, owners, tags string }
 
 // An edge is a flow, a use or a control flow.
 type edge struct {
@@ -83,12 +83,16 @@ func (b *Builder) AddNode(n *view.Node) {
 }
 
 func (b *Builder) label(id graph.ID, name graph.Name, f *graph.Facts) label {
-	key := classKey{name.Region, name.Namespace, f.Kind, f.Platform, strings.Join(f.Owners, "\x00")}
+	var tags []string
+	for i := 0; i < len(f.Tags) && id.Kind() == graph.ProcessKind; i++ {
+		tags = append(tags, f.Tags[i].Name)
+	}
+	key := classKey{name.Region, name.Namespace, f.Kind, f.Platform, strings.Join(f.Owners, "\x00"), strings.Join(tags, "\x00")}
 	c, ok := b.classOf[key]
 	if !ok {
 		c = uint32(len(b.classes))
 		b.classOf[key] = c
-		b.classes = append(b.classes, class{key.region, key.namespace, key.kind, key.platform, slices.Clone(f.Owners)})
+		b.classes = append(b.classes, class{key.region, key.namespace, key.kind, key.platform, slices.Clone(f.Owners), tags})
 	}
 	l := label{id: [16]byte(id[:16]), offset: uint32(b.names.Len()), length: uint16(len(name.Name)), class: c}
 	b.names.WriteString(name.Name[:l.length])

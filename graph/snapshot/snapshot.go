@@ -76,7 +76,7 @@ type alias struct {
 // A class has the facts that many nodes share.
 type class struct {
 	region, namespace, kind, platform string
-	owners                            []string
+	owners, tags                      []string
 }
 
 // Columns counts the columns of a data store: those of its schema, and those that only flows refer to.
@@ -190,6 +190,9 @@ func (s *Snapshot) Platform(n Node) string { return s.classes[s.nodes[n].class].
 
 // Owners returns the owners of a node.
 func (s *Snapshot) Owners(n Node) []string { return s.classes[s.nodes[n].class].owners }
+
+// Tags returns the names of the tags of a process. Those of data stores are not kept.
+func (s *Snapshot) Tags(n Node) []string { return s.classes[s.nodes[n].class].tags }
 
 // Deleted reports whether a data store or process is deleted.
 func (s *Snapshot) Deleted(n Node) bool { return s.nodes[n].deleted }

@@ -7,8 +7,8 @@ import (
 	"headwater/ingest/sql"
 )
 
-// timedOutTag marks a process whose SQL could not be analyzed in time.
-const timedOutTag = "sql-timed-out"
+// TimedOutTag marks a process whose SQL could not be analyzed in time.
+const TimedOutTag = "sql-timed-out"
 
 // coarseContent returns what is derived from an analysis that timed out: every output may depend on every input, of
 // those that the process reports or the analysis has met. Its columns and drops are left out, because the rest of the
@@ -23,7 +23,7 @@ func coarseContent(reported *graph.Content, a *sql.Analysis, names *Names) *grap
 			writes = append(writes, w.Name)
 		}
 	}
-	facts := graph.Facts{Tags: []graph.Tag{{Name: timedOutTag}}}
+	facts := graph.Facts{Tags: []graph.Tag{{Name: TimedOutTag}}}
 	return &graph.Content{Facts: facts, Reads: datasetsOf(reads), Writes: datasetsOf(writes)}
 }
 

@@ -22,7 +22,7 @@ func TestTimedOutSQLIsCoarseAndMarked(t *testing.T) {
 			time.Sleep(2 * sql.TimeLimit)
 			return nil, false
 		}, nil)
-		want := &graph.Content{Facts: graph.Facts{Tags: []graph.Tag{{Name: timedOutTag}}}, Reads: table("d.a"), Writes: table("d.b")}
+		want := &graph.Content{Facts: graph.Facts{Tags: []graph.Tag{{Name: TimedOutTag}}}, Reads: table("d.a"), Writes: table("d.b")}
 		if !got.Equal(want) {
 			t.Errorf("got %+v, want %+v", got, want)
 		}

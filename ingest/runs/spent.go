@@ -18,6 +18,8 @@ import (
 type Spent struct {
 	// Cost is what runs or the definition of their task report. Seconds is the duration of the runs without a cost.
 	Cost, Seconds float64
+	// Wrote is set if a run has completed or a stream has reported, and for a data store if it has got partitions.
+	Wrote bool `json:",omitempty"`
 }
 
 // afterEvents sorts after whatever follows an ID in a key: a time and a hash.
@@ -26,7 +28,7 @@ var afterEvents = strings.Repeat("\xff", 8+4+1)
 // lookBack is how long before the time of a question a run may have started for its whole duration to count.
 const lookBack = week
 
-// ReadSpent returns, for each of some processes, the sum of its runs that have ended from one time through another. It reads
+// ReadSpent returns, for each of some processes or data stores, the sum of its runs that have ended from one time through another. It reads
 // the events of all IDs from the least to the greatest, in one pass for each week, so the processes should be neighbours.
 func ReadSpent(s ingest.StateReader, ids []graph.ID, from, through int64) (_ []Spent, err error) {
 	if len(ids) == 0 {
@@ -57,13 +59,19 @@ func ReadSpent(s ingest.StateReader, ids []graph.ID, from, through int64) (_ []S
 		})
 	}
 
+	spent := make([]Spent, len(ids))
 	var spans []span
 	index := map[key]int{}
 	for t := max(from-lookBack, 0) / week * week; t <= through; t += week {
 		scan(weekKey(t), func(process int, rest string, value []byte) {
 			e, c := event{time: int64(^binary.BigEndian.Uint64([]byte(rest[:8])))}, codec.Decoder(value)
-			if e.code(&c, graph.ProcessKind); !c.Done() {
+			if e.code(&c, ids[process].Kind()); !c.Done() {
 				err = fmt.Errorf("an event in the history of %s: %w", ids[process], graph.ErrFormat)
+			}
+			wrote := len(e.partitions) > 0 || ids[process].Kind() == graph.ProcessKind && (e.state == graph.Completed || e.streaming)
+			spent[process].Wrote = spent[process].Wrote || wrote && e.time >= from && e.time <= through
+			if ids[process].Kind() != graph.ProcessKind {
+				return
 			}
 			at, known := index[key{process, e.run}]
 			if !known {
@@ -87,7 +95,6 @@ func ReadSpent(s ingest.StateReader, ids []graph.ID, from, through int64) (_ []S
 		}
 	})
 
-	spent := make([]Spent, len(ids))
 	for _, run := range spans {
 		switch cost := cmp.Or(run.cost, defined[run.process]); {
 		case run.end == 0 || run.end < from || run.end > through:

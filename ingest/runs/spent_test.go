@@ -32,7 +32,7 @@ func TestReadSpent(t *testing.T) {
 	run("other", "1", 0, time.Second, 0)
 	r.setPlan(&graph.Delta{}, id("defined"), &storedPlan{Cost: 2})
 	got, err := ReadSpent(state, []graph.ID{id("mixed"), id("idle"), id("defined")}, from, from+week)
-	if want := []Spent{{1.5, 3}, {}, {9, 0}}; err != nil || !slices.Equal(got, want) {
+	if want := []Spent{{1.5, 3, true}, {}, {9, 0, true}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v, %v; want %v", got, err, want)
 	}
 	// Each ID can be the first and the last of the range.

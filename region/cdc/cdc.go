@@ -28,6 +28,8 @@ type Source interface {
 	Read(ctx context.Context, after bus.Cursor, wait time.Duration) (*Batch, error)
 	// Head returns the cursor of the newest entry.
 	Head(ctx context.Context) (bus.Cursor, error)
+	// Arrivals returns the latest changes of those processes that the newest entries have changed.
+	Arrivals(ctx context.Context) ([]Arrival, error)
 }
 
 // A Batch is a part of a scan, or consecutive entries of the change stream.
@@ -39,6 +41,8 @@ type Batch struct {
 	Entries  []Entry
 	// Paths has the paths of the columns in flows, in lower case, by graph.ID.ColumnHash.
 	Paths map[uint64]string
+	// Arrivals carries the result of Source.Arrivals over HTTP.
+	Arrivals []Arrival
 }
 
 // An Entry is what one event has changed.

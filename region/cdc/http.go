@@ -99,6 +99,12 @@ func (q *request) call(ctx context.Context, s Source, emit func(*Batch) error) e
 			return err
 		}
 		return emit(&Batch{Head: head})
+	case "arrivals":
+		arrivals, err := s.Arrivals(ctx)
+		if err != nil {
+			return err
+		}
+		return emit(&Batch{Arrivals: arrivals})
 	}
 	return fmt.Errorf("unknown method %q", q.Method)
 }
@@ -127,6 +133,12 @@ func (c *Client) Read(ctx context.Context, after bus.Cursor, wait time.Duration)
 func (c *Client) Head(ctx context.Context) (bus.Cursor, error) {
 	b, err := c.one(ctx, request{Method: "head"})
 	return b.Head, err
+}
+
+// Arrivals implements Source.
+func (c *Client) Arrivals(ctx context.Context) ([]Arrival, error) {
+	b, err := c.one(ctx, request{Method: "arrivals"})
+	return b.Arrivals, err
 }
 
 // one sends a request that is answered with one batch.

@@ -10,10 +10,11 @@ import (
 // added has the fields of Query and Mutation that QueryResolver and MutationResolver must not have: a release has exported these
 // interfaces, and another method would break their implementations.
 var added = map[string][]string{
-	"Query": {"Report", "Reports", "Tagged", "TagSettings", "TagRuleDryRun",
+	"Query": {"Report", "Reports", "Tagged", "TagSettings", "TagRuleDryRun", "FlowFlags",
 		"Impact", "Backfill", "Usage", "Reads", "MaterializedViewUsage", "LineageCheck", "Runs", "Health", "RootCause", "Deadlines",
 		"NotificationRules", "NotificationReceivers", "Notifications", "NotificationDryRun", "Announcements"},
 	"Mutation": {"SetLayers", "SetSecurityLevels", "DefineTag", "RemoveTagDefinition", "SetTagRules", "RemoveTagRule",
+		"FlagFlow", "ResolveFlag", "TrackQuality",
 		"Declare", "SetDeadline", "RemoveDeadline", "SignDeadline",
 		"SetNotificationRule", "RemoveNotificationRule", "AnnounceChange", "SetPolicy", "RemovePolicy"},
 }

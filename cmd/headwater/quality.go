@@ -1,0 +1,102 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const qualityHelp = `
+Verbs:
+  wrong NAMESPACE FROM[#COLUMN] NAMESPACE TO[#COLUMN]       flag a flow as wrong
+  missing [NAMESPACE FROM[#COLUMN]] NAMESPACE TO[#COLUMN]   flag one as missing; without its source, describe it with --why
+  flags                                                     list the open flags
+  accept NUMBER                                             remove or declare the flow of a flag, and close that
+  reject NUMBER                                             close a flag, and leave the lineage as it is
+  track, untrack                                            start or stop the daily history of the score
+
+The score itself is in: headwater report quality
+`
+
+func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := clientFlags(f)
+		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		why := f.String("why", "", "the `reason` for a flag, or for accepting or rejecting it")
+		region := f.String("region", "", "`region` of the nodes, if several have one with such a name")
+		all := f.Bool("all", false, "also list the flags that have been resolved")
+		asJSON := f.Bool("json", false, "print JSON")
+		usage := f.Usage
+		f.Usage = func() {
+			usage()
+			fmt.Fprint(f.Output(), qualityHelp)
+		}
+		return func(ctx context.Context, args []string) error {
+			if len(args) == 0 {
+				return errUsage
+			}
+			c := connect()
+			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
+			change := func(parameters, field string, variables map[string]any, done string) error {
+				return printChange(ctx, c, out, *asJSON, parameters, field, variables, done)
+			}
+			switch verb, n := args[0], len(args)-1; {
+			case verb == "wrong" && n == 4, verb == "missing" && (n == 2 || n == 4):
+				v := map[string]any{"kind": strings.ToUpper(verb), "to": columnArgument(args[n-1], args[n], *region), "why": *why}
+				if n == 4 {
+					v["from"] = columnArgument(args[1], args[2], *region)
+				}
+				return change("$kind: FlowFlagKind!, $from: NodeRef, $to: NodeRef!, $why: String", "flagFlow(kind: $kind, from: $from, to: $to, why: $why)",
+					v, "flagged; `headwater quality flags` lists it")
+			case (verb == "accept" || verb == "reject") && n == 1:
+				number, err := strconv.ParseInt(args[1], 10, 32)
+				if err != nil {
+					return fmt.Errorf("%.40q is not the number of a flag; `headwater quality flags` lists them", args[1])
+				}
+				return change("$number: Int!, $accept: Boolean!, $note: String", "resolveFlag(number: $number, accept: $accept, note: $note)",
+					map[string]any{"number": number, "accept": verb == "accept", "note": *why}, verb+"ed flag "+args[1])
+			case verb == "track" && n == 0:
+				return change("$on: Boolean!", "trackQuality(on: $on)", map[string]any{"on": true}, "the score is recorded now, and then once a day")
+			case verb == "untrack" && n == 0:
+				return change("$on: Boolean!", "trackQuality(on: $on)", map[string]any{"on": false}, "the score is no longer recorded")
+			case verb == "flags" && n == 0:
+				return printAnswer(ctx, c, out, *asJSON, flagsQuery, map[string]any{"all": *all}, &flowFlags{})
+			}
+			return errUsage
+		}
+	}
+}
+
+const flagsQuery = `query($all: Boolean!) { answer: flowFlags(resolved: $all) {
+	number kind from { region namespace name } fromColumn to { region namespace name } toColumn why who at state resolvedBy resolvedAt note } }`
+
+// flowFlags is a list of the GraphQL type FlowFlag.
+type flowFlags []struct {
+	Number                           int
+	Kind, State, Why, Who, Note      string
+	From, To                         reportedName
+	FromColumn, ToColumn, ResolvedBy string
+	At                               time.Time
+}
+
+func (flags *flowFlags) print(out io.Writer) error {
+	if len(*flags) == 0 {
+		fmt.Fprintln(out, "no flags")
+	}
+	var rows [][]any
+	for _, f := range *flags {
+		state := strings.ToLower(f.State)
+		if f.ResolvedBy != "" {
+			state = strings.TrimSuffix(state+" by "+f.ResolvedBy+": "+f.Note, ": ")
+		}
+		from, to := briefNode{Name: cmp.Or(f.From.Name, "?"), Path: f.FromColumn}, briefNode{Name: f.To.Name, Path: f.ToColumn}
+		rows = append(rows, []any{f.Number, strings.ToLower(f.Kind), from, to, f.Who, f.At.Format(time.DateOnly), state, f.Why})
+	}
+	return printTable(out, "NUMBER\tKIND\tFROM\tTO\tWHO\tDAY\tSTATE\tWHY", rows)
+}

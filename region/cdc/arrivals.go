@@ -1,0 +1,89 @@
+package cdc
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/bus"
+)
+
+// An Arrival is the latest change of a process. Its times are in nanoseconds since 1970.
+type Arrival struct {
+	Process graph.ID
+	// Changed is when it happened according to the producer, and Acknowledged when the region received it.
+	Changed, Acknowledged int64
+}
+
+// arrivalEntries is how many of the newest entries Arrivals reads.
+const arrivalEntries = 10_000
+
+// Arrivals implements Source.
+func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
+	first, last, err := r.Store.StreamBounds(ctx)
+	if err != nil || last == 0 {
+		return nil, err
+	}
+	first = max(first, last-min(last, arrivalEntries)+1)
+	mentions, began, err := r.processMentions(ctx, first, last)
+	if err != nil {
+		return nil, err
+	}
+	v, err := r.Node.Background().View(ctx, view.At{})
+	if err != nil {
+		return nil, err
+	}
+	processes, changed := slices.SortedFunc(maps.Keys(mentions), graph.ID.Compare), map[graph.ID]int64{}
+	_, err = v.Contributions(ctx, processes, func(c plan.Version) error {
+		_, isDerived := graph.SourceOrigin(c.Record.Origin)
+		if id := c.Record.Subject.ID(); c.Content != nil && !isDerived && !graph.IsDeclaration(c.Record.Origin) {
+			changed[id] = max(changed[id], c.From)
+		}
+		return nil
+	})
+	for _, id := range processes {
+		// A process is mentioned again when its SQL is derived again, so only the first mention after the change counts. If the
+		// change is older than the entries, that one may be gone.
+		i := slices.IndexFunc(mentions[id], func(at int64) bool { return at >= changed[id] })
+		if i >= 0 && changed[id] > 0 && (first == 1 || changed[id] >= began) {
+			arrivals = append(arrivals, Arrival{id, changed[id], mentions[id][i]})
+		}
+	}
+	return arrivals, errors.Join(err, v.Close())
+}
+
+// processMentions returns for each process the times of those entries in a range that list it, and the time of the first entry.
+func (r Region) processMentions(ctx context.Context, first, last uint64) (mentions map[graph.ID][]int64, began int64, _ error) {
+	mentions = map[graph.ID][]int64{}
+	for stored, err := range r.Store.Stream(ctx, first) {
+		if err != nil || stored.Sequence > last {
+			return mentions, began, err
+		}
+		entry, err := bus.DecodeEntry(stored.Value)
+		var encoded []byte
+		if err == nil {
+			encoded, err = r.Store.Edits(stored.Sequence)
+		}
+		var edits plan.Edits
+		if err == nil && encoded != nil { // an earlier release has written none
+			err = edits.UnmarshalBinary(encoded)
+		}
+		if err != nil {
+			return nil, 0, fmt.Errorf("entry %d of the change stream: %w", stored.Sequence, err)
+		}
+		if began == 0 {
+			began = entry.At
+		}
+		for _, id := range edits.Nodes {
+			if id.Kind() == graph.ProcessKind {
+				mentions[id] = append(mentions[id], entry.At)
+			}
+		}
+	}
+	return mentions, began, nil
+}
