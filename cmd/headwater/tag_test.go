@@ -145,3 +145,18 @@ func TestDemoTagReachesPages(t *testing.T) {
 		}
 	}
 }
+
+func TestTagsOfStructs(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	postAll(t, url, []string{
+		`{"eventTime": "2026-03-01T00:00:00Z", "dataset": {"namespace": "` + tagDB + `", "name": "shop.public.people", "facets": {
+			"schema": {"fields": [{"name": "home", "fields": [{"name": "street"}, {"name": "country"}]}]},
+			"tags": {"tags": [{"key": "pii", "field": "home.street"}, {"key": "geo", "field": "home"}]}}}}`,
+		sqlTask("copy", "create table copy as select home as whole, (home).country as country from people"),
+	})
+	output(t, url, "tag define pii")
+	output(t, url, "tag define geo")
+	wantPlaces(t, url, "pii", "people#home.street copy#whole")
+	wantPlaces(t, url, "geo", "people#home copy#whole copy#country")
+}
