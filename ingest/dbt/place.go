@@ -14,7 +14,8 @@ import (
 type Target struct {
 	// Type is that of the adapter. Namespace is empty if the profile does not tell it.
 	Type, Namespace, Database, Schema string
-	// OwnNames is set if the project replaces generate_schema_name, which most do to use custom schemas as they are.
+	// OwnNames is set if the project replaces generate_schema_name, which most do to use custom schemas as they are. A macro that
+	// falls back on dbt's own does not count.
 	OwnNames bool
 }
 
@@ -29,7 +30,8 @@ func TargetOf(files map[string]string, env func(string) (string, bool)) (t Targe
 		if strings.HasPrefix(file, PackageFolder+"/") {
 			continue
 		}
-		t.OwnNames = t.OwnNames || strings.Contains(files[file], "macro generate_schema_name")
+		t.OwnNames = t.OwnNames || strings.Contains(files[file], "macro generate_schema_name") &&
+			!strings.Contains(files[file], "default__generate_schema_name(")
 		var all profiles
 		if !strings.HasSuffix("/"+file, "/profiles.yml") || unmarshalYAML([]byte(files[file]), env, &all) != nil {
 			continue

@@ -36,3 +36,12 @@ func TestNamespaces(t *testing.T) {
 		}
 	}
 }
+
+func TestMacroThatDelegatesKeepsSchemas(t *testing.T) {
+	for body, want := range map[string]bool{"{{ c }}": true, "{{ default__generate_schema_name(c, node) }}": false} {
+		files := map[string]string{"macros/g.sql": "{% macro generate_schema_name(c, node) %}" + body + "{% endmacro %}"}
+		if got := TargetOf(files, func(string) (string, bool) { return "", false }).OwnNames; got != want {
+			t.Errorf("%s: OwnNames is %v", body, got)
+		}
+	}
+}

@@ -35,6 +35,7 @@ func TestReadCSVNamesLineAndCause(t *testing.T) {
 		"kind,namespace,name,colum\n":             `f.csv:1: the column "colum" is not known`,
 		"kind,namespace,name,Name\n":              `f.csv:1: there are two columns "name"`,
 		header + "tag,db,b,,,=x":                  "f.csv:2: value: must be a tag",
+		header + `tag,db,b,,,"a, b"`:              "f.csv:2: value: must be one tag",
 		header + "label,db,b":                     "f.csv:2: kind: must be",
 		header + "owner,db,b,,,ann,delete":        "f.csv:2: action: must be",
 		header + "owner,db,b":                     "f.csv:2: value: must be an owner",

@@ -50,6 +50,8 @@ func Check(d *graph.Declaration) error {
 		return errors.New("from: only a flow has one")
 	case d.Kind == graph.TagDeclaration && (d.Tag().Name == "" || len(d.Value) > maxTag || strings.ContainsFunc(d.Value, unicode.IsControl)):
 		return fmt.Errorf("value: must be a tag, as name or name=value: one line of at most %d bytes", maxTag)
+	case d.Kind == graph.TagDeclaration && d.Action == graph.Declare && strings.Contains(d.Tag().Name, ","):
+		return errors.New("value: must be one tag; declare each by itself")
 	case isOwner && d.Of.Column != "":
 		return errors.New("of: a column has the owners of its data store")
 	case isOwner && (d.Value == "" || len(d.Value) > maxOwner || strings.ContainsFunc(d.Value, unicode.IsControl)):

@@ -172,8 +172,10 @@ func (m *contentBuilder) write(n graph.Name) *graph.Dataset {
 
 // addFlow adds the sources of a written table's rows and columns.
 func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
-	var named []graph.Name // inputs that appear in a source
-	open := false          // a source belongs to an unknown table
+	var named []graph.Name   // inputs that appear in a source
+	open := false            // a source belongs to an unknown table
+	openValues := false      // the values of such a source are copied or computed with
+	var openStar graph.Kinds // the kinds of such a source that is a star
 	source := func(s *sql.Source, kinds graph.Kinds) (graph.Source, bool) {
 		n, ok := m.names.dataStore(s.Table)
 		if !ok {
@@ -182,6 +184,11 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 				return through, true
 			}
 			open = open || s.Table == nil
+			if s.Table == nil && s.Kinds&sql.Direct != 0 && !s.Masked {
+				if openValues = true; s.Column == "*" {
+					openStar |= kinds
+				}
+			}
 			return graph.Source{}, false
 		}
 		named = append(named, n)
@@ -224,11 +231,12 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			w.Lineage.Inputs = append(w.Lineage.Inputs, s)
 		}
 	}
-	// A table without any column in the sources still influences how many rows there are. None of its values arrive.
+	// A table without any column in the sources still influences how many rows there are. None of its values arrive, unless it
+	// has a column whose table is unknown.
 	for _, t := range f.Inputs {
 		n, ok := m.names.dataStore(t)
 		if ok && (open || !slices.Contains(named, n)) && n != w.Name {
-			w.Lineage.Inputs = append(w.Lineage.Inputs, graph.Source{Name: n, Masking: !open})
+			w.Lineage.Inputs = append(w.Lineage.Inputs, graph.Source{Name: n, Kinds: openStar, Masking: !openValues})
 		}
 	}
 	switch f.Mode {
@@ -295,6 +303,11 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 	case "DROP":
 		if !writtenAfter(m.analysis, c) && !isSharded(n) {
 			m.write(n).Lifecycle = graph.LifecycleDrop
+		}
+	case "RENAME COLUMN", "CHANGE COLUMN": // the values, and so their tags, are those of the old name
+		if len(c.Columns) > 0 && c.From != "" && !strings.EqualFold(c.From, c.Columns[0].Name) {
+			l, from := m.write(n).Lineage, graph.Source{Name: n.Of(c.From), Kinds: graph.Identity}
+			l.Columns = append(l.Columns, graph.ColumnLineage{Column: c.Columns[0].Name, Inputs: []graph.Source{from}})
 		}
 	case "TRUNCATE":
 		if w := m.write(n); w.Lifecycle == "" {

@@ -162,10 +162,13 @@ func isComputed(t *sql.Target) bool {
 	return t.Mode == "CREATE" || strings.HasSuffix(t.Mode, "VIEW")
 }
 
-// isSourced reports whether a written data store has a source.
+// isSourced reports whether a written data store has a source. The old name of a renamed column is none: a migration is no
+// task, and its table must not keep that column.
 func isSourced(w *graph.Dataset) (found bool) {
 	if w.Lineage != nil {
-		w.Lineage.EachSource(func(*graph.Source) { found = true })
+		w.Lineage.EachSource(func(s *graph.Source) {
+			found = found || s.Name.DataStore() != w.Name || s.Kinds != graph.Identity || s.Expression != ""
+		})
 	}
 	return found
 }

@@ -55,7 +55,7 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 			r.addColumn(c, inner, to)
 		}
 	}
-	if !maskingFunctions[name] && !countingFunctions[name] {
+	if !countingFunctions[name] && (!maskingFunctions[name] || revealingFunctions[name]) {
 		r.walkArgs(x, name, s, role, inner, in, to)
 		return
 	}
@@ -91,6 +91,13 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 	args := x.Args
 	n := len(args)
 	cond := conditionalRole(role)
+	if x.Star && x.Over == nil && !countingFunctions[name] { // OBJECT_CONSTRUCT(*) takes the whole row
+		r.walkStar(&syntax.Star{Span: x.Span}, s, inner, to)
+	}
+	// DuckDB's email.lower() is lower(email).
+	if parts := x.Name.Parts; r.rules.name == "duckdb" && len(parts) > 1 && !duckdbSchemas[strings.ToUpper(parts[len(parts)-2].Text)] {
+		r.walkRef(&syntax.Ref{Name: syntax.Name{Span: x.Name.Span, Parts: parts[:len(parts)-1]}}, s, inner, in, to)
+	}
 	switch name {
 	case "COUNT":
 		if x.Star {

@@ -20,6 +20,7 @@ func TestSourcesAreMaskedOneByOne(t *testing.T) {
 		"select md5(a) from t union all select md5(b) from t":                    "a b",
 		"select count((select max(a) from t)) from t":                            "a",
 		"create temp table x as select md5(a) h, b from t; select h || b from x": "a",
+		"select pgp_sym_encrypt(a, 'k') from t":                                  "",
 	} {
 		flows := Analyze(query, Options{Dialect: "postgres"}).Flows
 		var masked []string
@@ -30,6 +31,18 @@ func TestSourcesAreMaskedOneByOne(t *testing.T) {
 		}
 		if got := strings.Join(masked, " "); got != want {
 			t.Errorf("%s: masked are %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestWholeRowsAndMethodsAreSources(t *testing.T) {
+	for dialect, query := range map[string]string{
+		"snowflake": "select object_construct(*) from (select a from t)",
+		"duckdb":    "select a.lower() || main.upper('x') from t",
+	} {
+		sources := Analyze(query, Options{Dialect: dialect}).Flows[0].Outputs[0].Sources
+		if len(sources) != 1 || sources[0].Column != "a" || sources[0].Kinds != Transformation {
+			t.Errorf("%s: got %+v", query, sources)
 		}
 	}
 }

@@ -251,7 +251,8 @@ type Source struct {
 	// Column is the name of the column, a dotted path to one of its fields, or "*" for all columns.
 	Column string
 	Kinds  Kind
-	// Masked is set if the values of the column reach the output only through functions that mask or count them.
+	// Masked is set if the values of the column reach the output only through functions that count them, or mask them
+	// for good. Encryption does not.
 	Masked bool
 }
 
