@@ -76,6 +76,7 @@ func hiddenEvents() map[string][]string {
 		"eu": {
 			run(60, "COMPLETE", "jobs", "copy", ofCopy, "", users, contacts),
 			run(20, "FAIL", "jobs", "copy", ofCopy, "zqxemail is null: zqxerror", users, contacts),
+			run(60, "COMPLETE", "jobs", "index", `"sql": {"query": "create index i on crm.users (zqxemail)"}`, "", "", ""),
 			run(60, "COMPLETE", "jobs", "ids", ofIDs, "", plain("crm.users"), plain("mart.ids")),
 			run(60, "COMPLETE", "jobs", "old", "", "", "", fmt.Sprintf(former, `, {"name": "zqxformer"}`, `{"key": "pii", "field": "zqxformer"}`)),
 			run(30, "COMPLETE", "jobs", "old", "", "", "", fmt.Sprintf(former, "", `{"key": "plain"}`)),

@@ -233,3 +233,19 @@ func TestUnused(t *testing.T) {
 		t.Errorf("with a gap: %q", got)
 	}
 }
+
+func TestUnusedKnowsNamesakes(t *testing.T) {
+	var g snapshottest.Graph
+	g.Task("build", "raw", "prod.report")
+	g.Flow("replica.report", "chart")
+	g.Store("chart").Facts.Kind, g.Store("replica.report").Facts.Kind = "CHART", "TABLE"
+	r, err := newModel(&g, nil).Unused(UnusedQuery{Demand: &report.Demand{}, UnreadColumns: func([]snapshot.Node) (map[snapshot.Node][]string, error) {
+		return nil, nil
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if rows := snapshottest.Rows(t, r); len(rows) != 1 || rows[0].Kind != "probable-duplicate" || !strings.Contains(rows[0].Reason, "replica.report") {
+		t.Errorf("got %+v", rows)
+	}
+}

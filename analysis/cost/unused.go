@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
@@ -19,6 +20,7 @@ const (
 	unusedColumns
 	noReader
 	noColumnReader
+	namesake
 )
 
 var unusedKinds = []report.Kind{
@@ -28,6 +30,7 @@ var unusedKinds = []report.Kind{
 	unusedColumns:  {Name: "unused-columns", Finding: true, Description: "Columns that feed nothing, and that the query log has no read of."},
 	noReader:       {Name: "no-known-reader", Description: "It feeds nothing in the lineage. No query log says whether people read it."},
 	noColumnReader: {Name: "columns-without-known-reader", Description: "Columns that feed nothing in the lineage. No query log says whether people read them."},
+	namesake:       {Name: "probable-duplicate", Description: "It feeds nothing, but charts or pages read a table of its name that nothing writes."},
 }
 
 // An UnusedQuery has what decides whether something is unused.
@@ -37,6 +40,8 @@ type UnusedQuery struct {
 	Gaps bool
 	// FewReads is up to how many reads and calls are little use.
 	FewReads int
+	// MinDays is on how many days a query log must cover a data store for the absence of reads to count.
+	MinDays int
 	// UnreadColumns returns, for some data stores, the columns that no flow leaves and no logged query has read. It leaves out
 	// those for which that is not known. It is called once.
 	UnreadColumns func([]snapshot.Node) (map[snapshot.Node][]string, error)
@@ -67,6 +72,8 @@ type unused struct {
 	UnusedQuery
 	rows    []unusedRow
 	columns map[snapshot.Node][]string
+	// shown has, by the last part of their names, the data stores that nothing writes and that charts or pages read.
+	shown map[string]snapshot.Node
 }
 
 // Unused returns the report on what is unused. It has no rows if there are gaps.
@@ -82,6 +89,8 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 		r.Notes = []string{"Nothing is called unused while a region is missing: that region may use it."}
 		return r, nil
 	}
+	brief := u.dropBriefLogs()
+	u.findShown()
 	all := u.findEnds()
 	unexamined, err := u.findColumns()
 	if err != nil {
@@ -89,6 +98,10 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	}
 	slices.SortFunc(u.rows, u.compare)
 	r.Rows, r.Notes = u, append(u.coverageNotes(), m.notes()...)
+	if brief > 0 {
+		r.Kinds[unusedTable].Partial = true
+		r.Notes = append(r.Notes, fmt.Sprintf("The query log of %s has fewer than %d days, and so does not count yet.", report.Plural(brief, "data store"), q.MinDays))
+	}
 	r.Summary = append([]report.Figure{
 		report.Count("Unused data stores, with those that only they need", int(all.stores)), report.Count("Tasks that only they need", int(all.tasks)),
 	}, m.figures("Saved", all.Amount)...)
@@ -100,6 +113,39 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 		r.Notes = append(r.Notes, fmt.Sprintf("The columns of %d data stores were examined. %d more may have some that nothing reads.", maxExamined, unexamined))
 	}
 	return r, nil
+}
+
+// dropBriefLogs replaces the demand by one without the logs of fewer than MinDays. It returns how many data stores they cover.
+func (u *unused) dropBriefLogs() (dropped int) {
+	u.Demand = new(*u.Demand)
+	u.Demand.LoggedDays = slices.Clone(u.Demand.LoggedDays)
+	for n, days := range u.Demand.LoggedDays {
+		if days > 0 && int(days) < u.MinDays {
+			u.Demand.LoggedDays[n], dropped = 0, dropped+1
+		}
+	}
+	return dropped
+}
+
+// lastPart returns the name of a table without its database and schema, in lower case.
+func (u *unused) lastPart(n snapshot.Node) string {
+	name := u.graph.Name(n).Name
+	return strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
+}
+
+// findShown fills shown. Tools for dashboards often know a warehouse under another address than the tasks that fill it.
+func (u *unused) findShown() {
+	s := u.graph
+	u.shown = map[string]snapshot.Node{}
+	isShown := func(f snapshot.Flow) bool { return !s.IsHub(f.Node) && !report.IsStorage(s.Kind(f.Node)) }
+	for n := range s.DataStores() {
+		if s.Kind(n) != "TABLE" || u.isMade(n) || !slices.ContainsFunc(s.Targets(n), isShown) {
+			continue
+		}
+		if other, ok := u.shown[u.lastPart(n)]; !ok || report.CompareNames(s, n, other) < 0 {
+			u.shown[u.lastPart(n)] = n
+		}
+	}
 }
 
 func (u *unused) coverageNotes() []string {
@@ -152,7 +198,10 @@ func (u *unused) findEnds() saving {
 			continue
 		}
 		n := stores[0]
+		_, isShown := u.shown[u.lastPart(n)]
 		switch uses, logged := u.Demand.Uses(n), u.Demand.Logged(n) > 0; {
+		case isShown && uses == 0 && u.isMade(n) && u.graph.Kind(n) != "FILE":
+			u.rows = append(u.rows, unusedRow{node: n, kind: namesake})
 		case uses > 0 && uses <= float64(u.FewReads) && logged:
 			u.rows = append(u.rows, unusedRow{node: n, kind: littleUsed})
 		case uses > 0:

@@ -50,6 +50,11 @@ func (u *unused) Explain(i int) (e report.Explanation) {
 		e.Reason = fmt.Sprintf("It feeds nothing, and was read only %s %s.", report.Plural(max(int(u.Demand.Uses(row.node)), 1), "time"), period)
 	case noReader:
 		e.Reason = "It feeds nothing in the lineage; no query log says whether people read it."
+	case namesake:
+		other := u.shown[u.lastPart(row.node)]
+		e.Reason = fmt.Sprintf("It feeds nothing, but is probably the same as %s in another place, which charts or pages read. An alias would join them.",
+			e.Mention(u.graph, other))
+		return e
 	case unusedColumns:
 		e.Reason = fmt.Sprintf("No flow leaves %s, and no query has read them %s: %s.", some, period, report.Enumerate(columns))
 	case noColumnReader:

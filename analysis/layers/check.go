@@ -148,7 +148,9 @@ func (r rule) needsAllFlows() bool {
 func (c *checker) isModel(n snapshot.Node) bool { return c.layer[n] != noLayer }
 
 func (c *checker) isSource(n snapshot.Node) bool {
-	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n))
+	// What dbt builds from no input is a seed, which any model may read.
+	isDbt := func(task snapshot.Node) bool { return c.graph.Kind(task) == "DBT" }
+	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n)) && !slices.ContainsFunc(c.graph.Writers(n), isDbt)
 }
 
 // Len implements report.Rows.

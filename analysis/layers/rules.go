@@ -37,7 +37,10 @@ func (c *checker) apply(r rule, n snapshot.Node, inputs, outputs []snapshot.Node
 			involved = filter(inputs, c.isSource)
 		}
 	case stagingOnStaging:
-		involved = filter(inputs, func(in snapshot.Node) bool { return layer == 0 && c.layer[in] == 0 && !c.isHelperOf(in, n) })
+		// An ods layer merges increments and shards within itself.
+		involved = filter(inputs, func(in snapshot.Node) bool {
+			return layer == 0 && c.layerName(n) != "ods" && c.layer[in] == 0 && !c.isHelperOf(in, n)
+		})
 	case rejoin:
 		involved = filter(inputs, func(in snapshot.Node) bool { return c.rejoined(in, inputs) != snapshot.None })
 	case rootModel:
@@ -116,6 +119,10 @@ func (c *checker) Explain(row int) (e report.Explanation) {
 	s, f := c.graph, c.findings[row]
 	n, inputs := f.node, s.Inputs(nil, f.node)
 	involved, _ := c.apply(f.rule, n, inputs, s.Outputs(nil, n))
+	if f.rule == skip { // the reason is about those that skip the most
+		earliest := slices.MinFunc(involved, func(a, b snapshot.Node) int { return int(c.layer[a] - c.layer[b]) })
+		involved = filter(involved, func(in snapshot.Node) bool { return c.layer[in] == c.layer[earliest] })
+	}
 	first := snapshot.None
 	if len(involved) > 0 {
 		first = slices.MinFunc(involved, func(a, b snapshot.Node) int { return report.CompareNames(s, a, b) })
@@ -130,8 +137,7 @@ func (c *checker) Explain(row int) (e report.Explanation) {
 	case redundant:
 		e.Reason = fmt.Sprintf("It has the same inputs as %s, and equivalent SQL.", e.Mention(s, filter(c.twins[n], func(o snapshot.Node) bool { return o != n })...))
 	case skip:
-		earliest := slices.MinFunc(involved, func(a, b snapshot.Node) int { return int(c.layer[a] - c.layer[b]) })
-		e.Reason = fmt.Sprintf("It is in %s, but reads %s without going through %s.", c.layerName(n), names, report.Enumerate(c.skipped(earliest, n)))
+		e.Reason = fmt.Sprintf("It is in %s, but reads %s without going through %s.", c.layerName(n), names, report.Enumerate(c.skipped(first, n)))
 	case directJoin:
 		e.Reason = fmt.Sprintf("It reads models, and also straight from the source: %s.", names)
 	case stagingOnStaging:

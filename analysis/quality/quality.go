@@ -115,6 +115,9 @@ type Result struct {
 	offenders []offender
 }
 
+// idleKinds are the types of tasks that schedulers have only to order others.
+var idleKinds = []string{"NOOP", "EMPTY", "DUMMY", "DEPENDENT", "CONDITIONS", "SWITCH", "SENSOR"}
+
 // Measure looks at each process and data store once.
 func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error) {
 	r := &Result{snapshot: s, query: q, groups: map[groupKey]*group{everything: {groupKey: everything}}}
@@ -129,7 +132,7 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 	var groups []*group
 	for task := range s.Processes() {
 		hasLineage := len(s.Reads(task))+len(s.Writes(task)) > 0
-		if !hasLineage && q.Parents[task] {
+		if !hasLineage && (q.Parents[task] || slices.Contains(idleKinds, s.Kind(task))) {
 			continue
 		}
 		groups = r.groupsOf(groups[:0], firstOf(s.Writes(task), s.Reads(task)), task, task)

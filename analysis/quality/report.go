@@ -207,7 +207,7 @@ func (t *rows) Explain(i int) (e report.Explanation) {
 	case flagged, disagrees:
 		return t.explainObjection(t.query.Objections[o.objection])
 	case doubtful:
-		e.Reason = fmt.Sprintf("It has the tag %s, so its lineage may lack flows.", t.doubt(o.node))
+		e.Reason = fmt.Sprintf("Its lineage may lack flows. Its tag %s has the cause.", t.doubt(o.node))
 	case noLineage:
 		e.Reason = "It reports no input and no output, and none was derived."
 	case noSource:

@@ -174,11 +174,16 @@ func (p *propagation) passOn(a *arrival) {
 		return
 	}
 	p.send(a, s, s.out[a.node], false)
-	p.send(a, s, s.out[a.node.Base()], true)
+	for _, f := range s.out[a.node.Base()] {
+		if f.sql == "" || f.mayCarry(s.pathOf(a.node)) {
+			p.send(a, s, []flow{f}, true)
+		}
+	}
 	// A struct has the values of its fields, and a field some of those of its struct.
-	if own, ok := s.paths[a.node]; ok {
+	if s.nested {
+		own := s.pathOf(a.node)
 		for from, flows := range s.out {
-			if other := s.paths[from]; (isInside(own, other) || isInside(other, own)) && !s.declared[place{from, a.Name}] {
+			if other := s.pathOf(from); (isInside(own, other) || isInside(other, own)) && !s.declared[place{from, a.Name}] {
 				p.send(a, s, flows, isInside(other, own) && a.Propagated())
 			}
 		}

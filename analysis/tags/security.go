@@ -45,7 +45,7 @@ type securityRow struct {
 // Security compares the level of each data store and column with the levels of its tags, and finds the flows by which tags
 // leave their region. x may be nil.
 func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error) {
-	r := &report.Report{Kinds: securityKinds, Columns: []report.Column{
+	r := &report.Report{Kinds: slices.Clone(securityKinds), Columns: []report.Column{
 		{Key: "tag", Title: "Tag", Type: report.Text}, {Key: "needs", Title: "Needs", Type: report.Text},
 		{Key: "level", Title: "Has", Type: report.Text}, {Key: "certainty", Title: "Certainty", Type: report.Text},
 		{Key: "hops", Title: "Hops", Type: report.Number}, {Key: "type", Title: "Type", Type: report.Text},
@@ -73,7 +73,7 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 	var list report.List
 	stores := map[string]map[graph.ID]bool{}
 	for _, row := range rows {
-		if described, ok := row.describe(x.Config, nodes); ok {
+		if described, ok := row.describe(x, nodes); ok {
 			list = append(list, described)
 			for _, kind := range []string{row.kind, ""} {
 				if stores[kind] == nil {
@@ -87,8 +87,10 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 		return slices.IndexFunc(securityKinds, func(k report.Kind) bool { return k.Name == row.Kind })
 	}
 	slices.SortFunc(list, func(a, b report.Row) int {
-		const tag, certainty = 0, 3 // of the cells
-		return cmp.Or(rank(a)-rank(b), strings.Compare(a.Cells[certainty].Text, b.Cells[certainty].Text), strings.Compare(a.Name, b.Name),
+		const tag, certainty, hops = 0, 3, 4 // of the cells
+		// What is farthest from its source is least expected.
+		return cmp.Or(rank(a)-rank(b), strings.Compare(a.Cells[certainty].Text, b.Cells[certainty].Text),
+			cmp.Compare(b.Cells[hops].Number, a.Cells[hops].Number), strings.Compare(a.Name, b.Name),
 			strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Cells[tag].Text, b.Cells[tag].Text), strings.Compare(a.Reason, b.Reason))
 	})
 	r.Rows = list
@@ -102,8 +104,9 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 
 func addSecurityNotes(r *report.Report, x *Index, withoutLevel, withoutNeed int) {
 	if withoutLevel > 0 {
+		r.Kinds[0].Partial = true // levelTooLow
 		r.Notes = append(r.Notes, fmt.Sprintf("The level of %s is not known, and was not checked. To give one, tag it %s.",
-			report.Plural(withoutLevel, "data store"), strings.Join(x.Config.Levels, " or ")))
+			report.Plural(withoutLevel, "data store"), "with one of "+strings.Join(x.Config.Levels, ", ")))
 	}
 	if withoutNeed > 0 {
 		r.Notes = append(r.Notes, "Some tags have no level, so no level can be too low for them. To give one: headwater tag define TAG --level LEVEL")
@@ -214,23 +217,22 @@ type securityNode struct {
 func (n *securityNode) String() string { return strings.TrimSuffix(n.name.Name+"#"+n.name.Column, "#") }
 
 // describe returns the row of the report. It returns false if the subject does not exist, or data only returns to its region.
-func (row *securityRow) describe(c *Config, nodes map[graph.ID]*securityNode) (_ report.Row, ok bool) {
+func (row *securityRow) describe(x *Index, nodes map[graph.ID]*securityNode) (_ report.Row, ok bool) {
 	hops := len(row.path) - 1
 	before := row.path[max(0, hops-1)]
 	n, source, parent := nodes[row.nodes[0]], nodes[row.path[0]], nodes[before]
 	if n == nil || n.deleted || row.kind == leavesRegion && source != nil && source.name.Region == n.name.Region {
 		return report.Row{}, false
 	}
-	d, _ := c.Definition(row.tag)
+	d, _ := x.Config.Definition(row.tag)
 	verb, certainty := "receives", "certain"
 	if row.possible {
 		verb, certainty = "may receive", "possible"
 	}
-	reason := "It is tagged " + row.tag
-	if hops > 0 {
-		reason = fmt.Sprintf("It %s %s data from %s upstream", verb, row.tag, report.Plural(hops, "hop"))
-	}
-	if hops > 0 && source != nil {
+	reason := fmt.Sprintf("It %s %s data from %s upstream", verb, row.tag, report.Plural(hops, "hop"))
+	if hops == 0 {
+		reason = fmt.Sprintf("Its tag %s is %s", row.tag, x.Find(row.nodes[0], row.tag).Why())
+	} else if source != nil {
 		reason = fmt.Sprintf("It %s %s data from %s, %s upstream", verb, row.tag, source, report.Plural(hops, "hop"))
 	}
 	switch {

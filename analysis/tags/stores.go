@@ -2,6 +2,7 @@ package tags
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,8 +21,10 @@ type store struct {
 	names []graph.ID
 	// declared is what declaredTags returns.
 	declared map[place]bool
-	// paths has those of the columns in lower case. It is nil unless some are nested.
-	paths map[graph.ID]string
+	// columns are those of the node, and nested is set if some are fields of others. paths is set by pathOf.
+	columns []graph.Field
+	nested  bool
+	paths   map[graph.ID]string
 	// out has the flows of values, by the column or the data store that they leave. It is nil until they are read.
 	out map[graph.ID][]flow
 }
@@ -31,6 +34,17 @@ func (s *store) excepts(at place) bool {
 	return s.declared[at] || s.declared[place{at.node.Base(), at.tag}]
 }
 
+// pathOf returns the path of a column in lower case, or "" if the data store has no such column.
+func (s *store) pathOf(column graph.ID) string {
+	if s.paths == nil {
+		s.paths = make(map[graph.ID]string, len(s.columns))
+		for _, f := range s.columns {
+			s.paths[column.Column(f.Path)] = strings.ToLower(f.Path)
+		}
+	}
+	return s.paths[column]
+}
+
 // A flow carries values to a column, or to a data store as a whole.
 type flow struct {
 	to graph.ID
@@ -38,6 +52,14 @@ type flow struct {
 	unsure bool
 	// since is when its contribution last changed.
 	since int64
+	// sql, unless it is empty, is in lower case and names all columns that the flow may carry.
+	sql string
+}
+
+// mayCarry reports whether a flow with SQL may carry the values of a column.
+func (f *flow) mayCarry(path string) bool {
+	outermost, _, _ := strings.Cut(path, ".")
+	return strings.Contains(f.sql, outermost)
 }
 
 // carriesValues reports whether a flow of some kinds may carry values. Flows of unknown kind do.
@@ -73,12 +95,8 @@ func newStore(n *view.Node) *store {
 	for _, alias := range n.Aliases {
 		s.names = append(s.names, alias.ID())
 	}
-	if slices.ContainsFunc(n.Facts.Columns, func(f graph.Field) bool { return strings.Contains(f.Path, ".") }) {
-		s.paths = make(map[graph.ID]string, len(n.Facts.Columns))
-		for _, f := range n.Facts.Columns {
-			s.paths[n.ID.Column(f.Path)] = strings.ToLower(f.Path)
-		}
-	}
+	s.columns = n.Facts.Columns
+	s.nested = slices.ContainsFunc(s.columns, func(f graph.Field) bool { return strings.Contains(f.Path, ".") })
 	return s
 }
 
@@ -140,17 +158,32 @@ func (p *propagation) readFlows(ctx context.Context, stores []graph.ID) (flows [
 // A flowReport has what a contribution says about its flows and a view.Flow lacks.
 type flowReport struct {
 	since int64
-	// shows has the sources that may carry values, by the reported names of both ends. It is false for those that mask them.
-	shows map[[2]graph.ID]bool
+	// shows has the sources that may carry values, by the reported names of both ends.
+	shows map[[2]graph.ID]exposure
+	// sql is the text, in lower case, of which it is derived. It is only set if shows needs it.
+	sql string
 }
+
+// An exposure says which values of a source arrive.
+type exposure uint8
+
+const (
+	hidden exposure = iota // none: they are masked or counted
+	// named is that of a table in SQL with a column that may be of any table. Only the columns that the SQL names can arrive.
+	named
+	shown
+)
 
 func (p *propagation) readReports(ctx context.Context, subjects []graph.ID) (map[graph.Key]flowReport, error) {
 	reports := map[graph.Key]flowReport{}
+	texts := map[graph.Key]string{} // by the contribution that is derived from each
 	var ids graph.IDCache
 	for batch := range slices.Chunk(subjects, batchSize) {
 		gaps, err := p.view.Contributions(ctx, batch, func(v plan.Version) error {
-			if v.Content != nil {
-				reports[v.Record.Key()] = flowReport{v.From, shownSources(v.Content, &ids)}
+			if key := v.Record.Key(); v.Content != nil {
+				_, derived := graph.SourceOrigin(key.Origin)
+				reports[key] = flowReport{since: v.From, shows: shownSources(v.Content, derived, &ids)}
+				texts[graph.Key{Subject: key.Subject, Origin: graph.DerivedOrigin(key.Origin)}] = v.Content.SQL
 			}
 			return nil
 		})
@@ -161,19 +194,31 @@ func (p *propagation) readReports(ctx context.Context, subjects []graph.ID) (map
 	for _, id := range subjects {
 		p.index.read[id] = struct{}{}
 	}
+	for key, r := range reports {
+		if slices.Contains(slices.Collect(maps.Values(r.shows)), named) {
+			r.sql = strings.ToLower(texts[key])
+			reports[key] = r
+		}
+	}
 	return reports, nil
 }
 
 // shownSources returns flowReport.shows for a content.
-func shownSources(c *graph.Content, ids *graph.IDCache) map[[2]graph.ID]bool {
-	shows := map[[2]graph.ID]bool{}
+func shownSources(c *graph.Content, derived bool, ids *graph.IDCache) map[[2]graph.ID]exposure {
+	shows := map[[2]graph.ID]exposure{}
 	add := func(sources []graph.Source, to graph.ID) {
 		for i := range sources {
 			if s := &sources[i]; carriesValues(s.Kinds) {
 				ends := [2]graph.ID{ids.ID(s.Name), to}
 				// An aggregate of a table, rather than of a column, is the number of its rows.
 				counts := s.Name.Column == "" && s.Kinds&graph.DirectKinds == graph.Aggregation && to.IsColumn()
-				shows[ends] = shows[ends] || !s.Masking && !counts
+				e := shown
+				if s.Masking || counts {
+					e = hidden
+				} else if derived && s.Kinds == 0 && s.Name.Column == "" {
+					e = named
+				}
+				shows[ends] = max(shows[ends], e)
 			}
 		}
 	}
@@ -196,23 +241,27 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 	if !f.Via.IsZero() {
 		fromNames, toNames = append(slices.Clip(fromNames), f.Via), append(slices.Clip(toNames), f.Via)
 	}
-	listed, shown := false, false
+	listed, e := false, hidden
 	for _, a := range fromNames {
 		for _, b := range toNames {
 			shows, ok := r.shows[[2]graph.ID{f.From.WithBase(a), f.To.WithBase(b)}]
-			listed, shown = listed || ok, shown || shows
+			listed, e = listed || ok, max(e, shows)
 		}
 	}
 	// The content has the last word about what it lists: a flow between tables is not marked as coarse if it is partly known by
 	// column, as that of SELECT * … WHERE a > 0 is.
 	betweenTables := !f.From.IsColumn() && !f.To.IsColumn()
-	if !listed {
-		shown = carriesValues(f.Kinds) && (f.Coarse || !betweenTables)
+	if !listed && carriesValues(f.Kinds) && (f.Coarse || !betweenTables) {
+		e = shown
 	}
-	if shown && f.From != f.To {
-		unsure := betweenTables || f.Kinds != 0 && f.Kinds&graph.DirectKinds == 0
-		from.out[f.From] = append(from.out[f.From], flow{f.To, unsure, r.since})
+	if e == hidden || f.From == f.To {
+		return
 	}
+	added := flow{to: f.To, unsure: betweenTables || f.Kinds != 0 && f.Kinds&graph.DirectKinds == 0, since: r.since}
+	if e == named {
+		added.sql = r.sql
+	}
+	from.out[f.From] = append(from.out[f.From], added)
 }
 
 // sortedSet sorts IDs in place, and removes duplicates.

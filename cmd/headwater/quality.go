@@ -16,7 +16,7 @@ const qualityHelp = `
 Verbs:
   wrong NAMESPACE FROM[#COLUMN] NAMESPACE TO[#COLUMN]       flag a flow as wrong
   missing [NAMESPACE FROM[#COLUMN]] NAMESPACE TO[#COLUMN]   flag one as missing; without its source, describe it with --why
-  flags                                                     list the open flags
+  flags [NAMESPACE NAME]                                    list the open flags, or those of one data store
   accept NUMBER                                             remove or declare the flow of a flag, and close that
   reject NUMBER                                             close a flag, and leave the lineage as it is
   track, untrack                                            start or stop the daily history of the score
@@ -62,18 +62,22 @@ func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 				return change("$number: Int!, $accept: Boolean!, $note: String", "resolveFlag(number: $number, accept: $accept, note: $note)",
 					map[string]any{"number": number, "accept": verb == "accept", "note": *why}, verb+"ed flag "+args[1])
 			case verb == "track" && n == 0:
-				return change("$on: Boolean!", "trackQuality(on: $on)", map[string]any{"on": true}, "the score is recorded now, and then once a day")
+				return change("$on: Boolean!", "trackQuality(on: $on)", map[string]any{"on": true}, "the score will be recorded shortly, and then once a day")
 			case verb == "untrack" && n == 0:
 				return change("$on: Boolean!", "trackQuality(on: $on)", map[string]any{"on": false}, "the score is no longer recorded")
-			case verb == "flags" && n == 0:
-				return printAnswer(ctx, c, out, *asJSON, flagsQuery, map[string]any{"all": *all}, &flowFlags{})
+			case verb == "flags" && (n == 0 || n == 2):
+				v := map[string]any{"all": *all}
+				if n == 2 {
+					v["of"] = nodeArgument(args[1], args[2], *region)
+				}
+				return printAnswer(ctx, c, out, *asJSON, flagsQuery, v, &flowFlags{})
 			}
 			return errUsage
 		}
 	}
 }
 
-const flagsQuery = `query($all: Boolean!) { answer: flowFlags(resolved: $all) {
+const flagsQuery = `query($of: NodeRef, $all: Boolean!) { answer: flowFlags(of: $of, resolved: $all) {
 	number kind from { region namespace name } fromColumn to { region namespace name } toColumn why who at state resolvedBy resolvedAt note } }`
 
 // flowFlags is a list of the GraphQL type FlowFlag.

@@ -42,7 +42,9 @@ type tagCall struct {
 	region, why, level             string
 	rule                           catalog.TagRule
 	stays, dryRun, asJSON, process bool
-	limit                          int
+	// given has the names of the flags that were set.
+	given []string
+	limit int
 }
 
 // tagVerbs has for each verb the least and the most arguments, and the flags that it takes beside those of all clients.
@@ -100,6 +102,7 @@ func tagCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 				return errUsage
 			}
 			f.Visit(func(x *flag.Flag) {
+				c.given = append(c.given, x.Name)
 				if !slices.Contains(append(strings.Fields(verb.flags), common...), x.Name) {
 					err = fmt.Errorf("%s does not take --%s", args[0], x.Name)
 				}
@@ -130,13 +133,38 @@ func (c *tagCall) change(ctx context.Context, parameters, field string, variable
 
 func declareTag(action, done string) func(*tagCall, context.Context, []string) error {
 	return func(c *tagCall, ctx context.Context, args []string) error {
+		done := done + " " + args[2]
+		name, _, _ := strings.Cut(args[0], "=")
+		if s, err := c.settings(ctx); err == nil && action != "DECLARE" && s.definition(name) == nil && !slices.Contains(s.Levels, strings.ToLower(name)) {
+			done += fmt.Sprintf("; but no tag %q is defined, so check its spelling", name)
+		}
 		change := map[string]any{"kind": "TAG", "action": action, "value": args[0], "of": c.node(args[1], args[2]), "why": c.why}
 		const query = `mutation($change: DeclarationInput!) { answer: declare(changes: [$change]) { position } }`
-		return printAnswer(ctx, c.client, c.out, c.asJSON, query, map[string]any{"change": change}, &changeDone{done: done + " " + args[2]})
+		return printAnswer(ctx, c.client, c.out, c.asJSON, query, map[string]any{"change": change}, &changeDone{done: done})
 	}
 }
 
+// settings reads all of them but the rules.
+func (c *tagCall) settings(ctx context.Context) (*tagSettings, error) {
+	var data struct{ Answer tagSettings }
+	return &data.Answer, c.graphql(ctx, tagSettingsQuery(""), nil, &data)
+}
+
+// define keeps what the flags do not set.
 func (c *tagCall) define(ctx context.Context, args []string) error {
+	s, err := c.settings(ctx)
+	if err != nil {
+		return err
+	}
+	if old := s.definition(args[0]); old != nil {
+		if !slices.Contains(c.given, "level") {
+			c.level = old.Level
+		}
+		if !slices.Contains(c.given, "stays") {
+			c.stays = !old.Propagates
+		}
+		c.why = cmp.Or(c.why, old.Why)
+	}
 	return c.change(ctx, "$name: String!, $level: String, $propagates: Boolean!, $why: String",
 		"defineTag(name: $name, level: $level, propagates: $propagates, why: $why)",
 		map[string]any{"name": args[0], "level": c.level, "propagates": !c.stays, "why": c.why}, "defined the tag "+args[0])
@@ -171,16 +199,15 @@ func (c *tagCall) setRules(ctx context.Context, rules []catalog.TagRule, done st
 
 // starter adds the starter rules. Their tag gets the second highest level, unless it is defined.
 func (c *tagCall) starter(ctx context.Context, _ []string) error {
-	var data struct{ Answer tagSettings }
-	if err := c.graphql(ctx, tagSettingsQuery, nil, &data); err != nil {
+	s, err := c.settings(ctx)
+	if err != nil {
 		return err
 	}
-	s := data.Answer
 	if len(s.StarterRules) == 0 || len(s.Levels) < 2 {
 		return errors.New("the server has no starter rules")
 	}
 	tag := s.StarterRules[0].Tag
-	if !c.dryRun && !slices.ContainsFunc(s.Definitions, func(d tagDefinition) bool { return d.Name == tag }) {
+	if !c.dryRun && s.definition(tag) == nil {
 		const define = `mutation($name: String!, $level: String) { defineTag(name: $name, level: $level, why: "personal data") { version } }`
 		if err := c.graphql(ctx, define, map[string]any{"name": tag, "level": s.Levels[max(1, len(s.Levels)-2)]}, new(any)); err != nil {
 			return err
@@ -190,7 +217,11 @@ func (c *tagCall) starter(ctx context.Context, _ []string) error {
 }
 
 func (c *tagCall) list(ctx context.Context, _ []string) error {
-	return printAnswer(ctx, c.client, c.out, c.asJSON, tagSettingsQuery, nil, &tagSettings{})
+	err := printAnswer(ctx, c.client, c.out, c.asJSON, tagSettingsQuery("rules { "+tagRuleFields+" }"), nil, &tagSettings{})
+	if err != nil && printAnswer(ctx, c.client, c.out, c.asJSON, tagSettingsQuery(""), nil, &tagSettings{}) == nil {
+		return fmt.Errorf("the rules are not shown: %w", err) // to a restricted reader
+	}
+	return err
 }
 
 func (c *tagCall) show(ctx context.Context, args []string) error {

@@ -54,6 +54,8 @@ func TestTagsFollowSQL(t *testing.T) {
 		sqlTask("rows", "create table total as select count(*) as n from users"),
 		sqlTask("star", "insert into dump select * from raw_users where city = 'x'"),
 		sqlTask("mail", "create table mail as select contact as recipient from clean"),
+		sqlTask("other", "create table sales as select o.id, amount from orders o join raw_users u on u.id = o.user_id"),
+		sqlTask("either", "create table leads as select o.id, email from orders o join raw_users u on u.id = o.user_id"),
 	})
 	const lineage = `{ lineage(of: {namespace: "` + tagDB + `", name: "shop.public.users"}, direction: DOWNSTREAM, filter: {tags: ["pii"]}) {
 		nodes { node { name ... on DataStore { columnTags { name level } columns { nodes { path tags { name from possible why } } } } } } } }`
@@ -68,10 +70,10 @@ func TestTagsFollowSQL(t *testing.T) {
 		t.Fatal(before)
 	}
 	fails(t, `"pii" is not defined`, "tag", "--server", url, "show", "pii")
-	wantParts(t, output(t, url, "tag starter --dry-run"), "pii-email  shop.public.users#email", "2 found in 7 data stores")
+	wantParts(t, output(t, url, "tag starter --dry-run"), "pii-email  shop.public.users#email", "3 found in 10 data stores")
 
 	output(t, url, "tag set pii "+tagDB+" shop.public.raw_users#email")
-	const all = "raw_users#email users#email clean#contact clean#mixed mail#recipient dump?"
+	const all = "raw_users#email users#email clean#contact clean#mixed mail#recipient dump? leads?"
 	wantPlaces(t, url, "pii", all)
 	wantParts(t, graphQL(lineage), `"name":"shop.public.mail","columnTags":[{"name":"pii","level":null}]`,
 		`"why":"flows in from 3 hops upstream, where it is declared by an editor"`)
@@ -79,13 +81,24 @@ func TestTagsFollowSQL(t *testing.T) {
 	wantParts(t, output(t, url, "tag show "+tagDB+" shop.public.mail"), "→ shop.public.clean#contact\n  → shop.public.mail#recipient")
 
 	output(t, url, "tag stop pii "+tagDB+" shop.public.clean#contact --why approved")
-	wantPlaces(t, url, "pii", "raw_users#email users#email clean#mixed dump?")
+	wantPlaces(t, url, "pii", "raw_users#email users#email clean#mixed dump? leads?")
 	output(t, url, "tag unset pii "+tagDB+" shop.public.clean#contact")
 	wantPlaces(t, url, "pii", all)
 
+	post(t, url, sqlTask("rename", "alter table mail rename column recipient to address"))
+	wantPlaces(t, url, "pii", all+" mail#address")
+	output(t, url, "tag define pii --level confidential")
+	output(t, url, "tag define pii --why people")
+	wantParts(t, output(t, url, "tag list"), "pii  confidential  yes         people")
+	wantParts(t, output(t, url, "tag stop pi "+tagDB+" shop.public.mail"), "check its spelling")
+	runAt(t, url, 5, "report", "security", "--check")
+	output(t, url, "tag set public "+tagDB+" shop.public.mail")
+	runAt(t, url, 4, "report", "security", "--check", "--namespace", "postgres://db")
+	runAt(t, url, 1, "report", "security", "--check", "--namespace", "postgres://typo")
+
 	// The kinds of the flow stay the same.
 	post(t, url, sqlTask("clean", "create table clean as select id, md5(email) as contact from users"))
-	wantPlaces(t, url, "pii", "raw_users#email users#email dump?")
+	wantPlaces(t, url, "pii", "raw_users#email users#email dump? leads?")
 
 	output(t, url, "tag unset pii "+tagDB+" shop.public.raw_users#email")
 	wantPlaces(t, url, "pii", "")

@@ -13,8 +13,10 @@ import (
 
 const tagRuleFields = "name tag value match { namespace name tag } column except type description"
 
-const tagSettingsQuery = `{ answer: tagSettings {
-	levels definitions { name level propagates why } rules { ` + tagRuleFields + ` } starterRules { ` + tagRuleFields + ` } } }`
+// tagSettingsQuery selects what every reader may see, and some more fields.
+func tagSettingsQuery(more string) string {
+	return "{ answer: tagSettings { levels definitions { name level propagates why } starterRules { " + tagRuleFields + " } " + more + " } }"
+}
 
 // A tagSettings is the GraphQL type TagSettings.
 type tagSettings struct {
@@ -26,6 +28,14 @@ type tagSettings struct {
 type tagDefinition struct {
 	Name, Level, Why string
 	Propagates       bool
+}
+
+// definition returns that of a tag, or nil.
+func (s *tagSettings) definition(name string) *tagDefinition {
+	if i := slices.IndexFunc(s.Definitions, func(d tagDefinition) bool { return strings.EqualFold(d.Name, name) }); i >= 0 {
+		return &s.Definitions[i]
+	}
+	return nil
 }
 
 func (s *tagSettings) print(out io.Writer) error {
@@ -88,6 +98,7 @@ type taggedPlaces struct {
 		Node struct {
 			briefNode
 			DeletedAt time.Time
+			Type      string `json:"__typename"`
 			Kind      string
 			DataStore struct{ Kind string }
 		}
@@ -112,7 +123,7 @@ func (r *taggedPlaces) print(out io.Writer) error {
 			}
 			continue
 		}
-		kind, why := strings.ToLower(cmp.Or(p.Node.Kind, p.Node.DataStore.Kind, "process")), p.Tag.Why
+		kind, why := strings.ToLower(cmp.Or(p.Node.Kind, p.Node.DataStore.Kind, p.Node.Type)), p.Tag.Why
 		if !p.Node.DeletedAt.IsZero() {
 			kind += ", deleted"
 		}

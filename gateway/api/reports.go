@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -10,6 +11,8 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/naming"
 )
 
 // reportShare is the part of its time that a request waits for a report. The rest is for the nodes of its rows.
@@ -73,9 +76,21 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	}
 	readCtx, cancel := a.readContext(ctx)
 	defer cancel()
-	page, err := a.view.restricted.Select(readCtx, result.Report, report.Query{
+	selection := report.Query{
 		Kinds: kinds, Namespace: deref(namespace), Owner: deref(owner), Sort: deref(sort), Descending: descending, Offset: offset, Limit: first,
-	})
+	}
+	page, err := a.view.restricted.Select(readCtx, result.Report, selection)
+	// Processes keep the spelling of their namespace, so that is tried first.
+	if canonical, _ := naming.Namespace(selection.Namespace); err == nil && page.Listed == 0 && canonical != selection.Namespace {
+		if err = checkExists(readCtx, a.view, "namespace", view.SearchQuery{Namespace: selection.Namespace}); err != nil {
+			selection.Namespace = canonical
+			page, err = a.view.restricted.Select(readCtx, result.Report, selection)
+		}
+	}
+	if err == nil && page.Listed == 0 {
+		err = cmp.Or(checkExists(readCtx, a.view, "namespace", view.SearchQuery{Namespace: selection.Namespace}),
+			checkExists(readCtx, a.view, "owner", view.SearchQuery{Owner: selection.Owner}))
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -90,6 +105,21 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	}
 	r.Complete, _, r.Gaps = a.completeness(!page.Complete, result.Gaps)
 	return r, nil
+}
+
+// checkExists returns an error if it is certain that no node has a namespace or an owner, so that a misspelt filter does not look
+// like a clean report. It searches for a second at most.
+func checkExists(ctx context.Context, v view.View, arg string, q view.SearchQuery) error {
+	if q.Namespace+q.Owner == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	q.Limit, q.DataStores, q.Processes = 1, true, true
+	if page, err := v.Search(ctx, q); err == nil && len(page.IDs)+len(page.Gaps) == 0 {
+		return badInput("%s: no node has %q", arg, truncate(q.Namespace+q.Owner))
+	}
+	return nil
 }
 
 // parseReportCursor returns the version of the result that a page is of, and how many rows precede the page.

@@ -132,13 +132,16 @@ func newTag(v *sharedView, x *tags.Index, id graph.ID, m *tags.Mark) *Tag {
 	if source, ok := v.restricted.ConcealNow(m.Source); ok && m.Propagated() {
 		t.From = new(source.String())
 	}
+	if v.restricted != nil { // it may have a hidden name, and only the facts of nodes are searched for those
+		t.Value = nil
+	}
 	if !v.showsMark(id, m) {
-		t.Value, t.Why = nil, new(graph.Withheld)
+		t.Why = new(graph.Withheld)
 	}
 	return t
 }
 
-// showsMark reports whether the client may see the value and the reason of a node's mark. These say what its source holds.
+// showsMark reports whether the client may see the reason for a node's mark, which says what its source holds.
 func (v *sharedView) showsMark(id graph.ID, m *tags.Mark) bool {
 	node, _ := v.restricted.ConcealNow(id)
 	source, _ := v.restricted.ConcealNow(m.Source)

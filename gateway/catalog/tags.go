@@ -125,9 +125,12 @@ func (c SetTagDefinition) apply(d *draft) error {
 	t := c.TagDefinition
 	t.Name, t.Level = strings.ToLower(t.Name), strings.ToLower(t.Level)
 	levels := d.SecurityLevels()
-	switch _, exists := d.tagDefinitions.get(t.Name); {
+	_, hasPolicy := d.policies.get(t.Name)
+	switch old, exists := d.tagDefinitions.get(t.Name); {
 	case exists && c.IfNew:
 		return nil
+	case hasPolicy && t.Stays && !old.Stays:
+		return refused("the tag %q has a policy, which this would lift downstream; remove that first", t.Name)
 	case t.Level != "" && !slices.Contains(levels, t.Level):
 		return refused("level %.40q is none of %s", t.Level, strings.Join(levels, ", "))
 	case t.Level != "" && t.Level != t.Name && slices.Contains(levels, t.Name):

@@ -17,7 +17,7 @@ import (
 type secrets struct {
 	// words are the hidden names, in lower case.
 	words []string
-	// whole is set if a neighbour is hidden as a whole. SQL and facets may then tell of it in ways that no search finds: by its
+	// whole is set if a neighbour is hidden as a whole, or may be. SQL and facets may then tell of it in ways that no search finds: by its
 	// location, its partitions or its owner.
 	whole bool
 	// all is set if the node itself is hidden, or if a region is missing, so that the neighbours are not known.
@@ -95,8 +95,15 @@ func (v *View) label(text string, s *secrets) string {
 // addName adds the last part of a name or a path, which every way to write it has.
 func (s *secrets) addName(name string) {
 	name = strings.ToLower(strings.TrimRight(name, "./"))
-	if name = name[strings.LastIndexAny(name, "./")+1:]; name != "" && !slices.Contains(s.words, name) {
-		s.words = append(s.words, name)
+	// Quotes are escaped in many ways, so the name is sought by its longest part without any.
+	longest := ""
+	for part := range strings.FieldsFuncSeq(name[strings.LastIndexAny(name, "./")+1:], func(r rune) bool { return strings.ContainsRune("\"'`]\\", r) }) {
+		if len(part) > len(longest) {
+			longest = part
+		}
+	}
+	if longest != "" && !slices.Contains(s.words, longest) {
+		s.words = append(s.words, longest)
 	}
 }
 
@@ -138,12 +145,15 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 	if missing = sortedSet(missing); len(missing) == 0 {
 		return found, nil
 	}
-	neighbours, gaps, err := v.neighbours(ctx, missing)
+	hasSQL := map[graph.ID]bool{}
+	neighbours, gaps, err := v.neighbours(ctx, missing, hasSQL)
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range missing {
 		s := &secrets{all: len(gaps) > 0 || v.hides(id)}
+		// SQL without lineage, such as CREATE INDEX or what could not be parsed, may be about anything.
+		s.whole = hasSQL[id] && !slices.ContainsFunc(neighbours[id], func(n graph.ID) bool { return n.Kind() == graph.DataStoreKind })
 		for _, other := range sortedSet(append(neighbours[id], id)) {
 			s.addNode(v, other)
 		}
@@ -157,11 +167,12 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 	return found, nil
 }
 
-// neighbours returns those of some data stores and processes, and calls learn for all.
-func (v *View) neighbours(ctx context.Context, nodes []graph.ID) (map[graph.ID][]graph.ID, []view.Gap, error) {
+// neighbours returns those of some data stores and processes, and calls learn for all. It adds those that report SQL to hasSQL.
+func (v *View) neighbours(ctx context.Context, nodes []graph.ID, hasSQL map[graph.ID]bool) (map[graph.ID][]graph.ID, []view.Gap, error) {
 	names := map[graph.ID][]graph.ID{} // neither the keys nor the values are resolved yet
 	gaps, err := v.inner.Contributions(ctx, nodes, func(c plan.Version) error {
 		subject := c.Record.Subject.ID()
+		hasSQL[subject] = hasSQL[subject] || c.Content != nil && c.Content.SQL != ""
 		names[subject] = append(names[subject], v.namesIn(&c)...)
 		return nil
 	})

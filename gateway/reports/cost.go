@@ -32,9 +32,11 @@ var costReport = Definition{
 
 var fewReads = Option{Name: "few-reads", Description: "Up to how many reads are little use.", Default: "5", Min: 0, Max: 1_000_000}
 
+var minDays = Option{Name: "min-days", Description: "The fewest days of a query log that show that nothing is read.", Default: "7", Min: 1, Max: 3650}
+
 var unusedReport = Definition{
 	Name: "unused", Title: "Unused", Description: "Tables, columns and materialized views with little or no use, and what removing them would save.",
-	Options: []Option{Days, fewReads},
+	Options: []Option{Days, fewReads, minDays},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		m, err := in.costs(ctx)
 		if err != nil {
@@ -49,7 +51,7 @@ var unusedReport = Definition{
 			return nil, err
 		}
 		return m.Unused(cost.UnusedQuery{
-			Demand: demand, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads),
+			Demand: demand, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
 			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 				return in.unreadColumns(ctx, s, demand, stores)
 			},

@@ -78,15 +78,15 @@ func nodeOf(n *feed.Node) *view.Node {
 // StarterRules returns rules that find personal data by the usual names of its columns. They set the tag pii, with their own
 // names as its value.
 func StarterRules() (rules []catalog.TagRule) {
-	// These words make a flag, a number or a digest of what follows them.
+	// These words make a flag, a number or a digest of what follows them. Things have full names, too.
 	const derived = `(^|[_.])(is|has|had|have|no|num|n|count|cnt|total|sum|avg|pct|percent|valid|verified|hash|hashed|masked|encrypted|sha[0-9]*|md5|` +
-		`by|via|per|send|sent|allow|accepts|use|uses)_`
+		`by|via|per|send|sent|allow|accepts|use|uses)_|(type|repo|repository|table|schema|file|org|model|class)_full_?name`
 	for _, r := range [][2]string{
 		{"email", `e_?mail(_?addr(ess)?)?|邮箱|メールアドレス`},
 		{"phone", `((tele|cell_?|mobile_?)?phone|fax)(_?(number|no|num))?|mobile_?(number|no|num)|手机号|电话|電話番号`},
 		{"name", `(first|last|middle|full|given|family|maiden)_?name|surname|姓名|氏名`},
 		{"birth-date", `birth_?(date|day)|date_of_birth|dob|出生日期|生年月日`},
-		{"address", `street(_?address)?|address_?(line)?_?[12]|(home|billing|shipping|postal|mailing)_address|住址|住所`},
+		{"address", `^address|street(_?address)?|address_?(line)?_?[12]|(home|billing|shipping|postal|mailing)_address|住址|住所`},
 		{"ip-address", `ip(_?addr(ess)?)?`},
 		{"national-id", `ssn|social_security_(number|no)|passport_?(number|no)|national_id|id_?card(_?(number|no))?|身份证号?`},
 		{"payment", `iban|(credit_?)?card_?(number|no)|bank_account(_(number|no))?|银行卡号`},

@@ -18,8 +18,9 @@ func TestStarterRules(t *testing.T) {
 	table := feed.ID(graph.Name{Kind: graph.DataStoreKind, Namespace: "db", Name: "t"}.ID())
 	for column, want := range map[string]string{
 		"email": "email", "customerEmailAddress": "email", "user.e_mail": "email", "PHONE_NUMBER": "phone", "Last Name": "name",
-		"dob": "birth-date", "address_line_1": "address", "client_ip": "ip-address", "ssn": "national-id", "iban": "payment", "手机号": "phone",
+		"address": "address", "web_address": "", "dob": "birth-date", "address_line_1": "address", "client_ip": "ip-address", "ssn": "national-id", "iban": "payment", "手机号": "phone",
 		"has_email": "", "email_domain": "", "email_hash": "", "hashed_email": "", "zip": "", "ship": "", "iphone": "", "name": "", "is_mobile": "",
+		"contenttype_full_name": "", "user_full_name": "name",
 	} {
 		got := ""
 		for _, m := range matcher.Matches(nodeOf(&feed.Node{ID: table, Columns: []feed.Column{{Path: column}}})) {
