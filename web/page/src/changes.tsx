@@ -1,7 +1,7 @@
 import {useApi} from './api/client'
 import {RecentChangesDocument, type RecentChangesQuery} from './api/generated'
 import {KindIcon, ShortName} from './lineage/card'
-import {kindOf} from './lineage/graph'
+import {iconOf, kindOf} from './lineage/graph'
 import {language, t} from './messages'
 import {missingFrom} from './missing'
 import {Notes} from './state'
@@ -42,8 +42,8 @@ function Row({change: {node, time, kind}}: {change: Change}) {
   return (
     <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
       <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})}</time>
-      <KindIcon kind={kindOf(node)} size={14} />
-      <ShortName name={node.name} namespace={node.namespace} />
+      <KindIcon kind={iconOf(node)} size={14} />
+      <ShortName name={node.name} namespace={node.restricted ? '' : node.namespace} />
       <em className={kind.toLowerCase()}>{t(kind)}</em>
     </button>
   )

@@ -1,6 +1,6 @@
 import '@fontsource-variable/inter/wght.css'
 import {QueryClientProvider} from '@tanstack/react-query'
-import {AlarmClock, SunMoon} from 'lucide-react'
+import {AlarmClock, ClipboardList, SunMoon} from 'lucide-react'
 import {lazy, StrictMode, Suspense} from 'react'
 import {createRoot} from 'react-dom/client'
 import {queries} from './api/client'
@@ -9,14 +9,17 @@ import {Search} from './search'
 import {Loading} from './state'
 import './style.css'
 import './health/health.css'
+import './reports/reports.css'
+import {TagSettings} from './tagsettings'
 import {toggleTheme} from './theme'
-import {allDeadlines, showDeadlines, showPlatform, useView} from './view'
+import {allDeadlines, firstReport, showDeadlines, showPlatform, showReport, useView} from './view'
 
 const Platform = lazy(() => import('./platform').then(m => ({default: m.Platform})))
 const Sources = lazy(() => import('./sources').then(m => ({default: m.Sources})))
 const Lineage = lazy(() => import('./lineage/lineage').then(m => ({default: m.Lineage})))
 const Affected = lazy(() => import('./lineage/affected').then(m => ({default: m.Affected})))
 const Deadlines = lazy(() => import('./health/deadlines').then(m => ({default: m.Deadlines})))
+const Reports = lazy(() => import('./reports/reports').then(m => ({default: m.Reports})))
 const LineageTable = lazy(() => import('./lineage/table').then(m => ({default: m.LineageTable})))
 
 function Page() {
@@ -28,9 +31,12 @@ function Page() {
           <svg width="20" height="20" viewBox="0 0 32 32" aria-hidden="true"><path d="M4 8c8 0 8 8 12 8s4-8 12-8M4 24c8 0 8-8 12-8s4 8 12 8" fill="none" stroke="currentColor" strokeWidth="3" strokeLinecap="round" /></svg>
           headwater
         </a>
-        {(view.of || view.deadline) && <Search />}
+        {(view.of || view.deadline || view.report) && <Search />}
         <span className="space" />
         <Suspense><Sources /></Suspense>
+        <button className="to-reports" onClick={() => showReport(firstReport)} aria-label={t('reports')}>
+          <ClipboardList size={16} aria-hidden="true" /> <span>{t('reports')}</span>
+        </button>
         <button onClick={() => showDeadlines(allDeadlines)} aria-label={t('deadlines')} title={t('deadlines')}><AlarmClock size={16} aria-hidden="true" /></button>
         <a href="graphiql" className="quiet">{t('editor')}</a>
         <select value={language} onChange={e => setLanguage(e.target.value as Language)} aria-label={t('language')}>
@@ -38,12 +44,12 @@ function Page() {
         </select>
         <button onClick={toggleTheme} aria-label={t('theme')} title={t('theme')}><SunMoon size={16} aria-hidden="true" /></button>
       </header>
-      <Suspense fallback={<Loading />}>{view.deadline ? <Deadlines /> : !view.of ? <Platform /> : view.table === 'down' ? <Affected /> : view.table ? <LineageTable /> : <Lineage />}</Suspense>
+      <Suspense fallback={<Loading />}>{view.report ? <Reports /> : view.deadline ? <Deadlines /> : !view.of ? <Platform /> : view.table === 'down' ? <Affected /> : view.table ? <LineageTable /> : <Lineage />}</Suspense>
     </>
   )
 }
 
 // Names are shortened by their width, which depends on the font.
 void document.fonts.load('13px "Inter Variable"').finally(() => createRoot(document.getElementById('page')!).render(
-  <StrictMode><QueryClientProvider client={queries}><Page /></QueryClientProvider></StrictMode>,
+  <StrictMode><QueryClientProvider client={queries}><TagSettings><Page /></TagSettings></QueryClientProvider></StrictMode>,
 ))

@@ -1,3 +1,4 @@
+import {isForbidden} from './api/client'
 import {t, term} from './messages'
 import type {Note} from './state'
 
@@ -27,7 +28,8 @@ export function missingFrom(...results: Result[]): Note[] {
   const notes = new Map<string, Note>()
   const retry = () => results.forEach(r => { if (r.error) r.refetch() })
   for (const {data, error} of results) {
-    if (error) notes.set('error', {kind: 'gap', text: t(data ? 'stale' : 'failed', error.message), action: retry})
+    if (error && isForbidden(error)) notes.set('forbidden', {kind: 'gap', text: `${t('forbidden')} (${error.message})`})
+    else if (error) notes.set('error', {kind: 'gap', text: t(data ? 'stale' : 'failed', error.message), action: retry})
     if (data?.warning) notes.set('warning', {kind: 'gap', text: data.warning})
     for (const field of Object.values(data ?? {})) {
       const {complete, truncated, gaps = []} = (field ?? {}) as Completeness

@@ -9,6 +9,7 @@ import type {CardActions} from './lineage/card'
 import {drawOverview} from './lineage/picture'
 import {t} from './messages'
 import {missingFrom} from './missing'
+import {Questions} from './reports/questions'
 import {Search} from './search'
 import {Failure, Loading, Notes} from './state'
 import {show, showLineage, useView} from './view'
@@ -48,6 +49,7 @@ export function Platform() {
     <main className="platform">
       <section className="welcome">
         <Search large />
+        <Questions />
         <ul className="regions" aria-label={t('regions')}>
           {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
         </ul>

@@ -25,6 +25,7 @@ const toResult = (n: NodeSummaryFragment): Result =>
 
 /** Puts a node first among those that were viewed recently. */
 export function addRecent(node: NodeSummaryFragment) {
+  if (node.restricted) return
   try {
     localStorage.setItem(recentKey, JSON.stringify([toResult(node), ...recent().filter(r => r.id !== node.id)].slice(0, 8)))
   } catch { /* storage is off */ }

@@ -1,6 +1,6 @@
-import {CircleAlert, LoaderCircle, TriangleAlert} from 'lucide-react'
+import {CircleAlert, LoaderCircle, Lock, TriangleAlert} from 'lucide-react'
 import {useEffect, useState, type ReactNode} from 'react'
-import {ApiError, restartQueries, setToken} from './api/client'
+import {ApiError, isForbidden, restartQueries, setToken} from './api/client'
 import {t} from './messages'
 
 /** A spinner that offers to try again once it has been there for five seconds. */
@@ -35,14 +35,25 @@ export function Paged<T>({list, children}: {list: readonly T[]; children: (shown
 /** Shows why there is nothing to see, and what can be done. */
 export function Failure({error, retry}: {error: Error; retry: () => void}) {
   const [token, setText] = useState('')
+  const [signingIn, setSigningIn] = useState(false)
   const code = error instanceof ApiError ? error.code : ''
-  if (code === 'UNAUTHENTICATED') {
+  if (code === 'UNAUTHENTICATED' || signingIn) {
     return (
-      <form className="empty" onSubmit={e => { e.preventDefault(); setToken(token) }}>
-        <p>{t('needsToken')}</p>
+      <form className="empty" onSubmit={e => { e.preventDefault(); setToken(token); if (signingIn) { setSigningIn(false); retry() } }}>
+        {!signingIn && <p>{t('needsToken')}</p>}
         <label>{t('token')} <input type="password" autoFocus value={token} onChange={e => setText(e.target.value)} /></label>
         <button>{t('signIn')}</button>
       </form>
+    )
+  }
+  if (isForbidden(error)) {
+    return (
+      <div className="empty" role="alert">
+        <Lock size={22} aria-hidden="true" />
+        <p>{t('forbidden')}</p>
+        <p className="quiet">{error.message}</p>
+        <button onClick={() => setSigningIn(true)}>{t('otherToken')}</button>
+      </div>
     )
   }
   return (

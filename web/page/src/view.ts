@@ -15,6 +15,8 @@ export interface View {
   grown: string[]
   /** The other end, if only the shortest paths to or from a node are shown. */
   path: string
+  /** The data stores of a path, if only these are shown. */
+  trail: string[]
   /** Groups that are open. */
   open: string[]
   /** Nodes that are hidden. */
@@ -43,11 +45,22 @@ export interface View {
   selectOnly: boolean
   /** The name of the deadline that is shown instead of all else, or allDeadlines. */
   deadline: string
+  /** The name of the report that is shown instead of all else, or firstReport. */
+  report: string
+  /** The kind and the owner of the report's rows, or empty for all. */
+  kind: string
+  owner: string
+  /** The report's options, each as name=value. */
+  options: string[]
+  /** The key of the column that sorts the report, or empty for its own order. */
+  sort: string
+  descending: boolean
 }
 
 const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
   unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
+  trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
 }
 
 function parse(search: string): View {
@@ -100,6 +113,13 @@ export const showLineage = (of: string, column = '', replace = false) =>
 export const allDeadlines = '*'
 
 export const showDeadlines = (deadline: string) => show({...initial, deadline})
+
+export const firstReport = '*'
+
+/** Shows something new, and keeps nothing of the present view. */
+export const showOnly = (view: Partial<View>) => show({...initial, ...view})
+
+export const showReport = (report: string) => showOnly({report})
 
 export const showPlatform = () => show({...initial, by: current.by})
 

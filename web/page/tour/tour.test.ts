@@ -1,26 +1,14 @@
-// A tour through the page in a real browser, with the demo behind it. It needs Chromium, and the binary of headwater in
-// HEADWATER.
-import axe from 'axe-core'
-import {execFileSync, spawn, type ChildProcess} from 'node:child_process'
-import {once} from 'node:events'
-import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
+// A tour through the page in a real browser, with the demo behind it.
+import {execFileSync} from 'node:child_process'
+import {mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
-import {delimiter, join} from 'node:path'
-import {chromium, type Browser, type Page, type Route} from 'playwright-core'
+import {join} from 'node:path'
+import type {Browser, Page, Route} from 'playwright-core'
 import {afterAll, beforeAll, expect, test} from 'vitest'
+import {binary, expectAccessible, launchBrowser, patience, startServer, type Server} from './harness'
 
-const patience = 60_000
-const binary = process.env.HEADWATER ?? 'headwater'
-
-let demo: ChildProcess, browser: Browser, page: Page, url = ''
+let demo: Server, browser: Browser, page: Page, url = ''
 const faults: string[] = []
-
-function findBrowser(): string {
-  const names = ['chromium', 'chromium-browser', 'google-chrome', 'chrome']
-  const found = (process.env.PATH ?? '').split(delimiter).flatMap(dir => names.map(n => join(dir, n))).find(existsSync)
-  if (!found) throw new Error(`none of ${names.join(', ')} is installed`)
-  return found
-}
 
 async function openPage(options: Parameters<Browser['newPage']>[0] = {}) {
   const p = await browser.newPage({viewport: {width: 1440, height: 900}, locale: 'en-US', ...options})
@@ -31,25 +19,16 @@ async function openPage(options: Parameters<Browser['newPage']>[0] = {}) {
 }
 
 beforeAll(async () => {
-  demo = spawn(binary, ['demo', '--listen', '127.0.0.1:0'], {stdio: ['ignore', 'pipe', 'inherit']})
-  url = await new Promise<string>((resolve, reject) => {
-    let text = ''
-    demo.stdout!.on('data', (data: Buffer) => {
-      text += data.toString()
-      const found = /http:\/\/127\.0\.0\.1:\d+/.exec(text)
-      if (found) resolve(found[0])
-    })
-    demo.on('exit', code => reject(new Error(`the demo ended with code ${code}: ${text}`)))
-    demo.on('error', reject)
-  })
-  browser = await chromium.launch({executablePath: findBrowser(), args: ['--disable-background-networking']})
+  demo = await startServer('demo')
+  url = demo.url
+  browser = await launchBrowser()
   page = await openPage()
 }, 3 * patience)
 
 afterAll(async () => {
   await browser?.close()
-  demo?.kill('SIGINT')
-})
+  await demo?.stop()
+}, patience)
 
 const card = (name: string) => page.locator('.card').filter({has: page.locator('.name', {hasText: new RegExp(`${name}$`)})}).first()
 const search = async (text: string, result: string) => {
@@ -57,12 +36,7 @@ const search = async (text: string, result: string) => {
   await page.getByRole('option').filter({hasText: result}).first().click()
 }
 
-async function checkAccessibility(state: string) {
-  await page.evaluate(axe.source)
-  const found = await page.evaluate(() => (window as unknown as {axe: typeof axe}).axe.run(document, {resultTypes: ['violations']}))
-  const serious = found.violations.filter(v => v.impact === 'serious' || v.impact === 'critical')
-  expect(serious.map(v => `${state}: ${v.id}: ${v.nodes[0]!.html.slice(0, 200)} ${v.nodes[0]!.failureSummary}`)).toEqual([])
-}
+const checkAccessibility = (state: string) => expectAccessible(page, state)
 
 test('the platform opens, and its groups', async () => {
   await page.goto(url)
@@ -386,16 +360,12 @@ test('a failing source stands out, and a task shows its settings', async () => {
   mkdirSync(join(folder, 'jobs'))
   writeFileSync(join(folder, 'jobs', 'load.sql'), 'INSERT INTO b (x) SELECT x FROM a;\nINSERT INTO b (x) SELECT ) FROM')
   writeFileSync(join(folder, 'serve.yaml'), JSON.stringify({sources: ['jobs', 'missing'].map(name => ({name, from: join(folder, name)}))}))
-  const server = spawn(binary, ['serve', '--listen', '127.0.0.1:0', '--data', 'data', '--config', 'serve.yaml'], {cwd: folder, stdio: ['ignore', 'ignore', 'pipe']})
+  const server = await startServer('serve', '--data', join(folder, 'data'), '--config', join(folder, 'serve.yaml'))
   try {
-    let log = ''
-    server.stderr.on('data', (data: Buffer) => log += data.toString())
-    const address = () => /http:\/\/127\.0\.0\.1:\d+/.exec(log)?.[0]
-    await expect.poll(address, {timeout: patience}).toBeDefined()
     for (const sent of [task, {...task, id: 'odd', url: 'javascript:alert(1)'}]) {
-      await fetch(`${address()}/api/v1/lineage?wait=applied`, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({task: sent})})
+      await fetch(`${server.url}/api/v1/lineage?wait=applied`, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({task: sent})})
     }
-    await page.goto(address()!)
+    await page.goto(server.url)
     await page.getByRole('button', {name: '1 source fails'}).click()
     await page.getByText('1 problem').click()
     await page.getByText('load.sql:2').waitFor()
@@ -413,7 +383,7 @@ test('a failing source stands out, and a task shows its settings', async () => {
     expect(await page.locator('.task a').count()).toBe(0)
   } finally {
     await page.goto(url)
-    if (server.kill('SIGINT')) await once(server, 'exit')
+    await server.stop()
     rmSync(folder, {recursive: true})
   }
 }, 2 * patience)

@@ -1,6 +1,7 @@
 import {keepPreviousData, QueryClient, useQuery} from '@tanstack/react-query'
 import {t} from '../messages'
 import type {TypedDocumentString} from './generated'
+import {parseAnswer} from './restricted'
 
 /** An error with the code that headwater gives it (see schema.graphql), or OFFLINE if there was no answer. */
 export class ApiError extends Error {
@@ -10,6 +11,11 @@ export class ApiError extends Error {
     this.code = code
   }
 }
+
+export const isForbidden = (error: Error): boolean => error instanceof ApiError && error.code === 'FORBIDDEN'
+
+/** Reports whether a text of an answer stands for one that the reader may not see. */
+export const isWithheld = (text: string | null): boolean => text === t('withheld')
 
 const token = {
   get: () => sessionStorage.getItem('token') ?? '',
@@ -36,11 +42,13 @@ export async function request<Data, Variables>(
     if (signal?.aborted) throw e
     throw new ApiError('OFFLINE', t('offline'))
   }
-  const body = await response.text().then(text => JSON.parse(text.replace(timesOfIds, '$1'))).catch(() => null) as
+  const words = {restricted: t('restricted'), withheld: t('withheld')}
+  const body = await response.text().then(text => parseAnswer(text.replace(timesOfIds, '$1'), words)).catch(() => null) as
     {data?: Data; errors?: {message: string; extensions?: {code?: string}}[]} | null
   const error = body?.errors?.[0]
   if (body?.data && (!error || Object.values(body.data).some(v => v !== null))) return {...body.data, ...(error && {warning: error.message})}
   if (error) throw new ApiError(error.extensions?.code ?? 'INTERNAL', error.message)
+  if (response.status === 403) throw new ApiError('FORBIDDEN', 'HTTP 403')
   throw new ApiError(response.status === 401 ? 'UNAUTHENTICATED' : 'OFFLINE', `${t('offline')} (HTTP ${response.status})`)
 }
 
@@ -65,13 +73,15 @@ export const restartQueries = () => void queries.cancelQueries().then(() => quer
 /** Reads data for a component. Answers are cached by document and variables. */
 export function useApi<Data, Variables>(
   document: TypedDocumentString<Data, Variables>, variables: Variables,
-  options: {enabled?: boolean; keep?: boolean; refresh?: number} = {},
+  options: {enabled?: boolean; keep?: boolean; retry?: false; refresh?: number | ((data?: Data) => number)} = {},
 ) {
+  const {refresh = false} = options
   return useQuery({
     queryKey: [String(document), variables],
     queryFn: ({signal}) => request(document, variables, signal),
     enabled: options.enabled ?? true,
-    refetchInterval: options.refresh ?? false,
+    refetchInterval: query => typeof refresh === 'function' ? refresh(query.state.data) : refresh,
+    ...(options.retry === false && {retry: false}),
     ...(options.keep && {placeholderData: keepPreviousData}),
   })
 }

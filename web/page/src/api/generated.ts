@@ -36,7 +36,7 @@ export type DeadlineState =
   /** Nothing can be predicted; `reason` says why. */
   | 'UNKNOWN';
 
-/** What to do with a flow, an owner or a description. */
+/** What to do with a flow, an owner, a description or a tag. */
 export type DeclarationAction =
   /** State that it exists. Declared owners and descriptions replace those that producers report. */
   | 'DECLARE'
@@ -53,9 +53,9 @@ export type DeclarationInput = {
   from?: NodeRef | null | undefined;
   /** What it is about. */
   kind: DeclarationKind;
-  /** The node that has the owner or the description, or that the flow leads to. */
+  /** The node that has the owner, the description or the tag, or that the flow leads to. */
   of: NodeRef;
-  /** The owner, or the text of the description. */
+  /** The owner, the text of the description, or the tag as `name` or `name=value`. */
   value?: string | null | undefined;
   /** The reason, for people. */
   why?: string | null | undefined;
@@ -68,7 +68,12 @@ export type DeclarationKind =
   /** A flow between data stores or columns. */
   | 'FLOW'
   /** One owner of a data store or a process. */
-  | 'OWNER';
+  | 'OWNER'
+  /**
+   * One tag of a node. Declaring it defines the tag if that is not defined. Removing it makes an exception: the node and its
+   * columns do not get the tag from rules or flows, and do not pass it on.
+   */
+  | 'TAG';
 
 /**
  * How an output depends on an input. IDENTITY, TRANSFORMATION and AGGREGATION are direct: the output's values are made
@@ -123,6 +128,13 @@ export type FindingKind =
   | 'MISSING_RUN'
   /** A run wrote less than half of the usual rows. */
   | 'ROW_DROP';
+
+/** What a reader claims about a flow. */
+export type FlowFlagKind =
+  /** It exists, but the lineage lacks it. */
+  | 'MISSING'
+  /** The lineage has it, but it does not exist. */
+  | 'WRONG';
 
 /** The type of the nodes in an answer. */
 export type Granularity =
@@ -235,7 +247,9 @@ export type NotificationEvent =
   /** A process has other SQL. */
   | 'SQL_CHANGE'
   /** A tag was added or removed. */
-  | 'TAG_CHANGE';
+  | 'TAG_CHANGE'
+  /** A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes. */
+  | 'TAG_SPREAD';
 
 /** A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough. */
 export type NotificationRuleInput = {
@@ -252,6 +266,27 @@ export type NotificationRuleInput = {
   /** Whether the events of everything upstream count too. */
   upstream?: boolean;
 };
+
+/** A value for an option of a report. */
+export type ReportOptionInput = {
+  /** The name of the option. */
+  name: string;
+  /** The value. */
+  value: string;
+};
+
+/** The type of a value in a report. */
+export type ReportValueType =
+  /** A number. */
+  | 'NUMBER'
+  /** A number from 0 to 1. */
+  | 'PERCENT'
+  /** A number of seconds. */
+  | 'SECONDS'
+  /** A text. */
+  | 'TEXT'
+  /** A time, as the number of seconds since 1970. */
+  | 'TIME';
 
 /** A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range. */
 export type RowCondition = {
@@ -279,9 +314,9 @@ export type InputsQueryVariables = Exact<{
 
 
 export type InputsQuery = { lineage: { nodes: Array<{ node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string }> } };
 
 export type DeclareMutationVariables = Exact<{
@@ -290,6 +325,99 @@ export type DeclareMutationVariables = Exact<{
 
 
 export type DeclareMutation = { declare: { position: string } };
+
+type PathNode_Column_Fragment = { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } };
+
+type PathNode_DataStore_Fragment = { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string };
+
+type PathNode_Process_Fragment = { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string };
+
+export type PathNodeFragment =
+  | PathNode_Column_Fragment
+  | PathNode_DataStore_Fragment
+  | PathNode_Process_Fragment
+;
+
+export type ReportListQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type ReportListQuery = { reports: Array<{ name: string, title: string, description: string, options: Array<{ name: string, description: string, default: string, choices: Array<string> }> }> };
+
+export type ReportQueryVariables = Exact<{
+  name: string;
+  options: Array<ReportOptionInput> | ReportOptionInput;
+  kinds?: Array<string> | string | null | undefined;
+  owner?: string | null | undefined;
+  sort?: string | null | undefined;
+  descending: boolean;
+  first: number;
+}>;
+
+
+export type ReportQuery = { report: { ready: boolean, computing: boolean, time: string | null, ageSeconds: number | null, notes: Array<string>, totalCount: number, omittedCount: number, findingCount: number, complete: boolean, summary: Array<{ label: string, type: ReportValueType, value: { text: string | null, number: number | null, estimated: boolean } }>, kinds: Array<{ name: string, description: string, finding: boolean }>, columns: Array<{ key: string, title: string, type: ReportValueType }>, rows: Array<{ kind: string, name: string, namespace: string | null, reason: string, node:
+        | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
+        | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
+        | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
+       | null, path: Array<
+        | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
+        | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
+        | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
+      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type ReportValueFragment = { text: string | null, number: number | null, estimated: boolean };
+
+export type TagSettingsQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type TagSettingsQuery = { tagSettings: { levels: Array<string>, definitions: Array<{ name: string }> } };
+
+export type TagPathsQueryVariables = Exact<{
+  of: NodeRef;
+  tag?: string | null | undefined;
+}>;
+
+
+export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node:
+        | { id: string }
+        | { id: string }
+        | { id: string }
+      , path: Array<
+        | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
+        | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
+        | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
+      > }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type AwaitTagsQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type AwaitTagsQuery = { tagged: { complete: boolean } };
+
+export type FlagsQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type FlagsQuery = { flowFlags: Array<{ number: number, kind: FlowFlagKind, fromColumn: string | null, toColumn: string | null, why: string | null, who: string, at: string, from: { name: string } | null }> };
+
+export type FlagFlowMutationVariables = Exact<{
+  kind: FlowFlagKind;
+  from?: NodeRef | null | undefined;
+  to: NodeRef;
+  why?: string | null | undefined;
+}>;
+
+
+export type FlagFlowMutation = { flagFlow: { version: number } };
+
+export type ResolveFlagMutationVariables = Exact<{
+  number: number;
+  accept: boolean;
+}>;
+
+
+export type ResolveFlagMutation = { resolveFlag: { version: number } };
 
 export type ProblemFragment = { kind: FindingKind, since: string, until: string | null, evidence: string, node:
     | { __typename: 'Column', id: string, name: string, owners: Array<string> }
@@ -416,13 +544,13 @@ export type AffectedQueryVariables = Exact<{
 
 
 export type AffectedQuery = { impact: { complete: boolean, root:
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     , affected: Array<{ effect: ImpactEffect, reason: string, doubt: string | null, distance: number, priority: string | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       , columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
@@ -447,11 +575,13 @@ export type BackfillQuery = { backfill: { complete: boolean, steps: Array<{ wave
         | { id: string, name: string }
       , runs: { from: string | null, to: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
-type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> };
+export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
 
-type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
-type NodeSummary_Process_Fragment = { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+
+type NodeSummary_Process_Fragment = { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
 export type NodeSummaryFragment =
   | NodeSummary_Column_Fragment
@@ -469,9 +599,9 @@ export type SearchQueryVariables = Exact<{
 
 
 export type SearchQuery = { search: { nodes: Array<
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type SearchColumnsQueryVariables = Exact<{
@@ -484,9 +614,9 @@ export type SearchColumnsQueryVariables = Exact<{
 
 
 export type SearchColumnsQuery = { search: { nodes: Array<
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type FindQueryVariables = Exact<{
@@ -495,9 +625,9 @@ export type FindQueryVariables = Exact<{
 
 
 export type FindQuery = { node:
-    | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
    | null };
 
 export type LineageQueryVariables = Exact<{
@@ -515,9 +645,9 @@ export type LineageQuery = { lineage: { complete: boolean, root:
       | { id: string }
       | { id: string }
     , nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, tags: Array<{ name: string }> }> }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
@@ -529,9 +659,9 @@ export type ColumnLineageQueryVariables = Exact<{
 
 
 export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
@@ -540,15 +670,15 @@ export type OverviewQueryVariables = Exact<{
 }>;
 
 
-export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
+export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
 
 export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
 export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DetailsQueryVariables = Exact<{
@@ -557,9 +687,9 @@ export type DetailsQueryVariables = Exact<{
 
 
 export type DetailsQuery = { node:
-    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, tags: Array<{ name: string, value: string | null }> }
-    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, tags: Array<{ name: string, value: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, tags: Array<{ name: string, value: string | null }> }
-    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ operator: string, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, tags: Array<{ name: string, value: string | null }> }
+    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
+    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ operator: string, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
    | null };
 
 export type SqlOfColumnQueryVariables = Exact<{
@@ -578,13 +708,13 @@ export type UpstreamQueryVariables = Exact<{
 
 
 export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, root:
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     , nodes: Array<{ distance: number, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
@@ -595,9 +725,9 @@ export type PathsQueryVariables = Exact<{
 
 
 export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boolean, nodes: Array<
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, tags: Array<{ name: string }> }> }, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
@@ -657,6 +787,33 @@ export class TypedDocumentString<TResult, TVariables>
     return this.value;
   }
 }
+export const PathNodeFragmentDoc = new TypedDocumentString(`
+    fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}
+    `, {"fragmentName":"PathNode"}) as unknown as TypedDocumentString<PathNodeFragment, unknown>;
+export const ReportValueFragmentDoc = new TypedDocumentString(`
+    fragment ReportValue on ReportValue {
+  text
+  number
+  estimated
+}
+    `, {"fragmentName":"ReportValue"}) as unknown as TypedDocumentString<ReportValueFragment, unknown>;
 export const ProblemFragmentDoc = new TypedDocumentString(`
     fragment Problem on Finding {
   kind
@@ -671,6 +828,14 @@ export const ProblemFragmentDoc = new TypedDocumentString(`
   }
 }
     `, {"fragmentName":"Problem"}) as unknown as TypedDocumentString<ProblemFragment, unknown>;
+export const TagMarkFragmentDoc = new TypedDocumentString(`
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+    `, {"fragmentName":"TagMark"}) as unknown as TypedDocumentString<TagMarkFragment, unknown>;
 export const NodeSummaryFragmentDoc = new TypedDocumentString(`
     fragment NodeSummary on Node {
   __typename
@@ -679,9 +844,9 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -690,6 +855,9 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -699,7 +867,12 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
     type
   }
 }
-    `, {"fragmentName":"NodeSummary"}) as unknown as TypedDocumentString<NodeSummaryFragment, unknown>;
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}`, {"fragmentName":"NodeSummary"}) as unknown as TypedDocumentString<NodeSummaryFragment, unknown>;
 export const DashboardSummaryFragmentDoc = new TypedDocumentString(`
     fragment DashboardSummary on DataStore {
   id
@@ -729,16 +902,22 @@ export const InputsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -747,6 +926,9 @@ export const InputsDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -763,6 +945,185 @@ export const DeclareDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<DeclareMutation, DeclareMutationVariables>;
+export const ReportListDocument = new TypedDocumentString(`
+    query ReportList {
+  reports {
+    name
+    title
+    description
+    options {
+      name
+      description
+      default
+      choices
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<ReportListQuery, ReportListQueryVariables>;
+export const ReportDocument = new TypedDocumentString(`
+    query Report($name: String!, $options: [ReportOptionInput!]!, $kinds: [String!], $owner: String, $sort: String, $descending: Boolean!, $first: Int!) {
+  report(
+    name: $name
+    options: $options
+    kinds: $kinds
+    owner: $owner
+    sort: $sort
+    descending: $descending
+    first: $first
+  ) {
+    ready
+    computing
+    time
+    ageSeconds
+    summary {
+      label
+      type
+      value {
+        ...ReportValue
+      }
+    }
+    notes
+    kinds {
+      name
+      description
+      finding
+    }
+    columns {
+      key
+      title
+      type
+    }
+    rows {
+      kind
+      name
+      namespace
+      reason
+      node {
+        ...PathNode
+      }
+      path {
+        ...PathNode
+      }
+      cells {
+        ...ReportValue
+      }
+    }
+    totalCount
+    omittedCount
+    findingCount
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}
+fragment ReportValue on ReportValue {
+  text
+  number
+  estimated
+}`) as unknown as TypedDocumentString<ReportQuery, ReportQueryVariables>;
+export const TagSettingsDocument = new TypedDocumentString(`
+    query TagSettings {
+  tagSettings {
+    levels
+    definitions {
+      name
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<TagSettingsQuery, TagSettingsQueryVariables>;
+export const TagPathsDocument = new TypedDocumentString(`
+    query TagPaths($of: NodeRef!, $tag: String) {
+  tagged(of: $of, tag: $tag, first: 1000) {
+    places {
+      node {
+        id
+      }
+      path {
+        ...PathNode
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}`) as unknown as TypedDocumentString<TagPathsQuery, TagPathsQueryVariables>;
+export const AwaitTagsDocument = new TypedDocumentString(`
+    query AwaitTags($of: NodeRef!) {
+  tagged(of: $of, first: 1) {
+    complete
+  }
+}
+    `) as unknown as TypedDocumentString<AwaitTagsQuery, AwaitTagsQueryVariables>;
+export const FlagsDocument = new TypedDocumentString(`
+    query Flags($of: NodeRef!) {
+  flowFlags(of: $of) {
+    number
+    kind
+    from {
+      name
+    }
+    fromColumn
+    toColumn
+    why
+    who
+    at
+  }
+}
+    `) as unknown as TypedDocumentString<FlagsQuery, FlagsQueryVariables>;
+export const FlagFlowDocument = new TypedDocumentString(`
+    mutation FlagFlow($kind: FlowFlagKind!, $from: NodeRef, $to: NodeRef!, $why: String) {
+  flagFlow(kind: $kind, from: $from, to: $to, why: $why) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<FlagFlowMutation, FlagFlowMutationVariables>;
+export const ResolveFlagDocument = new TypedDocumentString(`
+    mutation ResolveFlag($number: Int!, $accept: Boolean!) {
+  resolveFlag(number: $number, accept: $accept) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<ResolveFlagMutation, ResolveFlagMutationVariables>;
 export const HealthDocument = new TypedDocumentString(`
     query Health($of: [ID!]!, $at: DateTime) {
   health(of: $of, at: $at) {
@@ -1047,16 +1408,22 @@ export const AffectedDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1065,6 +1432,9 @@ export const AffectedDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1121,16 +1491,22 @@ export const SearchDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1139,6 +1515,9 @@ export const SearchDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1175,16 +1554,22 @@ export const SearchColumnsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1193,6 +1578,9 @@ export const SearchColumnsDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1213,16 +1601,22 @@ export const FindDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1231,6 +1625,9 @@ export const FindDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1265,8 +1662,9 @@ export const LineageDocument = new TypedDocumentString(`
               id
               path
               type
+              restricted
               tags {
-                name
+                ...TagMark
               }
             }
           }
@@ -1308,16 +1706,22 @@ export const LineageDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1326,6 +1730,9 @@ export const LineageDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1388,16 +1795,22 @@ export const ColumnLineageDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1406,6 +1819,9 @@ export const ColumnLineageDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1449,16 +1865,22 @@ export const OverviewDocument = new TypedDocumentString(`
     lagSeconds
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1467,6 +1889,9 @@ export const OverviewDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1492,16 +1917,22 @@ export const RecentChangesDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1510,6 +1941,9 @@ export const RecentChangesDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1525,6 +1959,10 @@ export const DetailsDocument = new TypedDocumentString(`
     ...NodeSummary
     description
     updatedAt
+    tags {
+      from
+      why
+    }
     notices {
       name
       owner
@@ -1549,6 +1987,11 @@ export const DetailsDocument = new TypedDocumentString(`
       time
       why
     }
+    ... on Column {
+      dataStore {
+        id
+      }
+    }
     ... on DataStore {
       url
       aliases
@@ -1559,9 +2002,9 @@ export const DetailsDocument = new TypedDocumentString(`
           path
           type
           description
+          restricted
           tags {
-            name
-            value
+            ...TagMark
           }
         }
       }
@@ -1612,16 +2055,22 @@ export const DetailsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1630,6 +2079,9 @@ export const DetailsDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1698,16 +2150,22 @@ export const UpstreamDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1716,6 +2174,9 @@ export const UpstreamDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind
@@ -1738,8 +2199,9 @@ export const PathsDocument = new TypedDocumentString(`
             id
             path
             type
+            restricted
             tags {
-              name
+              ...TagMark
             }
           }
         }
@@ -1752,16 +2214,22 @@ export const PathsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment NodeSummary on Node {
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
   __typename
   id
   region
   namespace
   name
   owners
+  restricted
   tags {
-    name
-    value
+    ...TagMark
   }
   deletedAt
   notices {
@@ -1770,6 +2238,9 @@ export const PathsDocument = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    columnTags {
+      ...TagMark
+    }
   }
   ... on Process {
     processKind: kind

@@ -70,8 +70,8 @@ function Chain({deadline, now}: {deadline: Deadline; now: number}) {
           {t('showLineage')}
         </button>
       </p>
-      {failedTests.map(p => (
-        <p key={sentenceOf(p)} className="problem" role="note">
+      {failedTests.map((p, i) => (
+        <p key={i} className="problem" role="note">
           {sentenceOf(p)}
         </p>
       ))}

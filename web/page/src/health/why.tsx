@@ -24,8 +24,8 @@ export function Why({id}: {id: string}) {
   const suspects = answer?.suspects ?? []
   return (
     <section className="why" aria-label={t('causes')}>
-      {problems.map(p => (
-        <p key={sentenceOf(p)} className="problem" role="note">
+      {problems.map((p, i) => (
+        <p key={i} className="problem" role="note">
           <b>{term(p.kind)}</b> {p.node.id === id ? p.evidence : sentenceOf(p)}
         </p>
       ))}
@@ -45,8 +45,8 @@ export function Why({id}: {id: string}) {
             {t('suspects')} <small>{t('examined', answer.examined)}</small>
           </h2>
           <ol>
-            {suspects.map(s => (
-              <SuspectItem key={sentenceOf(s.cause)} suspect={s} brief={isShown(s)} />
+            {suspects.map((s, i) => (
+              <SuspectItem key={`${s.cause.node.id} ${i}`} suspect={s} brief={isShown(s)} />
             ))}
           </ol>
           {answer.suspectCount > suspects.length && (
@@ -65,7 +65,7 @@ function showSuspect({cause, path}: Suspect) {
   const last = stores.at(-1)
   if (!first || !last) return showLineage(cause.node.id)
   const process = cause.node.__typename === 'Process' ? cause.node.id : ''
-  show({of: last, path: first === last ? '' : first, selected: first, process, grown: [], table: ''})
+  show({of: last, path: first === last ? '' : first, selected: first, process, grown: [], trail: [], table: ''})
 }
 
 function SuspectItem({suspect, brief}: {suspect: Suspect; brief: boolean}) {
@@ -81,8 +81,8 @@ function SuspectItem({suspect, brief}: {suspect: Suspect; brief: boolean}) {
         <details>
           <summary>{t('consequences', consequenceCount)}</summary>
           <ul>
-            {consequences.map(c => (
-              <li key={sentenceOf(c)}>{sentenceOf(c)}</li>
+            {consequences.map((c, i) => (
+              <li key={i}>{sentenceOf(c)}</li>
             ))}
           </ul>
         </details>

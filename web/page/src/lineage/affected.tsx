@@ -11,7 +11,7 @@ import {Backfill} from './backfill'
 import {KindIcon} from './card'
 import {NoticeMark} from './curation'
 import {save} from './export'
-import {isColumn, kindOf, nameOf, valueKinds} from './graph'
+import {iconOf, isColumn, kindOf, nameOf, valueKinds} from './graph'
 import {parseScope} from './scope'
 import {toCsv} from './text'
 import {Toolbar} from './toolbar'
@@ -181,7 +181,7 @@ function Row({entry: e}: {entry: Entry}) {
     <tr>
       <td>
         <button onClick={() => showLineage(e.node.id)}>
-          <KindIcon kind={kindOf(e.node)} size={13} /> {nameOf(e.node)} <NoticeMark notices={e.node.notices} />
+          <KindIcon kind={iconOf(e.node)} size={13} /> {nameOf(e.node)} <NoticeMark notices={e.node.notices} />
         </button>
         <div className="quiet">{`${term(kindOf(e.node))} · ${e.node.namespace}`}</div>
       </td>

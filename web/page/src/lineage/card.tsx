@@ -1,19 +1,22 @@
 import {
-  AppWindow, Boxes, Braces, ChartColumn, Columns2, File, Layers, LayoutDashboard, Pin, RadioTower, Settings, Sigma, Table2,
+  AppWindow, Boxes, Braces, ChartColumn, Columns2, File, Layers, LayoutDashboard, Lock, Pin, RadioTower, Settings, Sigma, Table2,
   View as ViewIcon, Zap, type LucideIcon,
 } from 'lucide-react'
 import {memo} from 'react'
 import {ProblemMark} from '../health/problems'
 import {language, t} from '../messages'
+import {useLevels} from '../tagsettings'
 import {NoticeMark} from './curation'
 import {fitText, textWidth} from './fittext'
 import {shortNamespace, splitName} from './graph'
+import {LockMark, SensitiveDot} from './marks'
 import {farCountSize, farGroupSize, type Card, type Line, type Row} from './picture'
+import {sensitivityOf} from './sensitivity'
 
 const icons: Record<string, LucideIcon> = {
   TABLE: Table2, VIEW: ViewIcon, MATERIALIZED_VIEW: ViewIcon, TOPIC: RadioTower, STREAM: RadioTower, KEY_VALUE: Zap, FILE: File, API: Braces,
   ENDPOINT: Braces, PAGE: AppWindow, DASHBOARD: LayoutDashboard, CHART: ChartColumn, METRIC: Sigma, MODEL: Sigma,
-  GROUP: Layers, REST: Layers, COLUMN: Columns2, EVENT: Zap,
+  GROUP: Layers, REST: Layers, COLUMN: Columns2, EVENT: Zap, RESTRICTED: Lock,
 }
 
 export function KindIcon({kind, size = 15}: {kind: string; size?: number}) {
@@ -50,13 +53,27 @@ function Name({text, before, width, farWidth, farSize}: {text: string; before: s
   )
 }
 
+function RowView({row: r, width, select}: {row: Row; width: number; select: () => void}) {
+  const sensitivity = sensitivityOf(r.tags, useLevels())
+  const room = width - 40 - textWidth(type(r), 11) - (sensitivity ? 12 : 0)
+  return (
+    <button className={r.lit ? 'lit' : r.status} onClick={select} title={`${r.name} ${r.type}`}>
+      {r.restricted && <LockMark />}
+      <span>{fitText(r.name, room, 12, r.lit ? 600 : 400)}</span>
+      <SensitiveDot sensitivity={sensitivity} />
+      <small>{type(r)}</small>
+    </button>
+  )
+}
+
 export const CardView = memo(function CardView({card: c, actions}: {card: Card; actions: CardActions}) {
   const quiet = [c.system, c.owners[0]].filter(Boolean).join(' · ')
   const parent = c.path.split(/(?<=[./])/).at(-1) ?? ''
   const count = c.kind === 'GROUP' ? c.count.toLocaleString(language) : ''
-  const marks = (c.sensitive ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0)
+  const sensitivity = sensitivityOf(c.tags, useLevels())
+  const marks = (sensitivity ? 14 : 0) + (c.pinned ? 20 : 0) + (c.global ? 20 : 0) + (c.notices?.length ? 22 : 0)
   return (
-    <div className={`card ${c.tone} ${c.status}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
+    <div className={`card ${c.tone} ${c.status} ${c.restricted ? 'restricted' : ''}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
         <button
           className="gear" onClick={() => actions.showProcess(c.producers[0]!.id)}
@@ -66,13 +83,13 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
         </button>
       )}
       <button className="head" onClick={() => actions.select(c)} aria-pressed={c.tone === 'selected'}>
-        <KindIcon kind={c.kind} />
+        <KindIcon kind={c.restricted ? 'RESTRICTED' : c.kind} />
         <Name
           text={c.name} before={parent} width={c.width - 58 - marks - (c.problems ? 23 : 0) - textWidth(count, 12)}
           farWidth={c.width - 26 - marks - textWidth(count, farCountSize)} farSize={count ? farGroupSize : 21}
         />
         <span className="marks">
-          {c.sensitive && <i className="sensitive" title={t('sensitive')} />}
+          <SensitiveDot sensitivity={sensitivity} />
           <ProblemMark {...(c.problems && {problems: c.problems})} />
           <NoticeMark notices={c.notices} />
           {c.pinned && <Pin size={12} aria-label={t('pinned')} />}
@@ -89,15 +106,7 @@ export const CardView = memo(function CardView({card: c, actions}: {card: Card; 
       )}
       {c.rows.length > 0 && (
         <ul>
-          {c.rows.map(r => (
-            <li key={r.id}>
-              <button className={r.lit ? 'lit' : r.status} onClick={() => actions.select(c, r.id)} title={`${r.name} ${r.type}`}>
-                <span>{fitText(r.name, c.width - 40 - textWidth(type(r), 11) - (r.sensitive ? 12 : 0), 12, r.lit ? 600 : 400)}</span>
-                {r.sensitive && <i className="sensitive" title={t('sensitive')} />}
-                <small>{type(r)}</small>
-              </button>
-            </li>
-          ))}
+          {c.rows.map(r => <li key={r.id}><RowView row={r} width={c.width} select={() => actions.select(c, r.id)} /></li>)}
           {c.moreRows > 0 && <li><button className="more" onClick={() => actions.showRows(c)}>{t('moreColumns', c.moreRows)}</button></li>}
         </ul>
       )}

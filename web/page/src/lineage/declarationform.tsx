@@ -1,19 +1,18 @@
-// The form that declares or removes a flow, an owner or a description.
-import {useDeferredValue, useState} from 'react'
-import {useApi} from '../api/client'
-import {InputsDocument, SearchColumnsDocument, type DeclarationInput, type DetailsQuery} from '../api/generated'
+// The form that declares or removes a flow, an owner, a description or a tag.
+import {useId, useState} from 'react'
+import {isWithheld} from '../api/client'
+import type {DeclarationInput, DetailsQuery} from '../api/generated'
 import {t} from '../messages'
-import {missingFrom} from '../missing'
-import {Notes} from '../state'
-import {nameOf, shortNamespace} from './graph'
+import {useTagSettings} from '../tagsettings'
+import {Choice, FormButtons, NewSource, PresentSource} from './fields'
 
 type Details = NonNullable<DetailsQuery['node']>
 type Change = `${'DECLARE' | 'REMOVE'} ${DeclarationInput['kind']}`
 
 const kinds = {
-  DataStore: ['FLOW', 'OWNER', 'DESCRIPTION'],
-  Column: ['FLOW', 'DESCRIPTION'],
-  Process: ['OWNER', 'DESCRIPTION'],
+  DataStore: ['FLOW', 'OWNER', 'DESCRIPTION', 'TAG'],
+  Column: ['FLOW', 'DESCRIPTION', 'TAG'],
+  Process: ['OWNER', 'DESCRIPTION', 'TAG'],
 } as const
 
 interface Props {
@@ -26,6 +25,7 @@ interface Props {
 export function DeclarationForm({node, busy, save, cancel}: Props) {
   const changes = kinds[node.__typename].flatMap(kind => [`DECLARE ${kind}`, `REMOVE ${kind}`] as const)
   const [change, setChange] = useState<Change>(changes[0]!)
+  const description = isWithheld(node.description) ? '' : (node.description ?? '')
   const submit = (form: HTMLFormElement) => {
     const [action, kind] = change.split(' ') as ['DECLARE' | 'REMOVE', DeclarationInput['kind']]
     const {from, value = null, why = null} = Object.fromEntries(new FormData(form)) as Record<string, string>
@@ -58,84 +58,44 @@ export function DeclarationForm({node, busy, save, cancel}: Props) {
       {change === 'REMOVE OWNER' && <Choice label={t('owner')} name="value" options={node.owners.map(o => [o, o])} />}
       {change === 'DECLARE DESCRIPTION' && (
         <label>
-          {t('description')} <textarea name="value" required rows={4} defaultValue={node.description ?? ''} />
+          {t('description')} <textarea name="value" required rows={4} defaultValue={description} />
         </label>
       )}
+      {change === 'DECLARE TAG' && <NewTag />}
+      {change === 'REMOVE TAG' && <PresentTag node={node} />}
       <label>
         {t('why')} <input name="why" />
       </label>
-      <div className="links">
-        <button className="action" disabled={busy}>
-          {t('save')}
-        </button>
-        <button type="button" className="quiet" onClick={cancel}>
-          {t('cancel')}
-        </button>
-      </div>
+      <FormButtons label={t('save')} busy={busy} cancel={cancel} />
     </form>
   )
 }
 
-interface ChoiceProps {
-  label: string
-  name?: string
-  options: [value: string, text: string][]
-  choose?: (value: string) => void
-}
-
-function Choice({label, name, options, choose}: ChoiceProps) {
+/** A field for any tag, which suggests those that are defined. */
+function NewTag() {
+  const list = useId()
+  const settings = useTagSettings()
+  const names = new Set([...(settings?.definitions.map(d => d.name) ?? []), ...(settings?.levels ?? [])])
   return (
     <label>
-      {label}
-      <select name={name} required onChange={e => choose?.(e.target.value)}>
-        <option value="">{t('choose')}</option>
-        {options.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
+      {t('tag')} <input name="value" required list={list} autoComplete="off" /> <small>{t('tagHint')}</small>
+      <datalist id={list}>
+        {[...names].map(name => (
+          <option key={name} value={name} />
         ))}
-      </select>
+      </datalist>
     </label>
   )
 }
 
-const place = (n: {namespace: string; region: string | null}) => `${shortNamespace(n.namespace)}, ${n.region}`
-
-/** Chooses any data store, and one of its columns if the flow leads to a column. */
-function NewSource({node}: {node: Details}) {
-  const [text, setText] = useState('')
-  const [chosen, choose] = useState('')
-  const result = useApi(SearchColumnsDocument, {text: useDeferredValue(text)}, {enabled: text !== '', keep: true})
-  const tables = result.data?.search.nodes.filter(n => n.__typename === 'DataStore').filter(n => n.id !== node.id) ?? []
-  const columns = tables.find(n => n.id === chosen)?.columns.nodes ?? []
-  const byColumn = node.__typename === 'Column' && columns.length > 0
+/** Chooses one of a node's tags. An exception on a data store also covers the tags that its columns receive. */
+function PresentTag({node}: {node: Details}) {
+  const tags = [...node.tags, ...(node.__typename === 'DataStore' ? node.columnTags : [])]
+  const names = [...new Set(tags.map(tag => tag.name))]
   return (
     <>
-      <label>
-        {t('findSource')} <input type="search" value={text} onChange={e => setText(e.target.value)} />
-      </label>
-      <Choice
-        label={t('flowSource')}
-        name={byColumn ? '' : 'from'}
-        choose={choose}
-        options={tables.map(n => [n.id, `${n.name} (${place(n)})`])}
-      />
-      {byColumn && <Choice key={chosen} label={t('column')} name="from" options={columns.map(c => [c.id, c.path])} />}
-      <Notes notes={missingFrom(result)} />
-    </>
-  )
-}
-
-/** Chooses one of the nodes that flow into a node now. */
-function PresentSource({node}: {node: Details}) {
-  const granularity = node.__typename === 'Column' ? 'COLUMN' : 'DATASTORE'
-  const result = useApi(InputsDocument, {of: {id: node.id}, granularity})
-  const {nodes = [], edges = []} = result.data?.lineage ?? {}
-  const sources = nodes.map(n => n.node).filter(n => edges.some(e => e.from === n.id && e.to === node.id))
-  return (
-    <>
-      <Choice label={t('flowSource')} name="from" options={sources.map(n => [n.id, `${nameOf(n)} (${place(n)})`])} />
-      <Notes notes={missingFrom(result)} busy={result.isLoading} />
+      <Choice label={t('tag')} name="value" options={names.map(name => [name, name])} />
+      <small>{t('exceptionHint')}</small>
     </>
   )
 }

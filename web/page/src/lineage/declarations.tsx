@@ -6,6 +6,7 @@ import {queries, request} from '../api/client'
 import {DeclareDocument, type DeclarationInput, type DetailsQuery} from '../api/generated'
 import {formatTime, t} from '../messages'
 import {Failure} from '../state'
+import {awaitTags} from '../tagsettings'
 import {DeclarationForm} from './declarationform'
 
 type Details = NonNullable<DetailsQuery['node']>
@@ -19,6 +20,7 @@ export function Declarations({node, editable}: {node: Details; editable: boolean
     mutationFn: (change: DeclarationInput) => request(DeclareDocument, {change}),
     networkMode: 'always',
     onSuccess: async () => {
+      await awaitTags(node.id)
       await queries.invalidateQueries()
       setEditing(false)
     },
@@ -60,9 +62,10 @@ function summary(d: Declaration, node: Details): string {
     FLOW: t('declaredFlow', [d.from?.name, d.fromColumn].filter(Boolean).join('#')),
     OWNER: t('declaredOwner', d.value ?? ''),
     DESCRIPTION: t('description'),
+    TAG: t(d.removed ? 'tagException' : 'declaredTag', d.value ?? ''),
   }[d.kind]
   const text = d.column && node.__typename !== 'Column' ? `${what} (${d.column})` : what
-  return d.removed ? t('removedFact', text) : text
+  return d.removed && d.kind !== 'TAG' ? t('removedFact', text) : text
 }
 
 /** Columns are named rather than identified, since they may no longer exist. */

@@ -1,4 +1,4 @@
-import type {DependencyKind, LineageQuery, NodeSummaryFragment, PathsQuery} from '../api/generated'
+import type {DependencyKind, LineageQuery, NodeSummaryFragment, PathNodeFragment, PathsQuery} from '../api/generated'
 
 export type LineageNode = LineageQuery['lineage']['nodes'][number]['node']
 export type LineageEdge = LineageQuery['lineage']['edges'][number]
@@ -85,10 +85,13 @@ export function splitName(name: string): [path: string, last: string] {
   return at > 0 && at < name.length - 1 ? [name.slice(0, at + 1), name.slice(at + 1)] : ['', name]
 }
 
-const sensitiveTags = /^(pii|sensitive|confidential|personal|secret|gdpr|phi|pci)/i
-export const isSensitive = (tags: readonly {name: string}[]) => tags.some(t => sensitiveTags.test(t.name))
+type Named = NodeSummaryFragment | PathNodeFragment
 
-export const nameOf = (n: NodeSummaryFragment) => n.__typename === 'Column' ? `${n.name}#${n.path}` : n.name
+/** Returns the name of a node. A column of a placeholder has no more to tell than the placeholder. */
+export const nameOf = (n: Named) => n.__typename === 'Column' && !(n.restricted && n.name === n.path) ? `${n.name}#${n.path}` : n.name
 
-export const kindOf = (n: NodeSummaryFragment) =>
+export const kindOf = (n: Named) =>
   n.__typename === 'DataStore' ? n.storeKind : n.__typename === 'Process' ? n.processKind : 'COLUMN'
+
+/** Returns the kind for KindIcon, which is a lock for a placeholder. */
+export const iconOf = (n: Named) => n.restricted ? 'RESTRICTED' : kindOf(n)

@@ -13,23 +13,24 @@ import type {CardActions} from './card'
 import {unimportantNotes} from './curation'
 import {graphOfPaths, isColumn, mergeAnswers, reach, type Graph} from './graph'
 import {Pane, useColumnLineage} from './pane'
-import {drawLineage, isGroup, nearColumns, readableHops} from './picture'
+import {drawLineage, isGroup, isOnTrail, nearColumns, readableHops} from './picture'
 import {Toolbar} from './toolbar'
 
 const nodeLimit = 1000
 
 /** Reads the lineage that a view needs, at one time: one hop more than is shown, to know what is behind. */
 function useGraph(view: View, at: string, enabled: boolean) {
-  const parts: {of: string; direction: Direction; depth: number}[] = [
+  const parts: {of: string; direction: Direction; depth: number; unimportant?: boolean}[] = [
     {of: view.of, direction: 'UPSTREAM', depth: view.up + 1}, {of: view.of, direction: 'DOWNSTREAM', depth: view.down + 1},
     ...view.grown.map(g => ({of: g.slice(0, -1), direction: g.endsWith('<') ? 'UPSTREAM' as const : 'DOWNSTREAM' as const, depth: 2})),
     ...view.pinned.map(of => ({of, direction: 'BOTH' as const, depth: 1})),
+    ...view.trail.map(of => ({of, direction: 'BOTH' as const, depth: 1, unimportant: true})), // reports ignore filters
   ]
   const read = useQueries({
     queries: parts.map(p => ({
       queryKey: ['Lineage', p, at, view.unimportant], enabled,
       queryFn: ({signal}: {signal: AbortSignal}) =>
-        request(LineageDocument, {of: {id: p.of}, direction: p.direction, depth: p.depth, limit: nodeLimit, asOf: at || null, unimportant: view.unimportant}, signal),
+        request(LineageDocument, {of: {id: p.of}, direction: p.direction, depth: p.depth, limit: nodeLimit, asOf: at || null, unimportant: p.unimportant ?? view.unimportant}, signal),
     })),
   })
   // The list stays the same as long as the answers do, so that the picture is not drawn again.
@@ -42,9 +43,10 @@ function useGraph(view: View, at: string, enabled: boolean) {
   }
 }
 
-/** Returns the nodes that are shown: those near the root, and the neighbours of those that were grown. */
+/** Returns the nodes that are shown: those of the trail or else near the root, and the neighbours of those that were grown. */
 function shownNodes(view: View, graph: Graph): Set<string> {
-  const shown = new Set([...reach(graph.before, graph.starts, view.up).keys(), ...reach(graph.after, graph.starts, view.down).keys()])
+  const shown = new Set(view.trail.length > 0 ? view.trail
+    : [...reach(graph.before, graph.starts, view.up).keys(), ...reach(graph.after, graph.starts, view.down).keys()])
   for (const g of view.grown) {
     for (const id of (g.endsWith('<') ? graph.before : graph.after).get(g.slice(0, -1)) ?? []) shown.add(id)
   }
@@ -72,13 +74,16 @@ export function Lineage() {
 
   const graph = useMemo(() => paths ? graphOfPaths([...paths], view.of) : mergeAnswers(now.answers, view.of), [now.answers, view.of, paths?.[0], paths?.[1]])
   const earlier = useMemo(() => view.compare && !view.path && then.answers.length > 0 ? mergeAnswers(then.answers, view.of) : undefined, [then.answers, view.compare, view.path, view.of])
-  const hops = useMemo(() => path.data && !view.whole ? readableHops(path.data.lineage) : Infinity, [path.data, view.whole])
+  const onTrail = view.trail.length > 0
+  const columnOnTrail = onTrail && !!path.data && isOnTrail(path.data.lineage, column, view.trail) // any other shows its own path
+  const hops = useMemo(() => path.data && !view.whole && !columnOnTrail ? readableHops(path.data.lineage) : Infinity, [path.data, view.whole, columnOnTrail])
   const drawn = useMemo(() => {
     const shown = view.path ? new Set(graph.nodes.keys()) : shownNodes(view, graph)
     if (earlier) for (const id of shownNodes(view, earlier)) shown.add(id)
-    return drawLineage({graph, earlier, shown, view, columns: column && path.data ? nearColumns(path.data.lineage, hops) : undefined,
-      earlierColumns: earlierPath.data && nearColumns(earlierPath.data.lineage, hops)})
-  }, [graph, earlier, view, path.data, earlierPath.data, hops, column])
+    const trail = columnOnTrail ? view.trail : []
+    return drawLineage({graph, earlier, shown, view, columns: column && path.data ? nearColumns(path.data.lineage, hops, trail) : undefined,
+      earlierColumns: earlierPath.data && nearColumns(earlierPath.data.lineage, hops, trail)})
+  }, [graph, earlier, view, path.data, earlierPath.data, hops, column, columnOnTrail])
   const [picture, health] = useProblems(drawn, view)
 
   const actions = useMemo((): CardActions => ({
@@ -101,7 +106,7 @@ export function Lineage() {
     ...missing,
     ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
     ...(column && hops < Infinity ? [{kind: 'cut' as const, text: t('nearOnly', hops), action: () => show({whole: true})}] : []),
-    ...(view.path ? [] : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant)),
+    ...(view.path || onTrail ? [] : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant)),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
     ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
     ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
@@ -126,7 +131,7 @@ export function Lineage() {
           <Canvas
             picture={picture} actions={actions} readableZoom={0.42} label={t('picture')}
             anchor={picture.cards.some(c => c.id === view.selected) ? view.selected : graph.starts.values().next().value ?? ''}
-            fitKey={[view.of, view.path, !!paths, now.loading, column && !!path.data].join()}
+            fitKey={[view.of, view.path, onTrail, !!paths, now.loading, column && !!path.data].join()}
           />
         )}
         <Notes notes={notes} busy={now.answers.length > 0 && results.some(r => r.isLoading)} />

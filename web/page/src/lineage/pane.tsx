@@ -1,6 +1,6 @@
 import {ArrowLeft, ExternalLink, GitFork} from 'lucide-react'
 import {lazy, Suspense, useDeferredValue, type ReactNode} from 'react'
-import {useApi} from '../api/client'
+import {isWithheld, useApi} from '../api/client'
 import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
 import {Core, Runs} from '../health/runs'
 import {Watch} from '../health/watch'
@@ -8,13 +8,18 @@ import {Why} from '../health/why'
 import {formatTime, t, term} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged} from '../state'
+import {useTagSettings} from '../tagsettings'
 import {show, showLineage, useView, type View} from '../view'
 import {KindIcon, ShortName} from './card'
 import {Curation} from './curation'
 import {Dashboards} from './dashboards'
 import {Declarations} from './declarations'
-import {isSensitive, kindOf, nameOf, splitName, valueKinds} from './graph'
+import {NewFlag, OpenFlags} from './flags'
+import {iconOf, kindOf, nameOf, splitName, valueKinds} from './graph'
+import {LockMark, SensitiveDot} from './marks'
 import {expressionOf} from './picture'
+import {sensitivityOf} from './sensitivity'
+import {Tags} from './tags'
 import {Task} from './task'
 import {isWebUrl} from './text'
 import {Usage} from './usage'
@@ -56,26 +61,29 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
   const aliases = node.__typename === 'DataStore' ? node.aliases.filter(a => a !== `${node.namespace} ${node.name}`) : [] // other regions use the same name
   const tags = node.tags.filter(tag => tag.name !== incompleteTag && (tag.name !== 'title' || tag.value !== last))
   const problem = node.__typename !== 'Process' && node.tags.find(tag => tag.name === incompleteTag) // Task shows that of a process
+  const settings = useTagSettings()
+  const editable = (view.at === '' || view.compare) && !node.restricted
+  const flaggable = editable && settings !== undefined && node.__typename !== 'Process' && !node.deletedAt // flags are kept in the catalog
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]
   return (
     <>
       <h1>
-        <KindIcon kind={kindOf(node)} size={18} />
+        <KindIcon kind={iconOf(node)} size={18} />
         <span>{column ? <><small>{node.name}</small>{column.path}</> : <><small>{path}</small>{last}</>}</span>
       </h1>
       <p className="quiet">
         {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? node.platform : null, node.region].filter(Boolean).join(' · ')}
       </p>
       <Curation node={node} />
-      {node.description && <p>{node.description}</p>}
+      {node.restricted && <p>{t('restrictedHint')}</p>}
+      {node.description && <p className={isWithheld(node.description) ? 'quiet' : ''}>{node.description}</p>}
       {problem && <div className="notice" role="note"><b>{t('incomplete')}</b> {problem.value}</div>}
-      {tags.length > 0 && (
-        <p className="tags">{tags.map(tag => <span key={tag.name} className={isSensitive([tag]) ? 'red' : ''}>{tag.name}{tag.value && `=${tag.value}`}</span>)}</p>
-      )}
+      <Tags id={node.id} tags={tags} />
+      {flaggable && <OpenFlags node={node} />}
       {!column && node.id !== view.of && <button className="action" onClick={() => showLineage(node.id)}><GitFork size={14} aria-hidden="true" /> {t('showLineage')}</button>}
       {node.id !== view.of && node.id !== view.path && node.__typename === 'DataStore' && (
-        <button className="link" onClick={() => show({path: node.id})}>{t('showPath', root)}</button>
+        <button className="link" onClick={() => show({path: node.id, trail: []})}>{t('showPath', root)}</button>
       )}
       {!column && node.__typename === 'DataStore' && (
         <div className="links">
@@ -86,19 +94,22 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
       {!node.deletedAt && <Why id={node.id} />}
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}
       <dl>
-        <Fact name="owner">{node.owners.join(', ') || t('noOwner')}</Fact>
-        <Fact name="namespace">{node.namespace}</Fact>
+        {!node.restricted && <>
+          <Fact name="owner">{node.owners.join(', ') || t('noOwner')}</Fact>
+          <Fact name="namespace">{node.namespace}</Fact>
+        </>}
         {node.updatedAt && <Fact name="changed">{formatTime(node.updatedAt)}</Fact>}
         {run && <Fact name="lastRun">{term(run.state)}{runTime && ` · ${formatTime(runTime)}`}</Fact>}
-        {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map(p => <div key={p.name}>{p.name}</div>)}</Fact>}
+        {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map((p, i) => <div key={i}>{p.name}</div>)}</Fact>}
         {aliases.length > 0 && <Fact name="aliases">{aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
       </dl>
       {!column && <Runs id={node.id} />}
-      {!column && !node.deletedAt && (view.at === '' || view.compare) && <><Watch id={node.id} /><Core id={node.id} name={node.name} /></>}
+      {!column && !node.deletedAt && editable && <><Watch id={node.id} /><Core id={node.id} name={node.name} /></>}
       {node.__typename === 'Process' && <Task node={node} past={view.at !== '' && !view.compare} />}
       {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Dashboards id={node.id} />}
       {node.__typename === 'DataStore' && (view.at === '' || view.compare) && <Usage id={node.id} kind={node.storeKind} />}
-      <Declarations node={node} editable={view.at === '' || view.compare} />
+      <Declarations node={node} editable={editable} />
+      {flaggable && <NewFlag node={node} />}
       {node.__typename === 'DataStore' && <>
         {node.url && !isWebUrl(node.url) && <p>{node.url}</p>}
         {node.url && isWebUrl(node.url) && <p><a href={node.url} target="_blank" rel="noreferrer">{node.url} <ExternalLink size={12} aria-hidden="true" /></a></p>}
@@ -109,7 +120,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
               {node.columns.nodes.map(c => (
                 <li key={c.id}>
                   <button onClick={() => show({selected: c.id})} title={c.description ?? ''}>
-                    <span>{c.path}</span>{isSensitive(c.tags) && <i className="sensitive" title={t('sensitive')} />}<small>{c.type?.toLowerCase()}</small>
+                    {c.restricted && <LockMark />}<span>{c.path}</span>
+                    <SensitiveDot sensitivity={sensitivityOf(c.tags, settings?.levels ?? [])} /><small>{c.type?.toLowerCase()}</small>
                   </button>
                 </li>
               ))}

@@ -1,8 +1,8 @@
-import type {ColumnLineageQuery, NodeSummaryFragment, OverviewQuery} from '../api/generated'
-import {language, t} from '../messages'
+import type {ColumnLineageQuery, NodeSummaryFragment, OverviewQuery, TagMarkFragment} from '../api/generated'
+import {language, t, term} from '../messages'
 import type {View} from '../view'
 import {textWidth} from './fittext'
-import {edgeKey, isSensitive, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
+import {edgeKey, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import type {LayoutEdge, LayoutNode} from './layout'
 
 /** How something relates to what is selected: it feeds it, is fed by it, or neither. */
@@ -10,7 +10,7 @@ export type Tone = 'selected' | 'up' | 'down' | 'plain' | 'dim'
 /** What the comparison of two times says. */
 export type Status = '' | 'added' | 'gone' | 'changed'
 
-export interface Row {id: string; name: string; type: string; sensitive: boolean; lit: boolean; status: Status}
+export interface Row {id: string; name: string; type: string; tags: readonly TagMarkFragment[]; restricted: boolean; lit: boolean; status: Status}
 
 export interface Card {
   id: string
@@ -25,7 +25,10 @@ export interface Card {
   region: string
   tone: Tone
   status: Status
-  sensitive: boolean
+  /** The tags of the node and of its columns. */
+  tags: readonly TagMarkFragment[]
+  /** Whether the node is a placeholder. */
+  restricted: boolean
   notices?: readonly {text: string}[]
   /** What is wrong with the node, or with a process that writes it. */
   problems?: readonly string[]
@@ -96,9 +99,11 @@ export function toLayout(p: Picture, previous?: Record<string, {y: number}>): {n
 
 function cardOf(n: NodeSummaryFragment): Card {
   const [path, name] = splitName(n.name)
+  const store = n.__typename === 'DataStore' ? n : undefined
   return {
-    id: n.id, kind: kindOf(n), width: cardWidth, path, name, fullName: `${n.namespace} ${n.name}`, region: n.region ?? '', owners: n.owners,
-    system: n.__typename === 'DataStore' ? n.platform ?? '' : '', tone: 'plain', status: '', sensitive: isSensitive(n.tags), notices: n.notices,
+    id: n.id, kind: kindOf(n), width: cardWidth, path, name, fullName: n.restricted ? t('restrictedHint') : `${n.namespace} ${n.name}`, region: n.region ?? '', owners: n.owners,
+    system: n.restricted ? term(kindOf(n)) : store?.platform ?? '', tone: 'plain', status: '', notices: n.notices,
+    tags: [...n.tags, ...store?.columnTags ?? []], restricted: n.restricted,
     deleted: n.deletedAt !== null, global: false, pinned: false, count: 0, rows: [], moreRows: 0, before: 0, after: 0, producers: [],
   }
 }
@@ -141,7 +146,7 @@ export function drawLineage({graph, earlier, shown, view, columns, earlierColumn
       place.set(id, group.id)
       const card = cards.get(group.id)
       if (card) card.count++
-      else cards.set(group.id, {...cardOf(n), id: group.id, kind: 'GROUP', path: splitName(group.name)[0], name: splitName(group.name)[1], fullName: `${n.namespace} ${group.name}`, owners: [], count: 1, sensitive: false, notices: []})
+      else cards.set(group.id, {...cardOf(n), id: group.id, kind: 'GROUP', path: splitName(group.name)[0], name: splitName(group.name)[1], fullName: `${n.namespace} ${group.name}`, owners: [], count: 1, tags: [], restricted: false, notices: []})
       continue
     }
     const card = cardOf(n)
@@ -156,7 +161,8 @@ export function drawLineage({graph, earlier, shown, view, columns, earlierColumn
       const room = view.open.includes(id) ? 200 : id === view.selected || graph.starts.has(id) ? 8 : 4
       card.rows = shown.size <= fewCards || room > 4 ? rows.slice(0, room) : []
       card.moreRows = card.rows.length > 0 ? Math.max(rows.length, full.columns.totalCount) - card.rows.length : 0
-      card.sensitive ||= full.columns.nodes.some(c => isSensitive(c.tags))
+      // columnTags has one tag of each name, which may be a denial such as pii=false.
+      card.tags = [...card.tags, ...rows.flatMap(r => r.tags)]
     }
     const hidden = (of: Map<string, Set<string>>) => [...of.get(id) ?? []].filter(other => !shown.has(other) && !path?.stores.has(other) && !view.hidden.includes(other)).length
     card.before = hidden(graph.before)
@@ -196,7 +202,7 @@ type Store = Extract<GraphNode, {__typename: 'DataStore'}>
 /** Returns the columns of a data store. If it is compared with an earlier one, those that differ come first. */
 function columnRows(now: Store, then?: GraphNode): Row[] {
   const rows = (store: Store): Row[] =>
-    store.columns.nodes.map(c => ({id: c.id, name: c.path, type: c.type ?? '', sensitive: isSensitive(c.tags), lit: false, status: ''}))
+    store.columns.nodes.map(c => ({id: c.id, name: c.path, type: c.type ?? '', tags: c.tags, restricted: c.restricted, lit: false, status: ''}))
   const all = rows(now)
   const isWhole = (store: Store) => store.columns.totalCount === store.columns.nodes.length
   if (then?.__typename !== 'DataStore' || !isWhole(now) || !isWhole(then)) return all
@@ -238,23 +244,30 @@ function foldGroups(graph: Graph, shown: Set<string>, view: View, path?: Map<str
 type ColumnLineage = ColumnLineageQuery['lineage']
 type ColumnEdge = ColumnLineage['edges'][number]
 
+const storeOf = ({node}: ColumnLineage['nodes'][number]) => node.__typename === 'Column' ? node.dataStore.id : node.id
+
 const hopsOf = (n: ColumnLineage['nodes'][number]) => Math.max(n.upstream ?? 0, n.downstream ?? 0)
 
 /** Returns how many hops of a column's path have at most as many cards as people can take in, or Infinity if all have. */
 export function readableHops(lineage: ColumnLineage, mostCards = 40): number {
   const stores = new Map<string, number>()
   for (const n of lineage.nodes) {
-    const id = n.node.__typename === 'Column' ? n.node.dataStore.id : n.node.id
+    const id = storeOf(n)
     stores.set(id, Math.min(hopsOf(n), stores.get(id) ?? Infinity))
   }
   const next = [...stores.values()].sort((a, b) => a - b)[mostCards]
   return next === undefined ? Infinity : Math.max(1, next - 1)
 }
 
-/** Leaves out what is farther away than some hops. */
-export function nearColumns(lineage: ColumnLineage, hops: number): ColumnLineage {
-  if (hops === Infinity) return lineage
-  const nodes = lineage.nodes.filter(n => hopsOf(n) <= hops), ids = new Set(nodes.map(n => n.node.id))
+/** Reports whether a column of a lineage belongs to one of the data stores of a trail. */
+export const isOnTrail = (lineage: ColumnLineage, column: string, trail: string[]): boolean =>
+  lineage.nodes.some(n => n.node.id === column && trail.includes(storeOf(n)))
+
+/** Leaves out what is farther away than some hops, and what is not in the data stores of a trail, if there is one. */
+export function nearColumns(lineage: ColumnLineage, hops: number, trail: string[]): ColumnLineage {
+  if (hops === Infinity && trail.length === 0) return lineage
+  const nodes = lineage.nodes.filter(n => hopsOf(n) <= hops && (trail.length === 0 || trail.includes(storeOf(n))))
+  const ids = new Set(nodes.map(n => n.node.id))
   return {...lineage, nodes, edges: lineage.edges.filter(e => ids.has(e.from) && ids.has(e.to))}
 }
 
@@ -285,7 +298,7 @@ export function columnPath(lineage: ColumnLineage, selected: string, then?: Colu
     columns.set(node.id, store.id)
     tones.set(node.id, node.id === selected ? 'selected' : upstream !== null ? 'up' : downstream !== null ? 'down' : 'plain')
     if (node.__typename === 'Column') {
-      const row = {id: node.id, name: node.path, type: node.type ?? '', sensitive: isSensitive(node.tags), lit: true, status: '' as const}
+      const row = {id: node.id, name: node.path, type: node.type ?? '', tags: node.tags, restricted: node.restricted, lit: true, status: '' as const}
       rows.set(store.id, [...rows.get(store.id) ?? [], row])
     }
   }
@@ -336,7 +349,7 @@ export function drawOverview(o: OverviewQuery['overview']): Picture {
   const groups = o.groups.filter(g => g.count > 0 || !g.open).sort((a, b) => (flows.get(b.id) ?? 0) - (flows.get(a.id) ?? 0))
   const place = new Map<string, string>()
   const cardOfGroup = (id: string, name: string): Card => ({
-    id, kind: 'GROUP', width: cardWidth, path: '', name, fullName: name, system: '', owners: [], region: '', tone: 'plain', status: '', sensitive: false,
+    id, kind: 'GROUP', width: cardWidth, path: '', name, fullName: name, system: '', owners: [], region: '', tone: 'plain', status: '', tags: [], restricted: false,
     deleted: false, global: false, pinned: false, count: 0, rows: [], moreRows: 0, before: 0, after: 0, producers: [],
   })
   groups.forEach((g, i) => {

@@ -62,7 +62,7 @@ export function Share({picture, notes}: {picture: Picture | undefined; notes: No
         <DropdownMenu.Content className="popover menu" sideOffset={6} align="end">
           <DropdownMenu.Item onSelect={() => void copy(location.origin + address(view))}>{t('copyLink')}</DropdownMenu.Item>
           <DropdownMenu.Item onSelect={() => void copy(asQuery(view))}>{t('copyQuery')}</DropdownMenu.Item>
-          {node && <DropdownMenu.Item onSelect={() => void copy(asCommand(view, node))}>{t('copyCommand')}</DropdownMenu.Item>}
+          {node && !node.restricted && <DropdownMenu.Item onSelect={() => void copy(asCommand(view, node))}>{t('copyCommand')}</DropdownMenu.Item>}
           {picture && <DropdownMenu.Item onSelect={() => saveSvg(picture, notes)}>{t('saveImage')}</DropdownMenu.Item>}
           {picture && <DropdownMenu.Item onSelect={() => void savePng(picture, notes)}>{t('savePng')}</DropdownMenu.Item>}
         </DropdownMenu.Content>

@@ -5,6 +5,7 @@ import {EditorState} from '@codemirror/state'
 import {EditorView} from '@codemirror/view'
 import {tags} from '@lezer/highlight'
 import {useEffect, useRef} from 'react'
+import {isWithheld} from '../api/client'
 import {t} from '../messages'
 
 const colours = HighlightStyle.define([
@@ -13,8 +14,14 @@ const colours = HighlightStyle.define([
   {tag: tags.comment, color: 'var(--quiet)'},
 ])
 
+interface Props {text: string; earlier?: string}
+
 /** Shows SQL with highlighting, and how it differs from an earlier version if there is one. */
-export default function Sql({text, earlier}: {text: string; earlier?: string}) {
+export default function Sql(props: Props) {
+  return isWithheld(props.text) ? <p className="quiet">{props.text}</p> : <Editor {...props} />
+}
+
+function Editor({text, earlier}: Props) {
   const host = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const view = new EditorView({

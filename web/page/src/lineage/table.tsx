@@ -57,7 +57,7 @@ export function LineageTable() {
             <tbody>
               {shown.map(r => (
                 <tr key={r.node.id}>
-                  <td><button onClick={() => showLineage(r.node.id)}><KindIcon kind={r.kind} size={13} /> {nameOf(r.node)} <NoticeMark notices={r.node.notices} /></button></td>
+                  <td><button onClick={() => showLineage(r.node.id)}><KindIcon kind={r.node.restricted ? 'RESTRICTED' : r.kind} size={13} /> {nameOf(r.node)} <NoticeMark notices={r.node.notices} /></button></td>
                   <td>{term(r.kind)}</td><td>{r.node.namespace}</td><td className="number">{r.distance}</td>
                 </tr>
               ))}

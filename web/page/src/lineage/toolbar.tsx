@@ -13,12 +13,12 @@ export function Toolbar({picture, notes}: {picture?: Picture; notes: Note[]}) {
   const view = useView()
   return (
     <div className="toolbar" role="toolbar" aria-label={t('picture')}>
-      {!view.table && <>
+      {!view.table && view.trail.length === 0 && <>
         <Hops side="up" hops={view.up} />
         <Hops side="down" hops={view.down} />
       </>}
       {view.at && <button className="chip" title={t('now')} onClick={() => show({at: '', compare: false})}>{formatShortTime(view.at)} <X size={13} aria-hidden="true" /></button>}
-      {view.path && <button className="chip" onClick={() => show({path: ''})}>{t('wholePicture')} <X size={13} aria-hidden="true" /></button>}
+      {(view.path || view.trail.length > 0) && <button className="chip" onClick={() => show({path: '', trail: []})}>{t('wholePicture')} <X size={13} aria-hidden="true" /></button>}
       <span className="space" />
       <ToggleGroup.Root type="single" value={view.table || 'picture'} onValueChange={v => v && show({table: v === 'picture' ? '' : v as 'up' | 'down'})} className="toggle">
         <ToggleGroup.Item value="picture" aria-label={t('picture')}><Workflow size={14} aria-hidden="true" /><span>{t('picture')}</span></ToggleGroup.Item>

@@ -1,0 +1,26 @@
+import {expect, test} from 'vitest'
+import type {TagMarkFragment} from '../api/generated'
+import {sensitivityOf} from './sensitivity'
+
+const levels = ['public', 'internal', 'confidential', 'restricted']
+const tag = (name: string, more: Partial<TagMarkFragment> = {}): TagMarkFragment => ({
+  name,
+  value: null,
+  level: null,
+  possible: false,
+  ...more,
+})
+
+test.each([
+  ['a known name', [tag('PII')], 'certain'],
+  ['a high level', [tag('pay', {level: 'confidential'})], 'certain'],
+  ['a low level', [tag('pay', {level: 'internal'})], ''],
+  ['a denial', [tag('pii', {value: 'false'})], ''],
+  ['only possible', [tag('pii', {possible: true}), tag('nightly')], 'possible'],
+  ['possible and certain', [tag('pii', {possible: true}), tag('secret')], 'certain'],
+])('%s', (_, tags, want) => expect(sensitivityOf(tags, levels)).toBe(want))
+
+test('without a scale only names count', () => {
+  expect(sensitivityOf([tag('pay', {level: 'restricted'})], [])).toBe('')
+  expect(sensitivityOf([tag('pii')], [])).toBe('certain')
+})

@@ -1,0 +1,76 @@
+// The tags of a node, with why it has them and how they got there.
+import {useApi} from '../api/client'
+import {TagPathsDocument, type DetailsQuery} from '../api/generated'
+import {t} from '../messages'
+import {missingFrom} from '../missing'
+import {Notes} from '../state'
+import {useLevels} from '../tagsettings'
+import {showLineage} from '../view'
+import {KindIcon} from './card'
+import {iconOf, nameOf} from './graph'
+import {sensitivityOf} from './sensitivity'
+
+type Tag = NonNullable<DetailsQuery['node']>['tags'][number]
+
+export function Tags({id, tags}: {id: string; tags: readonly Tag[]}) {
+  if (tags.length === 0) return null
+  const labels = tags.filter(tag => tag.why === null)
+  const defined = tags.filter(tag => tag.why !== null)
+  return (
+    <section className="tag-list" aria-label={t('tags')}>
+      {labels.length > 0 && (
+        <p className="tags">
+          {labels.map((tag, i) => (
+            <Chip key={i} tag={tag} />
+          ))}
+        </p>
+      )}
+      {defined.map((tag, i) => (
+        <div key={i}>
+          <p className="tags">
+            <Chip tag={tag} />
+            <small>
+              {[tag.possible && t('possible'), tag.level !== tag.name && tag.level, tag.why]
+                .filter(Boolean)
+                .join(' · ')}
+            </small>
+          </p>
+          {tag.from && <TagPath id={id} tag={tag.name} />}
+        </div>
+      ))}
+    </section>
+  )
+}
+
+function Chip({tag}: {tag: Tag}) {
+  const sensitive = sensitivityOf([tag], useLevels()) !== ''
+  return (
+    <span className={`${sensitive ? 'red' : ''} ${tag.possible ? 'possible' : ''}`}>
+      {tag.value ? `${tag.name}=${tag.value}` : tag.name}
+    </span>
+  )
+}
+
+/** Lists the nodes by which a tag has reached a node, from its source on. */
+function TagPath({id, tag}: {id: string; tag: string}) {
+  const result = useApi(TagPathsDocument, {of: {id}, tag})
+  const path = result.data?.tagged.places.find(place => place.node.id === id)?.path.slice(0, -1) ?? []
+  return (
+    <>
+      <Notes notes={missingFrom(result)} busy={result.isLoading} />
+      {path.length > 0 && (
+        <ol aria-label={t('tagPath', tag)}>
+          {path.map(n => (
+            <li key={n.id}>
+              <button
+                onClick={() => (n.__typename === 'Column' ? showLineage(n.dataStore.id, n.id) : showLineage(n.id))}
+              >
+                <KindIcon kind={iconOf(n)} size={12} /> {nameOf(n)}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+    </>
+  )
+}

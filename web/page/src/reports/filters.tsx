@@ -1,0 +1,83 @@
+// The controls that select a report's rows and set its options.
+import {useState, type ComponentProps} from 'react'
+import {t} from '../messages'
+import {show, useView} from '../view'
+import type {ReportInfo} from './questions'
+import {parseOptions, type Report} from './rows'
+
+/** Returns the name of a kind or an option as words. */
+export const spaced = (name: string): string => name.replaceAll('-', ' ')
+
+export function Filters({options, kinds}: {options: ReportInfo['options']; kinds: Report['kinds']}) {
+  const view = useView()
+  const chosen = kinds.find(k => k.name === view.kind)
+  return (
+    <>
+      <div className="fields">
+        {(kinds.length > 1 || view.kind) && (
+          <label>
+            {t('kind')}
+            <select value={view.kind} onChange={e => show({kind: e.target.value})}>
+              <option value="">{t('all')}</option>
+              {view.kind && !chosen && <option value={view.kind}>{spaced(view.kind)}</option>}
+              {kinds.map(k => (
+                <option key={k.name} value={k.name}>
+                  {spaced(k.name)}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <label>
+          {t('owner')}
+          <Input type="search" value={view.owner} placeholder={t('all')} apply={owner => show({owner})} />
+        </label>
+        {options.map(option => (
+          <Option key={option.name} option={option} />
+        ))}
+      </div>
+      {chosen && <p className="quiet">{chosen.description}</p>}
+    </>
+  )
+}
+
+function Option({option: {name, description, choices, default: standard}}: {option: ReportInfo['options'][number]}) {
+  const {options} = useView()
+  const value = parseOptions(options).find(o => o.name === name)?.value ?? standard
+  const apply = (next: string) => {
+    const others = options.filter(o => !o.startsWith(`${name}=`))
+    show({options: next === '' || next === standard ? others : [...others, `${name}=${next}`]})
+  }
+  return (
+    <label title={description}>
+      {spaced(name)}
+      {choices.length > 0 ? (
+        <select value={value} onChange={e => apply(e.target.value)}>
+          {choices.map(c => (
+            <option key={c}>{c}</option>
+          ))}
+        </select>
+      ) : (
+        <Input type="number" min={0} value={value} apply={apply} />
+      )}
+    </label>
+  )
+}
+
+/** A field whose text takes effect with Enter, when the focus leaves it, or when a search field is emptied. */
+function Input({value, apply, ...rest}: ComponentProps<'input'> & {value: string; apply: (value: string) => void}) {
+  const [draft, setDraft] = useState<string | null>(null)
+  const commit = (text: string) => {
+    setDraft(null)
+    if (text.trim() !== value) apply(text.trim())
+  }
+  return (
+    <input
+      {...rest}
+      value={draft ?? value}
+      onChange={e => (rest.type === 'search' && e.target.value === '' ? commit('') : setDraft(e.target.value))}
+      onBlur={e => commit(e.target.value)}
+      onKeyDown={e => e.key === 'Enter' && commit(e.currentTarget.value)}
+    />
+  )
+}

@@ -1,0 +1,150 @@
+// The reports on the whole graph. They all have one shape, so nothing here depends on which is shown.
+import {LoaderCircle} from 'lucide-react'
+import {useState} from 'react'
+import {useApi} from '../api/client'
+import {ReportDocument, ReportListDocument, type ReportQuery} from '../api/generated'
+import {formatDuration} from '../health/format'
+import {formatTime, language, t} from '../messages'
+import {missingFrom, type Result} from '../missing'
+import {Failure, Loading, Notes, type Note} from '../state'
+import {firstReport, showReport, useView} from '../view'
+import {Filters} from './filters'
+import {wordsOf, type ReportInfo} from './questions'
+import {formatValue, parseOptions, type Report} from './rows'
+import {ReportTable} from './table'
+
+export function Reports() {
+  const view = useView()
+  const {data, error, refetch} = useApi(ReportListDocument, {})
+  if (error && !data) return <Failure error={error} retry={() => void refetch()} />
+  if (!data) return <Loading />
+  const chosen = view.report === firstReport ? data.reports[0] : data.reports.find(r => r.name === view.report)
+  return (
+    <main className="list reports">
+      <nav className="toolbar" aria-label={t('reports')}>
+        {data.reports.map(r => (
+          <button
+            key={r.name}
+            aria-current={r === chosen}
+            title={wordsOf(r).question}
+            onClick={() => showReport(r.name)}
+          >
+            {wordsOf(r).title}
+          </button>
+        ))}
+      </nav>
+      {chosen ? <ReportView key={chosen.name} info={chosen} /> : <p className="empty">{t('noReport')}</p>}
+    </main>
+  )
+}
+
+const pageSize = 100
+/** The most rows that the server returns at once. */
+const mostRows = 10_000
+
+/** Returns the milliseconds until a report is read again: soon while a result is being computed. */
+const refresh = (data?: ReportQuery): number =>
+  data?.report.ready === false ? 1000 : data?.report.computing ? 5000 : 60_000
+
+function ReportView({info}: {info: ReportInfo}) {
+  const view = useView()
+  const selection = {
+    name: info.name,
+    options: parseOptions(view.options),
+    kinds: view.kind ? [view.kind] : null,
+    owner: view.owner || null,
+    sort: view.sort || null,
+    descending: view.descending,
+  }
+  // More rows are one longer page, so that all are of the same result. Another selection begins with a short one.
+  const key = JSON.stringify(selection)
+  const [length, setLength] = useState({key, first: pageSize})
+  const first = length.key === key ? length.first : pageSize
+  const result = useApi(ReportDocument, {...selection, first}, {keep: true, refresh})
+  const report = result.data?.report
+  return (
+    <>
+      <div>
+        <h1>{wordsOf(info).question}</h1>
+        <p className="quiet">{info.description}</p>
+      </div>
+      {report?.ready && <Summary figures={report.summary} />}
+      {report?.ready && <Notes notes={notesOf(report, result)} />}
+      <Filters options={info.options} kinds={report?.kinds ?? []} />
+      {!report && (result.error ? <Failure error={result.error} retry={() => void result.refetch()} /> : <Loading />)}
+      {report?.ready === false && <Computing result={result} />}
+      {report?.ready && (
+        <>
+          <Status report={report} busy={result.isPlaceholderData} />
+          {report.rows.length > 0 && <ReportTable report={report} />}
+          {report.totalCount > report.rows.length && (
+            <More
+              left={report.totalCount - report.rows.length}
+              first={first}
+              load={next => setLength({key, first: next})}
+            />
+          )}
+        </>
+      )}
+    </>
+  )
+}
+
+/** Lists what a report lacks. It can be incomplete without being cut, which its own notes then explain. */
+function notesOf({gaps, complete, omittedCount, notes}: Report, result: Result): Note[] {
+  const data = {...result.data, report: {gaps}}
+  const list = missingFrom({data, error: result.error, refetch: result.refetch})
+  if (omittedCount > 0) list.push({kind: 'cut', text: t('omittedRows', omittedCount)})
+  else if (!complete) list.push({kind: 'gap', text: t('incompleteReport')})
+  return [...list, ...notes.map((text): Note => ({kind: 'info', text}))]
+}
+
+function Summary({figures}: {figures: Report['summary']}) {
+  if (figures.length === 0) return null
+  return (
+    <dl className="figures">
+      {figures.map(({label, type, value}) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{formatValue(value, type, language)}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+const Spinner = ({size}: {size: number}) => <LoaderCircle className="spin" size={size} aria-hidden="true" />
+
+function Computing({result: {error, refetch}}: {result: Result}) {
+  if (error) return <Failure error={error} retry={() => void refetch()} />
+  return (
+    <p className="empty" role="status">
+      <Spinner size={18} /> {t('computing')}
+    </p>
+  )
+}
+
+/** Counts the selected rows, and tells the age of the result. */
+function Status({report, busy}: {report: Report; busy: boolean}) {
+  const {totalCount, findingCount, kinds, time, ageSeconds, computing} = report
+  const parts = [
+    t('rowCount', totalCount),
+    kinds.some(k => k.finding) && t('findings', findingCount),
+    time && t('reportAge', formatTime(time), formatDuration((ageSeconds ?? 0) * 1000)),
+    computing && t('computingNewer'),
+  ]
+  return (
+    <p className="quiet status">
+      {parts.filter(Boolean).join(' · ')} {(busy || computing) && <Spinner size={13} />}
+    </p>
+  )
+}
+
+function More({left, first, load}: {left: number; first: number; load: (first: number) => void}) {
+  if (first >= mostRows) return <p className="warning">{t('omittedRows', left)}</p>
+  return (
+    <button className="action" onClick={() => load(Math.min(mostRows, 2 * first))}>
+      {t('more', left)}
+    </button>
+  )
+}

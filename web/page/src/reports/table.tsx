@@ -1,0 +1,85 @@
+// The rows of a report.
+import {ArrowDown, ArrowUp, Users} from 'lucide-react'
+import type {ReportValueType} from '../api/generated'
+import {KindIcon} from '../lineage/card'
+import {iconOf} from '../lineage/graph'
+import {language, t} from '../messages'
+import {show, showOnly, useView} from '../view'
+import {spaced} from './filters'
+import {filledColumns, formatValue, nextOrder, pictureOf, type Report, type Row} from './rows'
+
+const alignmentOf = (type: ReportValueType): string => (type === 'TEXT' ? '' : 'number')
+
+export function ReportTable({report}: {report: Report}) {
+  const columns = filledColumns(report, useView().sort)
+  const kinds = new Map(report.kinds.map(k => [k.name, k]))
+  return (
+    <div className="rows">
+      <table>
+        <thead>
+          <tr>
+            <Heading sort="name" title={t('name')} type="TEXT" />
+            {kinds.size > 1 && <Heading sort="kind" title={t('kind')} type="TEXT" />}
+            {columns.map(c => (
+              <Heading key={c.key} sort={c.key} title={c.title} type={c.type} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {report.rows.map((row, i) => (
+            <tr key={i}>
+              <td>
+                <Subject row={row} /> {!row.node?.restricted && <small>{row.namespace}</small>}
+                <p className="quiet">{row.reason}</p>
+              </td>
+              {kinds.size > 1 && (
+                <td className={kinds.get(row.kind)?.finding ? 'finding' : ''} title={kinds.get(row.kind)?.description}>
+                  {spaced(row.kind)}
+                </td>
+              )}
+              {columns.map(({key, type, index}) => (
+                <td key={key} className={alignmentOf(type)}>
+                  {formatValue(row.cells[index]!, type, language)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+function Heading({sort, title, type}: {sort: string; title: string; type: ReportValueType}) {
+  const view = useView()
+  const order = view.sort !== sort ? undefined : view.descending ? 'descending' : 'ascending'
+  const Arrow = view.descending ? ArrowDown : ArrowUp
+  return (
+    <th className={alignmentOf(type)} aria-sort={order}>
+      <button onClick={() => show(nextOrder(view, sort, type))}>
+        {title} {order && <Arrow size={12} aria-hidden="true" />}
+      </button>
+    </th>
+  )
+}
+
+/** The name of the group of nodes that have no owner, which is no value for the filter. */
+const noOwner = '(none)'
+
+/** The name of a row. That of a node leads into the picture, and that of an owner selects the owner's rows. */
+function Subject({row: {node, path, kind, name}}: {row: Row}) {
+  const view = useView()
+  if (node) {
+    return (
+      <button onClick={() => showOnly(pictureOf(node, path))}>
+        <KindIcon kind={iconOf(node)} size={13} /> {name}
+      </button>
+    )
+  }
+  if (kind !== 'owner' || [noOwner, t('restricted'), view.owner].includes(name)) return <b>{name}</b>
+  return (
+    <button title={t('onlyOwner')} onClick={() => show({owner: name, kind: ''})}>
+      <Users size={13} aria-hidden="true" /> {name}
+    </button>
+  )
+}
