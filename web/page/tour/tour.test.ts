@@ -146,7 +146,7 @@ test('a pinned table stays in the picture', async () => {
 test('the path between two tables', async () => {
   await search('daily_revenue', 'internal.report.daily_revenue')
   await page.getByRole('group', {name: 'Upstream'}).getByRole('button', {name: 'All'}).click()
-  await card('order_items').getByRole('button').first().dispatchEvent('click') // it may be outside of the window
+  await card('order_items').locator('.head').dispatchEvent('click') // it may be outside of the window
   await page.getByRole('button', {name: 'Only the path between this and daily_revenue'}).click()
   await card('dim_date').waitFor({state: 'detached'}) // it is not on the way
   await card('order_items').waitFor()
