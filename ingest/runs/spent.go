@@ -61,10 +61,12 @@ func ReadSpent(s ingest.StateReader, ids []graph.ID, from, through int64) (_ []S
 
 	spent := make([]Spent, len(ids))
 	var spans []span
-	index := map[key]int{}
+	index := make(map[key]int, len(ids))
+	var e event // e and c escape to the heap, so all events share them
+	var c codec.Coder
 	for t := max(from-lookBack, 0) / week * week; t <= through; t += week {
 		scan(weekKey(t), func(process int, rest string, value []byte) {
-			e, c := event{time: int64(^binary.BigEndian.Uint64([]byte(rest[:8])))}, codec.Decoder(value)
+			e, c = event{time: int64(^binary.BigEndian.Uint64([]byte(rest[:8])))}, codec.Decoder(value)
 			if e.code(&c, ids[process].Kind()); !c.Done() {
 				err = fmt.Errorf("an event in the history of %s: %w", ids[process], graph.ErrFormat)
 			}
