@@ -14,6 +14,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
+	"headwater/graph/snapshot"
 	"headwater/graph/view"
 	"headwater/region/bus"
 	"headwater/region/cdc"
@@ -65,7 +66,11 @@ func (r *testRegion) addJob(t *testing.T, job string, edits bool) {
 	d.Content.Writes = []graph.Dataset{{Name: table(job + "_out"), Lineage: &graph.Lineage{
 		Columns: []graph.ColumnLineage{{Column: "B", Inputs: []graph.Source{{Name: table("in").Of("a"), Kinds: graph.Identity}}}},
 	}}}
-	p, err := plan.LoadAndPlan(t.Context(), r.store, plan.NewState(), &d)
+	r.apply(t, &d, edits)
+}
+
+func (r *testRegion) apply(t *testing.T, d *graph.Delta, edits bool) {
+	p, err := plan.LoadAndPlan(t.Context(), r.store, plan.NewState(), d)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -144,6 +149,32 @@ func TestScan(t *testing.T) {
 		}
 		r.expectError(t, ChangesPath, http.StatusServiceUnavailable, "starts in all regions")
 	})
+}
+
+// A data store has the columns of its schema and those of its flows. Without a schema it also has its constants.
+func TestSnapshotCountsColumns(t *testing.T) {
+	r := newTestRegion(t)
+	table := func(name string) graph.Name {
+		return graph.Name{Kind: graph.DataStoreKind, Region: "eu", Namespace: "db", Name: name}
+	}
+	lineage := &graph.Lineage{Columns: []graph.ColumnLineage{
+		{Column: "constant"}, {Column: "copy", Inputs: []graph.Source{{Name: table("in").Of("a"), Kinds: graph.Identity}}},
+	}}
+	d := graph.Delta{Subject: graph.Name{Kind: graph.ProcessKind, Region: "eu", Namespace: "jobs", Name: "load"}, Origin: "task", Time: 1}
+	d.Content.Writes = []graph.Dataset{
+		{Name: table("bare"), Lineage: lineage},
+		{Name: table("known"), Lineage: lineage, Facts: graph.Facts{Columns: []graph.Field{{Path: "constant"}, {Path: "other"}}}},
+	}
+	r.apply(t, &d, true)
+	s, err := r.feed.Snapshot(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]snapshot.Columns{"in": {All: 1, Read: 1}, "bare": {All: 2, WithSource: 1}, "known": {All: 3, WithSource: 1}} {
+		if got := s.Columns(s.Find(table(name).ID())); got != want {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
+		}
+	}
 }
 
 func TestChanges(t *testing.T) {

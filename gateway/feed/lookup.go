@@ -74,7 +74,7 @@ func (f *Feed) lookUp(ctx context.Context, c *cursor, down map[string]bool, regi
 	}
 	l = &lookup{
 		resolver: resolver{g.Index, map[graph.ID]graph.ID{}}, want: view.WantColumns,
-		fetched: map[graph.ID]bool{}, nodes: map[graph.ID]*view.Node{}, gaps: map[string]string{},
+		fetched: make(map[graph.ID]bool, len(names)), nodes: make(map[graph.ID]*view.Node, len(names)), gaps: map[string]string{},
 	}
 	// Any node may have a name in a region whose names are unknown, although that region is not asked for it.
 	for name, r := range g.Regions {
@@ -159,6 +159,19 @@ func (l *lookup) fetchAffected(ctx context.Context, names []graph.ID) ([]graph.I
 		affected[i] = l.resolve(name)
 	}
 	return sortedIDs(affected), nil
+}
+
+// fetchUnknownColumns reads those of some fetched nodes again that are data stores without a schema, now with the columns that
+// their lineage names. Doing so for all would add 2 s for 100,000 tasks, for columns that their schemas have anyway.
+func (l *lookup) fetchUnknownColumns(ctx context.Context, ids []graph.ID) error {
+	var again []graph.ID
+	for _, id := range ids {
+		if n := l.nodes[id]; n != nil && id.Kind() == graph.DataStoreKind && len(n.Facts.Columns) == 0 {
+			again, l.fetched[id] = append(again, id), false
+		}
+	}
+	l.want |= view.WantColumns
+	return l.fetch(ctx, again)
 }
 
 // namesOf returns a name that has been fetched, the node that it resolves to, and the other names of that node.

@@ -20,10 +20,13 @@ type Selection struct {
 	Layers []graph.Layer
 	// Columns adds the columns of data stores.
 	Columns bool
+	// outline, alone, selects what a snapshot needs: the outlines of regions, and of each data store its schema or, if it has
+	// none, the columns that its lineage names.
+	outline bool
 }
 
 // Everything selects all layers, and columns.
-var Everything = Selection{[]graph.Layer{graph.TableLayer, graph.ColumnLayer, graph.UseLayer, graph.ControlLayer}, true}
+var Everything = Selection{Layers: []graph.Layer{graph.TableLayer, graph.ColumnLayer, graph.UseLayer, graph.ControlLayer}, Columns: true}
 
 // lookupTries is how often a scan reads nodes before a region that does not answer becomes a gap.
 const lookupTries = 3
@@ -45,6 +48,7 @@ type sink interface {
 	gap(region, reason string) error
 	nodes([]*view.Node) error
 	flows(*flowConverter, []plan.EditedFlow) error
+	columnEnds(*flowConverter, []cdc.ColumnEnd)
 }
 
 // An eventSink emits a scan as events.
@@ -72,6 +76,9 @@ func (s eventSink) flows(c *flowConverter, flows []plan.EditedFlow) error {
 	}
 	return s.emit(events)
 }
+
+// columnEnds does nothing: only outlines have them.
+func (eventSink) columnEnds(*flowConverter, []cdc.ColumnEnd) {}
 
 // scan reads all regions into a sink. It returns their cursor, or "" if there were gaps.
 func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string, _ error) {
@@ -104,7 +111,7 @@ func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string
 				}
 				return own.Err()
 			}
-			err := r.scan(own, what.Layers, sync.OnceFunc(opened.Done), func(b *cdc.Batch) error { return send(result{name, b, nil}) })
+			err := r.scan(own, what, sync.OnceFunc(opened.Done), func(b *cdc.Batch) error { return send(result{name, b, nil}) })
 			_ = send(result{region: name, err: err})
 		})
 	}
@@ -139,13 +146,13 @@ type result struct {
 }
 
 // scan scans a region. It calls opened once the border index has the names of the snapshot, or that has failed.
-func (r Region) scan(ctx context.Context, layers []graph.Layer, opened func(), emit func(*cdc.Batch) error) error {
+func (r Region) scan(ctx context.Context, what Selection, opened func(), emit func(*cdc.Batch) error) error {
 	defer opened()
 	if r.Source == nil {
 		return errNotConnected
 	}
 	first := true
-	return r.Source.Scan(ctx, layers, func(b *cdc.Batch) error {
+	each := func(b *cdc.Batch) error {
 		if first {
 			if err := r.awaitNames(ctx, b.Revision); err != nil {
 				return err
@@ -154,7 +161,11 @@ func (r Region) scan(ctx context.Context, layers []graph.Layer, opened func(), e
 			opened()
 		}
 		return emit(b)
-	})
+	}
+	if what.outline {
+		return r.Source.Outline(ctx, each)
+	}
+	return r.Source.Scan(ctx, what.Layers, each)
 }
 
 // A scan is the state of one call of Feed.Scan.
@@ -202,6 +213,9 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 			return err
 		}
 	}
+	if !s.gaps[region] {
+		s.sink.columnEnds(&flows, b.Columns)
+	}
 	return nil
 }
 
@@ -218,7 +232,9 @@ func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (e
 			if l.index == nil {
 				l.want |= view.WantUncached
 			}
-			ids, err = l.fetchAffected(ctx, names)
+			if ids, err = l.fetchAffected(ctx, names); err == nil && s.what.outline {
+				err = l.fetchUnknownColumns(ctx, ids)
+			}
 			return err
 		})
 		if err != nil || !slices.ContainsFunc(slices.Collect(maps.Keys(l.gaps)), isNew) {
@@ -238,7 +254,7 @@ func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (e
 	maps.Copy(s.targets, l.targets)
 	var nodes []*view.Node
 	for _, id := range ids {
-		if n := l.nodes[id]; n != nil && s.markEmitted(n) {
+		if n := l.nodes[id]; n != nil && (s.what.outline || s.markEmitted(n)) { // a snapshot ignores repeats
 			nodes = append(nodes, n)
 		}
 	}

@@ -6,16 +6,18 @@ import (
 	"strings"
 	"time"
 
+	"headwater/gateway/border"
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/region/cdc"
 )
 
 // Snapshot scans all regions into a snapshot. Unlike Scan it makes no events, and does not count as an export.
 func (f *Feed) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	began := time.Now()
 	var sink snapshotSink
-	if _, err := f.scan(ctx, Everything, &sink); err != nil {
+	if _, err := f.scan(ctx, Selection{outline: true}, &sink); err != nil {
 		return nil, err
 	}
 	s := sink.builder.Build()
@@ -54,4 +56,21 @@ func (s *snapshotSink) flows(c *flowConverter, flows []plan.EditedFlow) error {
 		}
 	}
 	return nil
+}
+
+func (s *snapshotSink) columnEnds(c *flowConverter, ends []cdc.ColumnEnd) {
+	for _, e := range ends {
+		t := c.table(e.Column.Base())
+		if t == nil {
+			s.builder.AddColumn(e.Column.WithBase(c.resolve(e.Column.Base())), e.Read, e.Written)
+			continue
+		}
+		add := func(members []border.Member, read, written bool) {
+			for i := 0; i < len(members) && (read || written); i++ {
+				s.builder.AddColumn(e.Column.WithBase(c.resolve(members[i].ID)), read, written)
+			}
+		}
+		add(t.ReadBy(c.region), e.Read, false)
+		add(t.WrittenBy(c.region), false, e.Written)
+	}
 }

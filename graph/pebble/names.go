@@ -71,7 +71,7 @@ func (r *rows) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID, gr
 			}
 			k = inSpace(spaceName).id(shared)
 		}
-		b, err := get(r.snap, k)
+		b, err := r.get(k)
 		if err != nil {
 			return err
 		}

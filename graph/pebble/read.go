@@ -22,6 +22,8 @@ type rows struct {
 	snap   *pebble.Snapshot
 	remote RemoteSnapshot // nil if all rows are local
 	mark   graph.Mark
+	// cursors has the iterators of a sweep, by space. It is nil for other readers.
+	cursors map[byte]*cursor
 
 	mu        sync.Mutex         // guards iterators
 	iterators []*pebble.Iterator // idle iterators, for reuse
@@ -64,6 +66,9 @@ func (r *rows) scan(prefix []byte, f func(rest, value []byte) (bool, error)) err
 // seek positions an iterator at the first key that has the prefix and is not less than from. Then it calls step until
 // that returns false; step must advance the iterator.
 func (r *rows) seek(prefix, from []byte, step func(it *pebble.Iterator) (bool, error)) error {
+	if from == nil && r.cursors != nil {
+		return r.advance(prefix, step)
+	}
 	if from == nil {
 		from = prefix
 	}
@@ -127,7 +132,11 @@ func (r *rows) ids(prefix key) ([]graph.ID, error) {
 // Deletions implements view.AliasReader.
 func (r *rows) Deletions(id graph.ID) (plan.Deletions, error) {
 	r.store.reads.Add(1)
-	return readDeletions(r.snap, id)
+	b, err := r.get(inSpace(spaceDeletions).id(id))
+	if err != nil || b == nil {
+		return nil, err
+	}
+	return plan.DecodeDeletions(b)
 }
 
 // Flows implements view.RowReader.
@@ -188,7 +197,7 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 			if err := emit(name, p); err != nil {
 				return false, err
 			}
-			return it.SeekGE(next), ctx.Err()
+			return skipTo(it, next), ctx.Err()
 		})
 		if err != nil {
 			return err
@@ -209,7 +218,7 @@ func (r *rows) Columns(ctx context.Context, base graph.ID, emit func(plan.Column
 		if err := emit(plan.ColumnRow{Column: column, Display: display}); err != nil {
 			return false, err
 		}
-		return it.SeekGE(prefixEnd(inSpace(spaceColumnName).id(column))), ctx.Err()
+		return skipTo(it, prefixEnd(it.Key()[:1+idLen])), ctx.Err()
 	})
 }
 

@@ -72,3 +72,21 @@ func (s *Snapshot) ColumnPath(column graph.ID) (string, error) {
 	}
 	return n.Column, nil
 }
+
+// ColumnEnds calls emit with the columns that current flows leave (read) or lead to (written). It may repeat a column.
+func (s *Snapshot) ColumnEnds(ctx context.Context, emit func(column graph.ID, read, written bool) error) error {
+	if s.rows.flows != nil {
+		return s.rows.flows.ColumnEnds(emit)
+	}
+	return s.Flows(ctx, graph.ColumnLayer, func(from graph.ID, _ graph.Key, targets []graph.Target) (err error) {
+		if from.IsColumn() {
+			err = emit(from, true, false)
+		}
+		for _, to := range targets {
+			if err == nil && to.ID.IsColumn() {
+				err = emit(to.ID, false, true)
+			}
+		}
+		return err
+	})
+}

@@ -79,7 +79,8 @@ type class struct {
 	owners, tags                      []string
 }
 
-// Columns counts the columns of a data store: those of its schema, and those that only flows refer to.
+// Columns counts the columns of a data store: those of its schema, and those that only flows refer to. If it has no
+// schema, the constants that its lineage names count too.
 type Columns struct {
 	All int32
 	// WithSource are those that a flow leads to, and Read those that one leaves.

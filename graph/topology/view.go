@@ -127,3 +127,18 @@ func (v *View) FactsVersion(name graph.ID) uint32 {
 	}
 	return version(v.load(c))
 }
+
+// ColumnEnds calls emit with each column that flows leave (read) or lead to (written), under the name that was reported.
+func (v *View) ColumnEnds(emit func(column graph.ID, read, written bool) error) error {
+	for i := range v.columns.n {
+		refs := &v.columns.at(i).refs
+		read, written := ref(v.load(&refs[graph.Downstream])) != 0, ref(v.load(&refs[graph.Upstream])) != 0
+		if !read && !written {
+			continue
+		}
+		if err := emit(v.id(view.MakeHandle(view.ColumnClass, i)), read, written); err != nil {
+			return err
+		}
+	}
+	return nil
+}

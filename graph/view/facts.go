@@ -101,8 +101,8 @@ type nodeFacts struct {
 	tags    map[uint64][]graph.Tag // tags of columns, by ID.ColumnHash
 }
 
-// complete adds defaults and the columns that flows refer to.
-func (k *nodeFacts) complete(named []plan.ColumnRow) {
+// addDefaults sets the display name, and the kind and platform of a data store if none is reported.
+func (k *nodeFacts) addDefaults() {
 	if k.facts.Display != "" {
 		k.name.Name = k.facts.Display
 	}
@@ -111,6 +111,10 @@ func (k *nodeFacts) complete(named []plan.ColumnRow) {
 	}
 	k.facts.Kind = cmp.Or(k.facts.Kind, defaultKind(k.name.Namespace))
 	k.facts.Platform = cmp.Or(k.facts.Platform, DefaultPlatform(k.name.Namespace))
+}
+
+// indexColumns adds the columns that flows refer to, and indexes all columns of a data store.
+func (k *nodeFacts) indexColumns(named []plan.ColumnRow) {
 	k.columns = slices.Clip(k.facts.Columns)
 	k.index = make(map[uint64]int32, len(k.columns)+len(named))
 	for i := range k.columns {

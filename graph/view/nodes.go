@@ -61,8 +61,8 @@ func (v *rowView) columns(ctx context.Context, engine RowReader, names []graph.I
 	return rows, nil
 }
 
-func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) ([]Gap, error) {
-	groups := map[graph.ID][]graph.ID{}
+func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) (_ []Gap, err error) {
+	groups := make(map[graph.ID][]graph.ID, len(ids))
 	for _, id := range ids {
 		node, err := v.Resolve(ctx, id)
 		if err != nil {
@@ -73,8 +73,13 @@ func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit fun
 		}
 	}
 	bases := slices.SortedFunc(maps.Keys(groups), graph.ID.Compare)
+	rows := v.rows
+	if s, ok := rows.(sweeper); ok && want&WantUncached != 0 && !v.remote() {
+		rows = s.Sweep()
+		defer func() { err = errors.Join(err, rows.Close()) }()
+	}
 	for batch := range slices.Chunk(bases, prefetchBatch) {
-		engine, err := v.prefetch(ctx, batch, want)
+		engine, err := v.prefetch(ctx, rows, batch, want)
 		if err != nil {
 			return nil, err
 		}
@@ -90,11 +95,11 @@ func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit fun
 // prefetchBatch is how many nodes a Prefetcher reads at a time.
 const prefetchBatch = 500
 
-// prefetch returns the rows from which nodes are read: the engine's own, or a copy in memory if those are expensive to
-// read one by one.
-func (v *rowView) prefetch(ctx context.Context, bases []graph.ID, want Want) (RowReader, error) {
+// prefetch returns the rows from which nodes are read: local, or a copy in memory if the engine's are expensive to read
+// one by one.
+func (v *rowView) prefetch(ctx context.Context, local RowReader, bases []graph.ID, want Want) (RowReader, error) {
 	if !v.remote() {
-		return v.rows, nil
+		return local, nil
 	}
 	r := PrefetchRequest{Historical: v.at != plan.Forever, Want: want}
 	for _, base := range bases {
@@ -129,7 +134,11 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 	if err != nil {
 		return err
 	}
-	facts, err := v.factsOf(ctx, engine, base, names, want)
+	load := want
+	if slices.ContainsFunc(ids, graph.ID.IsColumn) {
+		load |= WantColumns
+	}
+	facts, err := v.factsOf(ctx, engine, base, names, load)
 	if err != nil || facts == nil {
 		return err
 	}
@@ -153,13 +162,13 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 // factsOf returns the facts of a node, or nil if it does not exist. They are cached until what is reported about one of
 // its names changes.
 func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID, want Want) (*nodeFacts, error) {
-	if v.topology == nil {
-		return v.loadFacts(ctx, engine, base, names)
+	if v.topology == nil || want&WantUncached != 0 && !v.remote() { // a scan would mostly miss the cache
+		return v.loadFacts(ctx, engine, base, names, want)
 	}
 	if k, ok := v.cachedFacts(base, names); ok {
 		return k, nil
 	}
-	k, err := v.loadFacts(ctx, engine, base, names)
+	k, err := v.loadFacts(ctx, engine, base, names, want)
 	if err == nil && k != nil && want&WantUncached == 0 {
 		k.version = v.factsVersion(base, names)
 		v.cache.Cache(factsKey(base), k, k.size())
@@ -191,8 +200,9 @@ func (v *rowView) factsVersion(base graph.ID, names []graph.ID) uint64 {
 	return h.Sum64()
 }
 
-// loadFacts reads all facts of a node, or returns nil if the node does not exist.
-func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (*nodeFacts, error) {
+// loadFacts reads all facts of a node, or returns nil if the node does not exist. What will not be cached has no index of
+// columns, unless they are wanted: that takes a third of the time.
+func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID, want Want) (*nodeFacts, error) {
 	k := &nodeFacts{base: base}
 	found := false
 	if err := engine.Names(ctx, names, func(id graph.ID, n graph.Name) error {
@@ -230,13 +240,14 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 	if k.deleted, err = v.deleted(ctx, engine, base); err != nil {
 		return nil, err
 	}
-	var named []plan.ColumnRow
-	if base.Kind() == graph.DataStoreKind {
-		if named, err = v.columns(ctx, engine, names); err != nil {
+	k.addDefaults()
+	if base.Kind() == graph.DataStoreKind && want&(WantUncached|WantColumns) != WantUncached {
+		named, err := v.columns(ctx, engine, names)
+		if err != nil {
 			return nil, err
 		}
+		k.indexColumns(named)
 	}
-	k.complete(named)
 	return k, nil
 }
 
@@ -295,7 +306,7 @@ func addObserved(ctx context.Context, engine RowReader, node *Node, names []grap
 // deleted returns when a node was deleted, or 0 if it exists.
 func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID) (int64, error) {
 	if base.Kind() == graph.DataStoreKind {
-		deletions, err := v.rows.Deletions(base)
+		deletions, err := engine.Deletions(base)
 		if err != nil {
 			return 0, err
 		}

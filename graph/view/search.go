@@ -70,7 +70,7 @@ func (v *rowView) prefetchMatches(ctx context.Context, q *SearchQuery, ranks []R
 		}
 	}
 	slices.SortFunc(bases, graph.ID.Compare)
-	return v.prefetch(ctx, slices.Compact(bases), 0)
+	return v.prefetch(ctx, v.rows, slices.Compact(bases), 0)
 }
 
 // match returns the node for a name that matches the text: the node itself, or, if only one of its aliases matches, the

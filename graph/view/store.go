@@ -76,7 +76,7 @@ const (
 	// answer it faster.
 	WantBrief
 	// WantUncached is for a scan of a local store: what is read does not enter the cache, which at 100,000 tasks would grow by
-	// 175 MB.
+	// 175 MB. It is fastest for IDs that are neighbours in their order.
 	WantUncached
 )
 

@@ -85,6 +85,12 @@ type Prefetcher interface {
 	Prefetch(ctx context.Context, r PrefetchRequest) (RowReader, error)
 }
 
+// A sweeper is a RowReader that reads many neighbouring names faster with a reader of their own.
+type sweeper interface {
+	// Sweep returns that reader, which is for one goroutine and must be closed. It is not called if the rows are remote.
+	Sweep() RowReader
+}
+
 // A PrefetchRequest lists what View.Nodes is about to read: everything known about Names, and what Want selects of
 // Names and Extras. With Historical it does not read what is reported now.
 type PrefetchRequest struct {

@@ -23,6 +23,8 @@ type Source interface {
 	// Scan calls emit with a batch that has only the cursor, then with batches of all names, then with batches of all
 	// flows of the layers. Each batch has one entry, which emit may keep.
 	Scan(ctx context.Context, layers []graph.Layer, emit func(*Batch) error) error
+	// Outline is like a Scan of all layers, but in place of the flows between columns it ends with batches of Columns.
+	Outline(ctx context.Context, emit func(*Batch) error) error
 	// Read returns entries after a cursor. If there are none it waits for them, and returns a batch without entries after
 	// wait. The error matches bus.ErrExpired or bus.ErrDiverged if the entries can't continue from the cursor.
 	Read(ctx context.Context, after bus.Cursor, wait time.Duration) (*Batch, error)
@@ -41,8 +43,16 @@ type Batch struct {
 	Entries  []Entry
 	// Paths has the paths of the columns in flows, in lower case, by graph.ID.ColumnHash.
 	Paths map[uint64]string
+	// Columns are a part of an outline. A column may be listed several times.
+	Columns []ColumnEnd
 	// Arrivals carries the result of Source.Arrivals over HTTP.
 	Arrivals []Arrival
+}
+
+// A ColumnEnd is a column that flows leave (Read) or lead to (Written).
+type ColumnEnd struct {
+	Column        graph.ID
+	Read, Written bool
 }
 
 // An Entry is what one event has changed.

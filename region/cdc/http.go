@@ -87,6 +87,8 @@ func (q *request) call(ctx context.Context, s Source, emit func(*Batch) error) e
 	switch q.Method {
 	case "scan":
 		return s.Scan(ctx, q.Layers, emit)
+	case "outline":
+		return s.Outline(ctx, emit)
 	case "read":
 		b, err := s.Read(ctx, q.After, min(q.Wait, maxWait))
 		if err != nil {
@@ -122,6 +124,11 @@ var _ Source = (*Client)(nil)
 // Scan implements Source.
 func (c *Client) Scan(ctx context.Context, layers []graph.Layer, emit func(*Batch) error) error {
 	return c.call(ctx, request{Method: "scan", Layers: layers}, emit)
+}
+
+// Outline implements Source.
+func (c *Client) Outline(ctx context.Context, emit func(*Batch) error) error {
+	return c.call(ctx, request{Method: "outline"}, emit)
 }
 
 // Read implements Source.
