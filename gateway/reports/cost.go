@@ -62,11 +62,27 @@ var unusedReport = Definition{
 // batchSize is how many nodes are requested at once, so that a region answers well within its time limit.
 const batchSize = 500
 
-// costs returns the snapshot with the costs of the period.
+// summedCosts are the costs of the period that begins at from, with the runs that were known at began.
+type summedCosts struct {
+	model       *cost.Model
+	from, began time.Time
+	timing
+}
+
+// costs returns the snapshot with the costs of the period. Like the snapshot, they are reused if they were slow to compute and
+// are recent: that saves the second of two reports 0.9 s for each 100,000 tasks.
 func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 	s, err := in.Snapshot(ctx)
 	if err != nil {
 		return nil, err
+	}
+	began, last := time.Now(), &in.scanned.costs
+	from, _ := in.period()
+	if last.from.Equal(from) && !last.isDue() {
+		if last.began.Before(in.time) {
+			in.time = last.began
+		}
+		return last.model, nil
 	}
 	spent := make([]cost.Amount, s.Len())
 	err = in.spending(ctx, s, slices.Collect(s.Processes()), func(n snapshot.Node, sum runs.Spent) {
@@ -75,7 +91,11 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	return cost.NewModel(s, spent), nil
+	m := cost.NewModel(s, spent)
+	if len(in.gaps) == 0 {
+		*last = summedCosts{m, from, began, timingSince(began)}
+	}
+	return m, nil
 }
 
 // spending calls each with the sums of the period for those nodes that have any. The nodes are sorted, and it may change their list.

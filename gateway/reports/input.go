@@ -36,6 +36,8 @@ type scanned struct {
 	*snapshot.Snapshot
 	timing
 	catalogVersion uint64
+	// costs are the last that were summed up without a gap. Service.turn guards them.
+	costs summedCosts
 }
 
 // Option returns the value of one of the report's options.
@@ -112,7 +114,7 @@ func (in *Input) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 			return nil, err
 		}
 		built.Time, built.Marks = began, marks
-		last = &scanned{built, timingSince(began), version}
+		last = &scanned{Snapshot: built, timing: timingSince(began), catalogVersion: version}
 		s.scanned.Store(last)
 		s.Stats.Snapshots.Add(1)
 		s.Stats.Nodes.Store(int64(built.Len()))

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"headwater/analysis/health"
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
@@ -145,4 +146,37 @@ func TestBadOptions(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+}
+
+func TestSlowCostsAreShared(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var built snapshottest.Graph
+		built.Task("load", "a", "b")
+		asked := 0
+		s := New(Sources{
+			Scan: func(context.Context) (*snapshot.Snapshot, error) { return built.Build(), nil }, Reader: fakeReader{&fakeGraph{}},
+			Runs: func(context.Context, health.Question) (health.Answer, []view.Gap, error) {
+				asked++
+				time.Sleep(quickTime)
+				return health.Answer{}, nil, nil
+			},
+		}, nil)
+		defer s.Close()
+		want := func(days string, times int, age time.Duration) {
+			t.Helper()
+			r, err := s.compute(&entry{definition: &costReport, options: map[string]string{Days.Name: days}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if asked != times || time.Since(r.Time) != age {
+				t.Errorf("runs were read %d times and are %s old; want %d, %s", asked, time.Since(r.Time), times, age)
+			}
+		}
+		want("30", 1, quickTime)
+		time.Sleep(time.Second)
+		want("30", 1, quickTime+time.Second)
+		want("7", 2, quickTime)
+		time.Sleep(restFactor * quickTime)
+		want("7", 3, quickTime)
+	})
 }
