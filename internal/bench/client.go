@@ -14,12 +14,16 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"headwater/graph"
 )
 
 // A client sends requests to one server over persistent connections.
 type client struct {
 	url  string
 	http *http.Client
+	// token is sent unless it is empty.
+	token string
 }
 
 func newClient(url string) *client {
@@ -38,6 +42,9 @@ func (c *client) post(ctx context.Context, path string, body []byte, buf *bytes.
 		return err
 	}
 	req.Header.Set("Content-Type", "application/json")
+	if c.token != "" {
+		req.Header.Set("Authorization", "Bearer "+c.token)
+	}
 	res, err := c.http.Do(req)
 	if err != nil {
 		return err
@@ -51,6 +58,26 @@ func (c *client) post(ctx context.Context, path string, body []byte, buf *bytes.
 		return fmt.Errorf("%s: %s: %.300s", path, res.Status, buf)
 	}
 	return nil
+}
+
+// ask sends a GraphQL request and decodes the data of its answer. The error matches graph.ErrUnavailable if the server wants
+// to be asked again.
+func (c *client) ask(ctx context.Context, query string, variables, data any) error {
+	body, err := requestBody(query, variables)
+	if err != nil {
+		return err
+	}
+	var raw bytes.Buffer
+	err = c.post(ctx, "/graphql", body, &raw)
+	switch {
+	case bytes.Contains(raw.Bytes(), []byte(`"code":"UNAVAILABLE"`)):
+		return fmt.Errorf("%w: %.300s", graph.ErrUnavailable, raw.Bytes())
+	case err != nil:
+		return err
+	case bytes.Contains(raw.Bytes(), []byte(`"errors"`)):
+		return fmt.Errorf("%.300s", raw.Bytes())
+	}
+	return json.Unmarshal(raw.Bytes(), &struct{ Data any }{data})
 }
 
 // A rawConn is an HTTP connection without goroutines between caller and socket, like that of PostgreSQL's client, so

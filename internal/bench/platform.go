@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"time"
 
 	"headwater/graph"
@@ -33,6 +34,37 @@ func tableName(t synthetic.Table) graph.Name {
 func (r *suite) buildPlatform(ctx context.Context, tasks int) (string, error) {
 	p := r.platform(tasks)
 	return r.buildStore(ctx, fmt.Sprintf("platform-%d", tasks), tasks, func(i int) graph.Delta { return p.Delta(i, 0) })
+}
+
+// copyPlatform returns a data folder with a copy of the platform, which the caller may change and must remove.
+func (r *suite) copyPlatform(ctx context.Context) (string, error) {
+	from, err := r.buildPlatform(ctx, r.Tasks)
+	if err != nil {
+		return "", err
+	}
+	dir := from + "-copy"
+	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(filepath.Join(dir, "graph"), 0o700)); err != nil {
+		return "", err
+	}
+	files, err := os.ReadDir(filepath.Join(from, "graph"))
+	if err != nil {
+		return "", err
+	}
+	for _, f := range files {
+		old, copied := filepath.Join(from, "graph", f.Name()), filepath.Join(dir, "graph", f.Name())
+		// Tables and the checkpoint are large, and never changed in place.
+		if (filepath.Ext(old) == ".sst" || f.Name() == "topology") && os.Link(old, copied) == nil {
+			continue
+		}
+		content, err := os.ReadFile(old)
+		if err == nil {
+			err = os.WriteFile(copied, content, 0o600)
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	return dir, nil
 }
 
 // buildStore returns the data folder of a server with n deltas, and builds it if necessary.

@@ -1,14 +1,9 @@
 package main
 
 import (
-	"bytes"
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
-	"path/filepath"
 	"runtime"
 	"runtime/metrics"
 	"time"
@@ -19,13 +14,14 @@ import (
 const reportQuery = `query ($name: String!) { report(name: $name) { ready totalCount
 	rows { kind node { id owners } name reason path { name } cells { text number } } } }`
 
-// reports measures all reports, one after the other, while one client sends small queries. Each task has run for five nights.
+// reports measures all reports, one after the other, while one client sends small queries. Each task has run for five nights,
+// and a tag has reached 10,000 columns.
 func (r *suite) reports(ctx context.Context) error {
-	dir, err := r.buildPlatform(ctx, r.Tasks)
+	dir, err := r.copyPlatform(ctx)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(filepath.Join(dir, "log")) }() // other benchmarks use the platform without it
+	defer func() { _ = os.RemoveAll(dir) }()
 	return r.withServer(ctx, dir, func(s *benchServer, c *client) error {
 		const nights = 5
 		names := r.taskNames(r.Tasks)
@@ -34,26 +30,22 @@ func (r *suite) reports(ctx context.Context) error {
 				return err
 			}
 		}
-		roots, _, _, err := r.typicalRoots(ctx, s, 64)
+		if err := r.spreadTag(ctx, s, c); err != nil {
+			return err
+		}
+		bodies, err := r.smallQueries(ctx, s)
 		if err != nil {
 			return err
 		}
-		bodies := make([][]byte, len(roots))
-		for i, root := range roots {
-			if bodies[i], err = requestBody(namesQuery, nodeVariables(root)); err != nil {
-				return err
-			}
-		}
-		var idle, busy []time.Duration
-		for range 2 { // the first time warms up the node caches
-			if idle, _, err = c.measure(ctx, bodies, 1, time.Duration(r.Seconds)*time.Second); err != nil {
-				return err
-			}
+		idle, err := r.measureWarm(ctx, c, bodies)
+		if err != nil {
+			return err
 		}
 
 		runtime.GC()
 		before, peak, began := liveHeap(), uint64(0), time.Now()
 		var took time.Duration
+		var busy []time.Duration
 		var g errgroup.Group
 		running, stop := context.WithCancel(ctx)
 		g.Go(func() error {
@@ -78,6 +70,24 @@ func (r *suite) reports(ctx context.Context) error {
 	})
 }
 
+// smallQueries returns the bodies of lineage queries with about 200 nodes each.
+func (r *suite) smallQueries(ctx context.Context, s *benchServer) ([][]byte, error) {
+	roots, _, _, err := r.typicalRoots(ctx, s, 64)
+	bodies := make([][]byte, len(roots))
+	for i := 0; i < len(roots) && err == nil; i++ {
+		bodies[i], err = requestBody(namesQuery, nodeVariables(roots[i]))
+	}
+	return bodies, err
+}
+
+// measureWarm returns how long queries of one client take once the node caches are warm.
+func (r *suite) measureWarm(ctx context.Context, c *client, bodies [][]byte) (took []time.Duration, err error) {
+	for i := 0; i < 2 && err == nil; i++ {
+		took, _, err = c.measure(ctx, bodies, 1, time.Duration(r.Seconds)*time.Second)
+	}
+	return took, err
+}
+
 // liveHeap returns the bytes that the last garbage collection found in use.
 func liveHeap() uint64 {
 	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
@@ -88,36 +98,23 @@ func liveHeap() uint64 {
 // awaitReports asks for each report until it is ready.
 func (r *suite) awaitReports(ctx context.Context, c *client) error {
 	var answer struct {
-		Data struct {
-			Reports []struct{ Name string }
-			Report  struct {
-				Ready      bool
-				TotalCount int
-			}
+		Reports []struct{ Name string }
+		Report  struct {
+			Ready      bool
+			TotalCount int
 		}
 	}
-	ask := func(query string, variables any) error {
-		var raw bytes.Buffer
-		body, err := requestBody(query, variables)
-		if err == nil {
-			err = c.post(ctx, "/graphql", body, &raw)
-		}
-		if err == nil && bytes.Contains(raw.Bytes(), []byte(`"errors"`)) {
-			err = fmt.Errorf("%.300s", raw.Bytes())
-		}
-		return cmp.Or(err, json.Unmarshal(raw.Bytes(), &answer))
-	}
-	if err := ask(`{ reports { name } }`, nil); err != nil {
+	if err := c.ask(ctx, `{ reports { name } }`, nil, &answer); err != nil {
 		return err
 	}
-	for _, info := range answer.Data.Reports {
+	for _, info := range answer.Reports {
 		began := time.Now()
-		for answer.Data.Report.Ready = false; !answer.Data.Report.Ready; {
-			if err := ask(reportQuery, map[string]any{"name": info.Name}); err != nil {
+		for answer.Report.Ready = false; !answer.Report.Ready; {
+			if err := c.ask(ctx, reportQuery, map[string]any{"name": info.Name}, &answer); err != nil {
 				return err
 			}
 		}
-		r.report("%s: %d rows in %.1f s", info.Name, answer.Data.Report.TotalCount, time.Since(began).Seconds())
+		r.report("%s: %d rows in %.1f s", info.Name, answer.Report.TotalCount, time.Since(began).Seconds())
 	}
 	return nil
 }
