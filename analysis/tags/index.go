@@ -92,6 +92,8 @@ type Index struct {
 	marks map[graph.ID][]Mark // sorted by name
 	// columns has the columns with marks, by data store, sorted.
 	columns map[graph.ID][]graph.ID
+	// inflows has, for each first tag that also certainly flows in, one of the nodes from which it does.
+	inflows map[place]graph.ID
 	// read has the data stores and processes that the result depends on.
 	read    map[graph.ID]struct{}
 	size    int
@@ -150,6 +152,20 @@ func (x *Index) Path(id graph.ID, name string) (path []graph.ID) {
 		path, id = append(path, id), m.Parent
 	}
 	slices.Reverse(path)
+	return path
+}
+
+// FullPath is like Path, but continues upstream of a first tag that also flows in. Rules tag each copy of a column that keeps its
+// name, so Path alone would not tell where the values come from.
+func (x *Index) FullPath(id graph.ID, name string) []graph.ID {
+	path := x.Path(id, name)
+	for len(path) > 0 {
+		before := x.Path(x.inflows[place{path[0], name}], name)
+		if len(before) == 0 || slices.ContainsFunc(before, func(n graph.ID) bool { return slices.Contains(path, n) }) {
+			break
+		}
+		path = append(before, path...)
+	}
 	return path
 }
 

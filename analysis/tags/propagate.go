@@ -50,6 +50,7 @@ func Propagate(ctx context.Context, v view.View, q Query) (*Index, error) {
 	x := &Index{
 		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
+		inflows: map[place]graph.ID{},
 	}
 	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}}
 	rules := &Matcher{Rules: q.Config.Rules}
@@ -206,6 +207,11 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
 		next.Possible = a.Possible || unsure || f.unsure
 		p.push(next)
+		// Arrivals come in a fixed order, so the first is the same each time.
+		at := place{f.to, a.Name}
+		if own := p.index.Find(f.to, a.Name); own != nil && !own.Propagated() && !next.Possible && p.index.inflows[at].IsZero() {
+			p.index.inflows[at] = a.node
+		}
 		if from.region != to.region && from.region != "" && to.region != "" {
 			p.index.Crossings = append(p.index.Crossings, Crossing{a.Name, a.node, f.to, next.Possible})
 		}

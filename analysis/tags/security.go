@@ -171,7 +171,7 @@ func (x *Index) levelRows() []*securityRow {
 			return cmp.Or(graph.CompareBools(m.Possible, n.Possible), cmp.Compare(m.Hops, n.Hops), cmp.Compare(a.ColumnHash(), b.ColumnHash()))
 		})
 		subject := row.nodes[0]
-		row.path, row.possible = x.Path(subject, row.tag), x.Find(subject, row.tag).Possible
+		row.path, row.possible = x.FullPath(subject, row.tag), x.Find(subject, row.tag).Possible
 		if own := x.ownLevel(subject); own >= 0 {
 			row.level = x.Config.Levels[own]
 		}
@@ -194,7 +194,7 @@ func (x *Index) crossingRows() (rows []*securityRow) {
 	})
 	for i, c := range crossings {
 		if i == 0 || byRow(c, crossings[i-1]) != 0 {
-			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, possible: c.Possible, path: append(x.Path(c.From, c.Tag), c.To)})
+			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, possible: c.Possible, path: append(x.FullPath(c.From, c.Tag), c.To)})
 			if own := x.ownLevel(c.To); own >= 0 {
 				rows[len(rows)-1].level = x.Config.Levels[own]
 			}

@@ -106,6 +106,8 @@ func TestTagsFollowSQL(t *testing.T) {
 	wantPlaces(t, url, "pii", "users#city counts#city")
 	fails(t, "remove it first", "tag", "--server", url, "undefine", "pii")
 	fails(t, "must be a regular expression", "tag", "--server", url, "rule", "bad", "pii", "--column", "*mail")
+	output(t, url, "tag rule places pii=address --column ^city$")
+	wantParts(t, output(t, url, "report security"), "It receives pii data from shop.public.raw_users#city, 2 hops upstream")
 	output(t, url, "tag remove-rule places")
 	wantPlaces(t, url, "pii", "")
 }
