@@ -8,6 +8,7 @@ import (
 
 	"headwater/analysis/cause"
 	"headwater/analysis/deadline"
+	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/core"
 	"headwater/graph"
@@ -112,7 +113,7 @@ func (w *deadlineWatch) risks(ctx context.Context) (all []*risk, _ error) {
 			narrow := p.State == deadline.Safe && !p.Done && p.Due.Sub(p.Finish) < safeMargin
 			switch {
 			case p.Done && r != nil:
-				r.Until, finished[key] = later(r.Since, p.Finish), true
+				r.Until, finished[key] = health.Later(r.Since, p.Finish), true
 			case p.Done && bad && !finished[key] && p.Finish.After(w.From):
 				begin(p.Due).Until, finished[key] = p.Finish, true
 			case p.Done:

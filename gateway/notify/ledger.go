@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 )
 
@@ -180,7 +181,7 @@ func (n *Notifier) commitFindings(l catalog.Ledger, w *batch, at cursor, q Query
 	}
 	next := cursor{From: q.From, Evaluated: q.Through}
 	if len(found.Gaps) == 0 && w.size <= maxBatch {
-		next.From = later(q.From, q.Through.Add(-lookback))
+		next.From = health.Later(q.From, q.Through.Add(-lookback))
 	}
 	if len(w.Entries) > 0 || q.Through.Sub(at.Evaluated) >= checkpointEvery {
 		w.put(cursorKey, next)

@@ -10,6 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/graph"
 )
@@ -135,7 +136,7 @@ func link(cause Fact, reached graph.Name, hops int) string {
 
 // resolved returns the message that ends the incident which m reported. unwatched is set if only its rules have ended.
 func (m Message) resolved(at time.Time, unwatched bool) Message {
-	m.Key, m.Status, m.Time = digest(m.Incident, "end"), Resolved, later(at, m.Time).UTC()
+	m.Key, m.Status, m.Time = digest(m.Incident, "end"), Resolved, health.Later(at, m.Time).UTC()
 	prefix, line := "Over: ", fmt.Sprintf("It lasted %v.", m.Time.Sub(m.Since).Round(time.Second))
 	if unwatched {
 		prefix, line = "No longer watched: ", "Its rule was changed or removed."

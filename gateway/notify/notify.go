@@ -23,6 +23,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/graph/view"
 )
@@ -158,7 +159,7 @@ func (n *Notifier) evaluate(ctx context.Context) (problem string, err error) {
 	}
 	// Time must not go back with the clock of another leader, or what is over would be open again.
 	began := time.Now()
-	q := Query{Catalog: state, Through: later(began.Round(0), at.Evaluated), Live: true}
+	q := Query{Catalog: state, Through: health.Later(began.Round(0), at.Evaluated), Live: true}
 	q.From = q.Through
 	for r := range state.NotificationRules() {
 		if !n.HasReceiver(r.Receiver) {
@@ -170,8 +171,8 @@ func (n *Notifier) evaluate(ctx context.Context) (problem string, err error) {
 	if len(q.Rules) == 0 && at.Evaluated.IsZero() {
 		return problem, nil
 	}
-	q.From = later(later(q.From, at.From), q.Through.Add(-maxWindow))
-	q.Predicted = later(later(q.From, at.Evaluated), n.evaluated)
+	q.From = health.Later(health.Later(q.From, at.From), q.Through.Add(-maxWindow))
+	q.Predicted = health.Later(health.Later(q.From, at.Evaluated), n.evaluated)
 	var found Findings
 	if len(q.Rules) > 0 {
 		limited, cancel := context.WithTimeout(ctx, evaluationTimeout)
@@ -244,13 +245,6 @@ func (n *Notifier) DryRun(ctx context.Context, rule catalog.NotificationRule, fr
 func (n *Notifier) withLink(m Message) Message {
 	m.Link = strings.TrimSuffix(n.o.PublicURL(), "/") + "/" + m.Link
 	return m
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }
 
 func earlier(a, b time.Time) time.Time {
