@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"headwater/analysis/report"
+	"headwater/graph"
 	"headwater/graph/snapshot"
 )
 
@@ -148,9 +149,10 @@ func (r rule) needsAllFlows() bool {
 func (c *checker) isModel(n snapshot.Node) bool { return c.layer[n] != noLayer }
 
 func (c *checker) isSource(n snapshot.Node) bool {
-	// What dbt builds from no input is a seed, which any model may read.
+	// Any model may read a seed. One that no scan has tagged is what dbt builds from no input.
 	isDbt := func(task snapshot.Node) bool { return c.graph.Kind(task) == "DBT" }
-	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n)) && !slices.ContainsFunc(c.graph.Writers(n), isDbt)
+	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n)) &&
+		!slices.Contains(c.graph.Tags(n), graph.SeedTag) && !slices.ContainsFunc(c.graph.Writers(n), isDbt)
 }
 
 // Len implements report.Rows.

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"headwater/analysis/report"
+	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
 	"headwater/internal/snapshottest"
@@ -45,6 +46,9 @@ func TestCheck(t *testing.T) {
 			g.Flow(names[i], names[i+1])
 		}
 	}
+	g.Flow("calendar", "dwd.users")
+	g.Store("calendar").Facts.Tags = []graph.Tag{{Name: graph.SeedTag}}
+	g.Flow("ODS.users", "ODS.archive")
 	sql := map[string]string{"dws.copy": "SELECT id FROM dwd.users", "dws.other": "select u.id as k from dwd.users u"}
 	s, o := g.Build(), Options{MaxChain: 5, MaxViews: 4, MaxInputs: 6, MaxLeaves: 2}
 	var got []string

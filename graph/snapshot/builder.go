@@ -106,8 +106,10 @@ func (b *Builder) AddNode(n *view.Node) {
 
 func (b *Builder) label(id graph.ID, name graph.Name, f *graph.Facts) label {
 	var tags []string
-	for i := 0; i < len(f.Tags) && id.Kind() == graph.ProcessKind; i++ {
-		tags = append(tags, f.Tags[i].Name)
+	for _, t := range f.Tags {
+		if t.Column == "" {
+			tags = append(tags, t.Name)
+		}
 	}
 	key := classKey{name.Region, name.Namespace, f.Kind, f.Platform, strings.Join(f.Owners, "\x00"), strings.Join(tags, "\x00")}
 	c, ok := b.classOf[key]

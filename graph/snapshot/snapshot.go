@@ -192,7 +192,7 @@ func (s *Snapshot) Platform(n Node) string { return s.classes[s.nodes[n].class].
 // Owners returns the owners of a node.
 func (s *Snapshot) Owners(n Node) []string { return s.classes[s.nodes[n].class].owners }
 
-// Tags returns the names of the tags of a process. Those of data stores are not kept.
+// Tags returns the names of a node's own tags, without those of its columns.
 func (s *Snapshot) Tags(n Node) []string { return s.classes[s.nodes[n].class].tags }
 
 // Deleted reports whether a data store or process is deleted.

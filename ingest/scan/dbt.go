@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/dashboard"
 	"headwater/ingest/dbt"
@@ -272,6 +273,9 @@ func (p *project) addTable(n *dbt.Node, kind string, stored dbt.Table) {
 	t.DataStore = metadata.DataStore{Ref: p.ref(n), Kind: kind, Description: n.Description, Owners: p.manifest.Owners(n), Tags: map[string]string{}}
 	for _, tag := range n.Tags {
 		t.Tags[tag] = ""
+	}
+	if n.ResourceType == "seed" { // no task builds it, so nothing else tells it from a source
+		t.Tags[graph.SeedTag] = ""
 	}
 	for _, c := range n.StoredColumns(stored) {
 		t.Columns = append(t.Columns, metadata.Column{Name: c.Name, Type: c.Type, Description: c.Comment})
