@@ -25,11 +25,11 @@ func (r *suite) tags(ctx context.Context) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	adminSecret, admin, err := access.NewToken("admin", []access.Role{access.Admin}, nil, 0)
+	adminSecret, admin, err := access.NewToken("admin", []access.Role{access.Admin}, nil, 24*time.Hour)
 	if err != nil {
 		return err
 	}
-	readerSecret, reader, err := access.NewToken("reader", []access.Role{access.Reader}, nil, 0)
+	readerSecret, reader, err := access.NewToken("reader", []access.Role{access.Reader}, nil, 24*time.Hour)
 	if err != nil {
 		return err
 	}
