@@ -15,6 +15,9 @@ type FindResponse struct {
 	// Searches names of data stores and processes, and paths of columns, for a text. Exact matches come first, then names
 	// that begin with the text, then names with a word that begins with it, then all others that contain it. Deleted nodes
 	// are not found.
+	//
+	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
+	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
 	Search FindSearchNodeConnection `json:"search"`
 }
 
