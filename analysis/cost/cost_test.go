@@ -203,8 +203,9 @@ func TestUnused(t *testing.T) {
 	logged := &report.Demand{Reads: map[snapshot.Node]float64{node("rare"): 2, node("read"): 1}, LoggedDays: slices.Repeat([]uint16{30}, m.graph.Len())}
 	logged.LoggedDays[node("unlogged")], logged.LoggedDays[node("leaf")] = 0, 0
 
+	var core map[snapshot.Node]bool
 	ask := func(d *report.Demand, gaps bool) (lines []string, r *report.Report) {
-		r, err := m.Unused(UnusedQuery{Demand: d, Gaps: gaps, FewReads: 5, UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
+		r, err := m.Unused(UnusedQuery{Demand: d, Core: core, Gaps: gaps, FewReads: 5, UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 			unread := map[snapshot.Node][]string{}
 			for _, n := range stores {
 				unread[n] = []string{"x"}
@@ -224,6 +225,10 @@ func TestUnused(t *testing.T) {
 		"little-used rare 20 1", "unused-table dead 15 2", "unused-table behind 7 1", "idle-view idle 0 1", "unused-columns shown 0 0", "no-known-reader leaf 0 1",
 	}; !slices.Equal(got, want) || r.Summary[2].Value.Number != 22 {
 		t.Errorf("got\n%s\n%v", strings.Join(got, "\n"), r.Summary)
+	}
+	core = map[snapshot.Node]bool{node("rare"): true, m.graph.Writers(node("dead"))[0]: true}
+	if got, _ = ask(logged, false); got[0] != "unused-table behind 7 1" {
+		t.Errorf("with deadlines: %q", got)
 	}
 	got, r = ask(&report.Demand{}, false)
 	if page, _ := r.Select(report.Query{}); page.Findings > 0 || !slices.Contains(got, "no-known-reader behind 15 2") || !strings.Contains(r.Notes[0], "only lineage") {

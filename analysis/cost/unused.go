@@ -38,6 +38,8 @@ type UnusedQuery struct {
 	Demand *report.Demand
 	// Gaps is set if a region is missing, which may use anything.
 	Gaps bool
+	// Core has the nodes with a deadline or a priority, which somebody wants.
+	Core map[snapshot.Node]bool
 	// FewReads is up to how many reads and calls are little use.
 	FewReads int
 	// MinDays is on how many days a query log must cover a data store for the absence of reads to count.
@@ -176,11 +178,18 @@ func (u *unused) isWanted(n snapshot.Node, needLog bool) bool {
 	switch s := u.graph; {
 	case !u.exists(n):
 		return false
+	case u.isCore(n):
+		return true
 	case s.IsProcess(n):
 		return s.Kind(n) == "SERVICE"
 	default:
 		return !u.isStorage(n) || u.Demand.Uses(n) > 0 || needLog && u.Demand.Logged(n) == 0
 	}
+}
+
+// isCore reports whether a node, or a task that writes it, is core.
+func (u *unused) isCore(n snapshot.Node) bool {
+	return u.Core[n] || u.graph.IsDataStore(n) && slices.ContainsFunc(u.graph.Writers(n), func(task snapshot.Node) bool { return u.Core[task] })
 }
 
 // isMade reports whether something writes a data store.
@@ -200,6 +209,7 @@ func (u *unused) findEnds() saving {
 		n := stores[0]
 		_, isShown := u.shown[u.lastPart(n)]
 		switch uses, logged := u.Demand.Uses(n), u.Demand.Logged(n) > 0; {
+		case u.isCore(n):
 		case isShown && uses == 0 && u.isMade(n) && u.graph.Kind(n) != "FILE":
 			u.rows = append(u.rows, unusedRow{node: n, kind: namesake})
 		case uses > 0 && uses <= float64(u.FewReads) && logged:

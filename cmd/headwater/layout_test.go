@@ -98,7 +98,7 @@ var layout = map[string][]string{
 	"analysis/heat":    {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":    {"analysis/dag", "analysis/report", "graph/snapshot"},
 	"analysis/layers":  {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":  {"analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	"gateway/reports":  {"gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
 	// Patterns with *.
 	"internal/wildcard": {},
 

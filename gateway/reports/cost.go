@@ -11,6 +11,7 @@ import (
 	"headwater/analysis/cost"
 	"headwater/analysis/health"
 	"headwater/analysis/report"
+	"headwater/gateway/core"
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
@@ -50,8 +51,18 @@ var unusedReport = Definition{
 		if err := in.addChosenViews(ctx, s, demand); err != nil {
 			return nil, err
 		}
+		wanted := map[snapshot.Node]bool{}
+		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
+			all, err := core.All(ctx, v, in.State, in.Runs)
+			for _, c := range all.Cores {
+				wanted[s.Find(c.Node)] = true
+			}
+			return all.Gaps, err
+		}); err != nil {
+			return nil, fmt.Errorf("deadlines: %w", err)
+		}
 		return m.Unused(cost.UnusedQuery{
-			Demand: demand, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
+			Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
 			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 				return in.unreadColumns(ctx, s, demand, stores)
 			},

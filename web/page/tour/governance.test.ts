@@ -79,7 +79,7 @@ test('personal data is followed from the first page to its source', {timeout: pa
 test('a report is filtered and sorted, and a link restores it', {timeout: patience}, async () => {
   await page.goto(demo.url)
   await click('What can be switched off?')
-  await page.getByRole('button', {name: 'internal.report.cash_position'}).waitFor()
+  await page.getByRole('button', {name: 'internal.report.category_revenue'}).waitFor()
   await click('Quality')
   await page.getByRole('combobox', {name: 'Kind'}).selectOption('owner')
   await click('team:finance')
