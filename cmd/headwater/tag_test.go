@@ -175,3 +175,16 @@ func TestTagsOfStructs(t *testing.T) {
 	wantPlaces(t, url, "pii", "people#home.street copy#whole")
 	wantPlaces(t, url, "geo", "people#home copy#whole copy#country")
 }
+
+func TestTagsPassWhatIsNotUnderstood(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	postAll(t, url, []string{
+		sqlTask("users", "create table users as select email from raw_users"),
+		sqlTask("list", "insert into listed select ${columns} from users"),
+		sqlTask("position", "insert into second select $2 as o from users"),
+		sqlTask("day", "insert into total select ${day} as day, count(*) as n from users"),
+	})
+	output(t, url, "tag set pii "+tagDB+" shop.public.users#email")
+	wantPlaces(t, url, "pii", "users#email listed? second?")
+}

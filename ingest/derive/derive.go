@@ -170,12 +170,20 @@ func (m *contentBuilder) write(n graph.Name) *graph.Dataset {
 	return &m.result.Writes[at-1]
 }
 
+// mayBeColumns reports whether an output is a variable that can stand for columns: ${columns} without an alias, or $2.
+func (m *contentBuilder) mayBeColumns(out *sql.Output) bool {
+	text := m.expression(out)
+	isPosition := len(text) > 1 && text[0] == '$' && '1' <= text[1] && text[1] <= '9'
+	return isPosition || (strings.HasPrefix(text, "${") || strings.HasPrefix(text, "{{")) && (out.Unnamed || out.Name == "" || out.Name == text)
+}
+
 // addFlow adds the sources of a written table's rows and columns.
 func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 	var named []graph.Name   // inputs that appear in a source
 	open := false            // a source belongs to an unknown table
-	openValues := false      // the values of such a source are copied or computed with
 	var openStar graph.Kinds // the kinds of such a source that is a star
+	// openValues is set if the values of such a source arrive, or a part of the statement was skipped.
+	openValues := f.Statement != nil && len(f.Statement.Warnings) > 0
 	source := func(s *sql.Source, kinds graph.Kinds) (graph.Source, bool) {
 		n, ok := m.names.dataStore(s.Table)
 		if !ok {
@@ -199,6 +207,9 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 	}
 	for i := range f.Outputs {
 		out := &f.Outputs[i]
+		if len(out.Sources) == 0 && m.mayBeColumns(out) {
+			openValues, openStar = true, openStar|graph.Transformation
+		}
 		if out.Star || out.Name == "" || out.Name == "*" || out.Unnamed {
 			if m.stars == nil {
 				m.stars = map[graph.Name]bool{}
@@ -231,8 +242,8 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			w.Lineage.Inputs = append(w.Lineage.Inputs, s)
 		}
 	}
-	// A table without any column in the sources still influences how many rows there are. None of its values arrive, unless it
-	// has a column whose table is unknown.
+	// A table without any column in the sources still influences how many rows there are. None of its values arrive, unless they
+	// may be among those that were not understood.
 	for _, t := range f.Inputs {
 		n, ok := m.names.dataStore(t)
 		if ok && (open || !slices.Contains(named, n)) && n != w.Name {
