@@ -70,13 +70,13 @@ func (m *mutation) FlagFlow(ctx context.Context, kind FlowFlagKind, from *NodeRe
 	if err != nil {
 		return nil, err
 	}
-	target, err := s.findFlagEnd(ctx, v, "to", to)
+	target, _, err := s.findEnd(ctx, v, "to", to, true, false)
 	if err != nil {
 		return nil, err
 	}
 	flag := catalog.Flag{Missing: kind == FlowFlagKindMissing, To: catalog.FlagEndOf(target), Why: deref(why)}
 	if from != nil {
-		source, err := s.findFlagEnd(ctx, v, "from", *from)
+		source, _, err := s.findEnd(ctx, v, "from", *from, true, false)
 		if err != nil {
 			return nil, err
 		}
@@ -86,15 +86,6 @@ func (m *mutation) FlagFlow(ctx context.Context, kind FlowFlagKind, from *NodeRe
 		flag.From = catalog.FlagEndOf(source)
 	}
 	return m.change(ctx, id, catalog.AddFlag{Flag: flag})
-}
-
-// findFlagEnd returns the name of a data store or column that the client may see.
-func (s *session) findFlagEnd(ctx context.Context, v *sharedView, arg string, ref NodeRef) (graph.Name, error) {
-	if id, err := graph.ParseID(deref(ref.ID)); err == nil && v.restricted.IsPlaceholder(id) {
-		return graph.Name{}, s.refuseRestricted("a flag on a placeholder")
-	}
-	name, _, err := s.findEnd(ctx, v, arg, ref, true, false)
-	return name, err
 }
 
 // checkClaim returns an error if a flow that is said to be missing exists, or one that is said to be wrong does not. A data store
