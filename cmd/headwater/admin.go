@@ -3,14 +3,12 @@ package main
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -52,8 +50,7 @@ const adminFlags = "server token token-file user json"
 
 func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name` in the audit log (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		f.Bool("json", false, "print JSON")
 		f.String("id", "", "`ID` of the change: repeating a change with the same ID has no effect")
 		f.String("note", "", "region: a note for people (`text`)")
@@ -87,7 +84,6 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 				return errUsage
 			}
 			a := &admin{client: connect(), in: in, out: out, flags: f, limit: *limit}
-			a.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			return v.do(ctx, a, args)
 		}
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -27,8 +25,7 @@ const (
 
 func declareCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		create := f.Bool("create", false, "let flows name data stores and columns that do not exist yet")
 		usage := f.Usage
 		f.Usage = func() {
@@ -48,7 +45,6 @@ func declareCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 				return err
 			}
 			c := connect()
-			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			for done := 0; done < len(rows); {
 				n, err := declareSome(ctx, c, args[0], rows[done:], *create)
 				if err != nil && done > 0 {

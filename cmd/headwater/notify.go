@@ -8,7 +8,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -66,8 +65,7 @@ var notifyVerbs = map[string]struct {
 func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		c := &notifyCall{out: out}
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		f.BoolVar(&c.asJSON, "json", false, "print JSON")
 		var common []string
 		f.VisitAll(func(x *flag.Flag) { common = append(common, x.Name) })
@@ -88,7 +86,7 @@ func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			usage()
 			fmt.Fprint(f.Output(), notifyHelp)
 		}
-		return func(ctx context.Context, args []string) error {
+		return func(ctx context.Context, args []string) (err error) {
 			if len(args) == 0 {
 				return errUsage
 			}
@@ -96,14 +94,10 @@ func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			if !slices.Contains(verb.arguments, len(args)-1) {
 				return errUsage
 			}
-			f.Visit(func(x *flag.Flag) { c.given = append(c.given, x.Name) })
-			for _, name := range c.given {
-				if !slices.Contains(append(strings.Fields(verb.flags), common...), name) {
-					return fmt.Errorf("%s does not take --%s", args[0], name)
-				}
+			if c.given, err = givenFlags(f, args[0], append(strings.Fields(verb.flags), common...)); err != nil {
+				return err
 			}
 			c.client = connect()
-			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			return verb.run(c, ctx, args[1:])
 		}
 	}

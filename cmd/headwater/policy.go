@@ -1,12 +1,10 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"flag"
 	"fmt"
 	"io"
-	"os"
 )
 
 const policyHelp = `
@@ -21,8 +19,7 @@ Example:
 
 func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		f.Bool("json", false, "print JSON")
 		f.String("id", "", "`ID` of the change: repeating a change with the same ID has no effect")
 		why := f.String("why", "", "set: the `reason`")
@@ -56,7 +53,6 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return errUsage
 			}
 			a := &admin{client: connect(), out: out, flags: f}
-			a.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			return v.do(ctx, a, args)
 		}
 	}

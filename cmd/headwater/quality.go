@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"strconv"
 	"strings"
 	"time"
@@ -26,8 +25,7 @@ The score itself is in: headwater report quality
 
 func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		why := f.String("why", "", "the `reason` for a flag, or for accepting or rejecting it")
 		region := f.String("region", "", "`region` of the nodes, if several have one with such a name")
 		all := f.Bool("all", false, "also list the flags that have been resolved")
@@ -42,7 +40,6 @@ func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 				return errUsage
 			}
 			c := connect()
-			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			change := func(parameters, field string, variables map[string]any, done string) error {
 				return printChange(ctx, c, out, *asJSON, parameters, field, variables, done)
 			}

@@ -7,7 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -69,8 +68,7 @@ var tagVerbs = map[string]struct {
 func tagCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		c := &tagCall{out: out}
-		connect := clientFlags(f)
-		user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+		connect := authorFlags(f)
 		f.BoolVar(&c.asJSON, "json", false, "print JSON")
 		var common []string
 		f.VisitAll(func(x *flag.Flag) { common = append(common, x.Name) })
@@ -101,17 +99,10 @@ func tagCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 			if n := len(args) - 1; !ok || n < verb.least || n > verb.most {
 				return errUsage
 			}
-			f.Visit(func(x *flag.Flag) {
-				c.given = append(c.given, x.Name)
-				if !slices.Contains(append(strings.Fields(verb.flags), common...), x.Name) {
-					err = fmt.Errorf("%s does not take --%s", args[0], x.Name)
-				}
-			})
-			if err != nil {
+			if c.given, err = givenFlags(f, args[0], append(strings.Fields(verb.flags), common...)); err != nil {
 				return err
 			}
 			c.client = connect()
-			c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))
 			return verb.run(c, ctx, args[1:])
 		}
 	}
