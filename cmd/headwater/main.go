@@ -45,7 +45,7 @@ func commands(out, log io.Writer) []command {
 		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
-		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused or layers; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
+		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused, layers, security or quality; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
 		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},

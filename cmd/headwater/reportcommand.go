@@ -43,7 +43,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			options = append(options, map[string]string{"name": name, "value": value})
 			return nil
 		}
-		f.Func("days", "`number` of days up to today that count (default 30)", func(s string) error { return option("days", s) })
+		f.Func("days", "`number` of days up to today that count (default: 30, and 7 for quality)", func(s string) error { return option("days", s) })
 		f.Func("set", "set an option of the report, as `NAME=VALUE`; can be repeated", func(s string) error {
 			name, value, ok := strings.Cut(s, "=")
 			if !ok {
