@@ -22,7 +22,7 @@ type Restriction struct {
 	Policies bool   `json:"policies"`
 }
 
-// restrictInterval is how often regions are told, and so how long one that was down during a change does not know of it.
+// restrictInterval is how often the restriction is sent to regions. It bounds the delay for one that was down during a change.
 const restrictInterval = time.Second
 
 // restrictRegion keeps the region of a follower informed until ctx ends. It sends nothing before the first policy.

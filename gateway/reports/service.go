@@ -212,7 +212,7 @@ func (s *Service) start(e *entry) error {
 	s.computing.Go(func() {
 		result, err := s.compute(e)
 		if s.ctx.Err() != nil {
-			err = nil // requests are told that the server is stopping
+			err = nil // requests fail with the error that the server is stopping
 		} else if err != nil {
 			s.Stats.Failures.Add(1)
 			s.sources.Log.Warn("computing a report failed", "report", e.definition.Name, "err", err)

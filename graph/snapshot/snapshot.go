@@ -24,7 +24,7 @@ const None Node = -1
 // A Snapshot is an immutable graph. Slices that its methods return must not be modified.
 //
 //  1. Nodes are sorted by ID. They are the indexes below Len: first the data stores, then the processes.
-//  2. The Hubs indexes from Len on are hubs, which have flows and nothing else. A hub stands for a flow from each of its
+//  2. The Hubs indexes from Len on are hubs, which have flows and nothing else. A hub represents a flow from each of its
 //     sources to each of its targets, where these would be too many to list. No flow connects two hubs.
 //  3. Deleted data stores have no flows: as in lineage, a flow leads past them. They do have readers and writers.
 //  4. No flow leads from a data store straight to itself.
