@@ -101,10 +101,9 @@ func (in *Input) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	}); err != nil {
 		return nil, err
 	}
-	sameRevision := func(a, b graph.Mark) bool { return a.Revision == b.Revision }
 	last := s.scanned.Load()
 	switch in.time = began; {
-	case last != nil && len(last.Gaps) == 0 && last.catalogVersion == version && maps.EqualFunc(last.Marks, marks, sameRevision):
+	case last != nil && len(last.Gaps) == 0 && last.catalogVersion == version && graph.SameRevisions(last.Marks, marks):
 	case last != nil && !last.isDue():
 		in.time = last.Time
 	default:

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -113,8 +112,7 @@ func (t *Tracker) Await(ctx context.Context, marks map[string]graph.Mark) (*tags
 		return nil, nil
 	}
 	state, _ := t.options.Catalog.Now()
-	sameRevision := func(a, b graph.Mark) bool { return a.Revision == b.Revision }
-	if p := t.published.Load(); p.index != nil && marks != nil && p.version == state.Version() && maps.EqualFunc(p.marks, marks, sameRevision) {
+	if p := t.published.Load(); p.index != nil && marks != nil && p.version == state.Version() && graph.SameRevisions(p.marks, marks) {
 		return p.index, nil
 	}
 	t.mu.Lock()
