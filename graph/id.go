@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -233,6 +234,12 @@ func (id *ID) Prefix() uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // Compare orders IDs by their bytes.
 func (id ID) Compare(other ID) int { return bytes.Compare(id[:], other[:]) }
+
+// SortedSet sorts ids in place and removes duplicates.
+func SortedSet(ids []ID) []ID {
+	slices.SortFunc(ids, ID.Compare)
+	return slices.Compact(ids)
+}
 
 func (id ID) String() string { return base64.RawURLEncoding.EncodeToString(id.Bytes()) }
 

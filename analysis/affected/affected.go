@@ -201,7 +201,7 @@ func (s *search) collect(ctx context.Context) error {
 		if n.Whole = n.rank > 0 || n.Effect == Breaks; n.Whole {
 			n.Columns = nil
 		}
-		n.Columns = sortedSet(n.Columns)
+		n.Columns = graph.SortedSet(n.Columns)
 		if r.Entries = append(r.Entries, &n.Entry); s.TaskOwners && len(n.Owners) == 0 && !n.Task().IsZero() {
 			ownerless = append(ownerless, &n.Entry)
 		}
@@ -267,7 +267,7 @@ func (s *search) addOwnersOfTasks(ctx context.Context, entries []*Entry) error {
 		tasks[i] = e.Task()
 	}
 	owners := map[graph.ID][]string{}
-	gaps, err := s.view.Nodes(ctx, sortedSet(tasks), 0, func(n view.Node) error {
+	gaps, err := s.view.Nodes(ctx, graph.SortedSet(tasks), 0, func(n view.Node) error {
 		if len(n.Facts.Owners) > 0 {
 			owners[n.ID] = n.Facts.Owners
 		}
@@ -317,9 +317,4 @@ func (v describedView) Nodes(ctx context.Context, ids []graph.ID, want view.Want
 		return nil, nil
 	}
 	return v.View.Nodes(ctx, others, want, emit)
-}
-
-func sortedSet(ids []graph.ID) []graph.ID {
-	slices.SortFunc(ids, graph.ID.Compare)
-	return slices.Compact(ids)
 }

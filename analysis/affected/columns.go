@@ -82,7 +82,7 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 				}
 			}
 		}
-		frontier = sortedSet(frontier)
+		frontier = graph.SortedSet(frontier)
 	}
 	var failures []failure
 	for _, task := range slices.SortedFunc(maps.Keys(findings), graph.ID.Compare) {

@@ -192,5 +192,5 @@ func (r *Result) InputsOf(e *Entry) (inputs []graph.ID) {
 			}
 		}
 	}
-	return sortedSet(inputs)
+	return graph.SortedSet(inputs)
 }

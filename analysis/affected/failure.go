@@ -75,7 +75,7 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 			processes = append(processes, f.task)
 		}
 	}
-	writes, err := s.links(ctx, sortedSet(processes), view.FlowQuery{Layer: graph.UseLayer})
+	writes, err := s.links(ctx, graph.SortedSet(processes), view.FlowQuery{Layer: graph.UseLayer})
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 	var nodes []*state
 	var tasks []graph.ID
 	for _, f := range failures {
-		outputs := sortedSet(slices.Concat(f.outputs, written[f.task]))
+		outputs := graph.SortedSet(slices.Concat(f.outputs, written[f.task]))
 		if len(outputs) == 0 {
 			outputs = []graph.ID{f.task}
 		}
@@ -144,7 +144,7 @@ func (s *search) spareServices(ctx context.Context, failures []failure, written 
 	if len(tasks) == 0 {
 		return nil
 	}
-	gaps, err := s.view.Nodes(ctx, sortedSet(tasks), view.WantBrief, func(n view.Node) error {
+	gaps, err := s.view.Nodes(ctx, graph.SortedSet(tasks), view.WantBrief, func(n view.Node) error {
 		if n.Facts.Kind == "SERVICE" {
 			delete(written, n.ID)
 		}

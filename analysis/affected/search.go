@@ -244,7 +244,7 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 			hubs = append(hubs, hub)
 		}
 		var beyond []link
-		beyond, err = s.links(ctx, sortedSet(hubs), q)
+		beyond, err = s.links(ctx, graph.SortedSet(hubs), q)
 		for _, l := range beyond {
 			for _, l.from = range intoHubs[l.from] {
 				links = append(links, l)

@@ -142,7 +142,7 @@ func (s *search) followEdits(ctx context.Context, marks []mark) error {
 			stores, byStore[n.ID] = append(stores, n.ID), append(byStore[n.ID], m)
 		}
 	}
-	writers, err := s.writers(ctx, sortedSet(stores), "update", "delete")
+	writers, err := s.writers(ctx, graph.SortedSet(stores), "update", "delete")
 	for _, w := range writers {
 		for _, t := range w.code.Writes(w.store) {
 			for _, m := range byStore[w.store] {

@@ -67,7 +67,7 @@ func carriesValues(k graph.Kinds) bool { return k == 0 || k&(graph.DirectKinds|g
 
 // load reads the nodes that have not been read, and calls each with those that exist, unless it is nil.
 func (p *propagation) load(ctx context.Context, ids []graph.ID, each func(*view.Node, *store)) error {
-	ids = slices.DeleteFunc(sortedSet(ids), func(id graph.ID) bool { return p.stores[id] != nil })
+	ids = slices.DeleteFunc(graph.SortedSet(ids), func(id graph.ID) bool { return p.stores[id] != nil })
 	for batch := range slices.Chunk(ids, batchSize) {
 		gaps, err := p.view.Nodes(ctx, batch, view.WantColumns, func(n view.Node) error {
 			if p.stores[n.ID] == nil {
@@ -102,7 +102,7 @@ func newStore(n *view.Node) *store {
 
 // expand reads the flows that leave some data stores, unless that has been done, and loads the data stores that they lead to.
 func (p *propagation) expand(ctx context.Context, ids []graph.ID) error {
-	ids = slices.DeleteFunc(sortedSet(ids), func(id graph.ID) bool {
+	ids = slices.DeleteFunc(graph.SortedSet(ids), func(id graph.ID) bool {
 		return p.stores[id].out != nil || id.Kind() != graph.DataStoreKind
 	})
 	for batch := range slices.Chunk(ids, batchSize) {
@@ -120,7 +120,7 @@ func (p *propagation) expand(ctx context.Context, ids []graph.ID) error {
 		if err := p.load(ctx, targets, nil); err != nil {
 			return err
 		}
-		reports, err := p.readReports(ctx, sortedSet(subjects))
+		reports, err := p.readReports(ctx, graph.SortedSet(subjects))
 		if err != nil {
 			return err
 		}
@@ -262,10 +262,4 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 		added.sql = r.sql
 	}
 	from.out[f.From] = append(from.out[f.From], added)
-}
-
-// sortedSet sorts IDs in place, and removes duplicates.
-func sortedSet(ids []graph.ID) []graph.ID {
-	slices.SortFunc(ids, graph.ID.Compare)
-	return slices.Compact(ids)
 }

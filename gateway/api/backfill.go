@@ -118,7 +118,7 @@ func (l *listLoader) steps(ctx context.Context, sel selection, steps []*backfill
 			outputIDs = append(outputIDs, step.Outputs...)
 		}
 	}
-	tasks, outputs := l.load(ctx, sel.at("task"), taskIDs), l.load(ctx, sel.at("outputs"), sortedSet(outputIDs))
+	tasks, outputs := l.load(ctx, sel.at("task"), taskIDs), l.load(ctx, sel.at("outputs"), graph.SortedSet(outputIDs))
 	if l.err != nil {
 		return nil
 	}

@@ -23,7 +23,7 @@ func (s *session) corePriorities(ctx context.Context, v view.View, r *affected.R
 		}
 	}
 	priorities := map[graph.ID]int{}
-	gaps, err := v.Nodes(ctx, sortedSet(tasks), view.WantObserved, func(n view.Node) error {
+	gaps, err := v.Nodes(ctx, graph.SortedSet(tasks), view.WantObserved, func(n view.Node) error {
 		var plan runs.Plan
 		if facet := n.Observed["task"]; facet != nil && json.Unmarshal(facet, &plan) == nil {
 			if p, ok := core.TaskPriority(plan); ok {

@@ -116,7 +116,7 @@ func dataStoresOf(ids []graph.ID) []graph.ID {
 			stores = append(stores, id.Base())
 		}
 	}
-	return sortedSet(stores)
+	return graph.SortedSet(stores)
 }
 
 // Notices implements the GraphQL field Node.notices.

@@ -89,7 +89,7 @@ func (m *mutation) FlagFlow(ctx context.Context, kind FlowFlagKind, from *NodeRe
 }
 
 // checkClaim returns an error if a flow that is said to be missing exists, or one that is said to be wrong does not. A data store
-// stands for all its columns.
+// includes all its columns.
 func (s *session) checkClaim(ctx context.Context, v view.View, from, to graph.ID, missing bool) error {
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()

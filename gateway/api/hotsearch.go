@@ -51,7 +51,7 @@ func newHotSearch(ctx context.Context, v view.View, index *heat.Index, q *view.S
 	// The index may be old, so the graph decides what matches.
 	classes := map[graph.ID]int{}
 	if len(candidates) > 0 {
-		h.gaps, err = v.Nodes(ctx, sortedSet(slices.Clone(candidates)), 0, func(n view.Node) error {
+		h.gaps, err = v.Nodes(ctx, graph.SortedSet(slices.Clone(candidates)), 0, func(n view.Node) error {
 			classes[n.ID] = view.RankName(view.SearchText(n.Name), view.FoldText(q.Text), n.ID).Class
 			h.matches[n.ID] = classes[n.ID] != view.NoMatch && q.Includes(n.ID) && q.Selects(&n)
 			return nil

@@ -150,8 +150,8 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 	}
 	l := listLoader{session: s, view: v}
 	m.nodes, m.columns = l.load(ctx, each.at("node"), ids), l.load(ctx, each.at("columns"), columns)
-	m.processes = l.load(ctx, each.at("process"), sortedSet(processes))
-	others := l.load(ctx, sel.at("root").union(excluded.at("from")).union(excluded.at("to")), sortedSet(ends))
+	m.processes = l.load(ctx, each.at("process"), graph.SortedSet(processes))
+	others := l.load(ctx, sel.at("root").union(excluded.at("from")).union(excluded.at("to")), graph.SortedSet(ends))
 	if l.err != nil {
 		return nil, l.err
 	}

@@ -68,7 +68,7 @@ func (a *runAnalysis) load(ctx context.Context, ids []graph.ID, paths ...[]strin
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
 	var gaps []view.Gap
-	a.nodes, gaps, err = newNodeList(ctx, a.session, a.view, sel, sortedSet(slices.Clone(ids)))
+	a.nodes, gaps, err = newNodeList(ctx, a.session, a.view, sel, graph.SortedSet(slices.Clone(ids)))
 	a.gaps = append(a.gaps, gaps...)
 	return err
 }

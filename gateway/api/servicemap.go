@@ -128,7 +128,7 @@ func (m *serviceMap) add(ctx context.Context, v view.View, services map[applicat
 	}
 	// Names are resolved, since the same data store may be known under several.
 	resolved := map[graph.ID]graph.ID{}
-	gaps, err := v.Nodes(ctx, sortedSet(ids), view.WantBrief, func(n view.Node) error {
+	gaps, err := v.Nodes(ctx, graph.SortedSet(ids), view.WantBrief, func(n view.Node) error {
 		to := n.ID
 		if service, ok := endpoints[[2]string{n.Name.Region, n.Name.Namespace}]; ok {
 			to = service
@@ -176,7 +176,7 @@ func (m *serviceMap) add(ctx context.Context, v view.View, services map[applicat
 
 // sorted returns the IDs without duplicates, sorted by name.
 func (m *serviceMap) sorted(ids []graph.ID) []graph.ID {
-	ids = sortedSet(ids)
+	ids = graph.SortedSet(ids)
 	slices.SortStableFunc(ids, func(a, b graph.ID) int { return cmp.Compare(m.names[a], m.names[b]) })
 	return ids
 }

@@ -118,7 +118,7 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 	outputs = slices.Compact(outputs)
 
 	sel := selected(ctx)
-	processes, gaps, err := newNodeList(ctx, s, v, sel.at("steps", "process"), sortedSet(processIDs))
+	processes, gaps, err := newNodeList(ctx, s, v, sel.at("steps", "process"), graph.SortedSet(processIDs))
 	if err != nil {
 		return nil, err
 	}
@@ -129,13 +129,13 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 		}
 		gaps = append(gaps, more...)
 	}
-	tables, more, err := newNodeList(ctx, s, v, sel.at("steps", "dataStore"), sortedSet(tableIDs))
+	tables, more, err := newNodeList(ctx, s, v, sel.at("steps", "dataStore"), graph.SortedSet(tableIDs))
 	if err != nil {
 		return nil, err
 	}
 	gaps = append(gaps, more...)
 	columns := make(map[graph.ID]view.Node, len(columnIDs))
-	more, err = v.Nodes(ctx, sortedSet(columnIDs), 0, func(n view.Node) error {
+	more, err = v.Nodes(ctx, graph.SortedSet(columnIDs), 0, func(n view.Node) error {
 		columns[n.ID] = n
 		return nil
 	})
@@ -171,11 +171,6 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 		}
 	}
 	return gaps, nil
-}
-
-func sortedSet(ids []graph.ID) []graph.ID {
-	slices.SortFunc(ids, graph.ID.Compare)
-	return slices.Compact(ids)
 }
 
 // addColumn adds copies of a step with the SQL that computes a column of a table, which the script can call by any

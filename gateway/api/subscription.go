@@ -191,7 +191,7 @@ func readDetails(ctx context.Context, v view.View, c *curation,
 			subjects = append(subjects, source.Contribution.Subject)
 		}
 	}
-	gaps, err = v.Nodes(ctx, sortedSet(nodes), 0, func(n view.Node) error {
+	gaps, err = v.Nodes(ctx, graph.SortedSet(nodes), 0, func(n view.Node) error {
 		details = append(details, fmt.Sprint(n.ID, n.Name, n.Updated, n.Deleted, n.Aliases, c.hiddenBy(&n)))
 		for _, notice := range c.noticesOf(n.Name, tagNames(&n)) {
 			details = append(details, fmt.Sprint(n.ID, notice.Notice))
@@ -201,7 +201,7 @@ func readDetails(ctx context.Context, v view.View, c *curation,
 	if err != nil {
 		return nil, nil, err
 	}
-	more, err := v.Contributions(ctx, sortedSet(subjects), func(c plan.Version) error {
+	more, err := v.Contributions(ctx, graph.SortedSet(subjects), func(c plan.Version) error {
 		details = append(details, fmt.Sprint(c.Record.Key(), c.From, c.Provisional))
 		return nil
 	})

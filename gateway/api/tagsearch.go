@@ -46,7 +46,7 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 			ids = append(ids, id, id.Base())
 		}
 	}
-	ids = sortedSet(slices.DeleteFunc(ids, func(id graph.ID) bool { return !q.Includes(id) }))
+	ids = graph.SortedSet(slices.DeleteFunc(ids, func(id graph.ID) bool { return !q.Includes(id) }))
 	q.Tag = ""
 	gaps, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
 		rank := view.RankName(view.SearchText(n.Name), text, n.ID)

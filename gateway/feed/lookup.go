@@ -158,7 +158,7 @@ func (l *lookup) fetchAffected(ctx context.Context, names []graph.ID) ([]graph.I
 	for i, name := range affected {
 		affected[i] = l.resolve(name)
 	}
-	return sortedIDs(affected), nil
+	return graph.SortedSet(affected), nil
 }
 
 // fetchUnknownColumns reads those of some fetched nodes again that are data stores without a schema, now with the columns that
@@ -207,10 +207,4 @@ func (l *lookup) ref(name graph.ID) Ref {
 		r.Name = newName(n.Name)
 	}
 	return r
-}
-
-// sortedIDs sorts ids in place and removes duplicates.
-func sortedIDs(ids []graph.ID) []graph.ID {
-	slices.SortFunc(ids, graph.ID.Compare)
-	return slices.Compact(ids)
 }

@@ -34,8 +34,8 @@ func newTranslation(region string, b *cdc.Batch) *translation {
 			t.names = append(t.names, e.Flows[j].From.Base(), e.Flows[j].To.ID.Base())
 		}
 	}
-	t.changed, t.aliased = sortedIDs(t.changed), sortedIDs(t.aliased)
-	t.names = sortedIDs(append(t.names, t.changed...))
+	t.changed, t.aliased = graph.SortedSet(t.changed), graph.SortedSet(t.aliased)
+	t.names = graph.SortedSet(append(t.names, t.changed...))
 	return t
 }
 
@@ -102,7 +102,7 @@ func (t *translation) addNodes(ctx context.Context, l *lookup) error {
 	for _, name := range aliased {
 		names = append(names, l.namesOf(name)...)
 	}
-	names = sortedIDs(l.withCatalogNames(names))
+	names = graph.SortedSet(l.withCatalogNames(names))
 	if err := l.fetch(ctx, names); err != nil {
 		return err
 	}

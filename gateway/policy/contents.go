@@ -25,7 +25,7 @@ func (v *View) Contributions(ctx context.Context, subjects []graph.ID, emit func
 	if err != nil {
 		return nil, err
 	}
-	resolved, more, err := v.resolveAll(ctx, sortedSet(names))
+	resolved, more, err := v.resolveAll(ctx, graph.SortedSet(names))
 	if err != nil {
 		return nil, err
 	}

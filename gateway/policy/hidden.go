@@ -142,12 +142,7 @@ func (v *View) revealAll(ids []graph.ID) (inner []graph.ID, byPlaceholder map[gr
 			byPlaceholder[inner[i]] = true
 		}
 	}
-	return sortedSet(inner), byPlaceholder
-}
-
-func sortedSet(ids []graph.ID) []graph.ID {
-	slices.SortFunc(ids, graph.ID.Compare)
-	return slices.Compact(ids)
+	return graph.SortedSet(inner), byPlaceholder
 }
 
 // concealName returns the name under which the reader knows a node that has been reported as n.
@@ -181,7 +176,7 @@ func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
 		return nil
 	}
 	found := map[graph.ID]*view.Node{}
-	gaps, err := v.inner.Nodes(ctx, sortedSet(missing), view.WantColumns, func(n view.Node) error {
+	gaps, err := v.inner.Nodes(ctx, graph.SortedSet(missing), view.WantColumns, func(n view.Node) error {
 		found[n.ID] = &n
 		return nil
 	})
@@ -237,7 +232,7 @@ func (v *View) resolveAll(ctx context.Context, names []graph.ID) (map[graph.ID]g
 	var err error
 	stores := slices.DeleteFunc(slices.Clone(names), func(id graph.ID) bool { return id.Kind() != graph.DataStoreKind })
 	if v.remote && len(stores) > 0 { // a federation knows the aliases of the data stores that it has read
-		if gaps, err = v.inner.Nodes(ctx, sortedSet(stores), view.WantBrief, func(view.Node) error { return nil }); err != nil {
+		if gaps, err = v.inner.Nodes(ctx, graph.SortedSet(stores), view.WantBrief, func(view.Node) error { return nil }); err != nil {
 			return nil, nil, err
 		}
 	}

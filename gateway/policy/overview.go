@@ -77,7 +77,7 @@ func (o *overview) moveHidden(ctx context.Context, v *View, stores []graph.ID) (
 	}
 	left = map[int]bool{}
 	was, is := map[graph.ID]int{}, map[graph.ID]int{}
-	gaps, err := v.inner.Nodes(ctx, sortedSet(slices.AppendSeq(stores, maps.Keys(ends))), view.WantBrief, func(n view.Node) error {
+	gaps, err := v.inner.Nodes(ctx, graph.SortedSet(slices.AppendSeq(stores, maps.Keys(ends))), view.WantBrief, func(n view.Node) error {
 		own := o.table.Number(view.Container{Region: n.Name.Region, Namespace: n.Name.Namespace, Path: view.ContainerPath(n.Name)})
 		if was[n.ID], is[n.ID] = own, own; !v.hides(n.ID) {
 			return nil

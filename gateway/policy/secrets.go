@@ -142,7 +142,7 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 		}
 	}
 	v.mu.Unlock()
-	if missing = sortedSet(missing); len(missing) == 0 {
+	if missing = graph.SortedSet(missing); len(missing) == 0 {
 		return found, nil
 	}
 	hasSQL := map[graph.ID]bool{}
@@ -154,7 +154,7 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 		s := &secrets{all: len(gaps) > 0 || v.hides(id)}
 		// SQL without lineage, such as CREATE INDEX or what could not be parsed, may be about anything.
 		s.whole = hasSQL[id] && !slices.ContainsFunc(neighbours[id], func(n graph.ID) bool { return n.Kind() == graph.DataStoreKind })
-		for _, other := range sortedSet(append(neighbours[id], id)) {
+		for _, other := range graph.SortedSet(append(neighbours[id], id)) {
 			s.addNode(v, other)
 		}
 		found[id] = s
@@ -203,7 +203,7 @@ func (v *View) neighbours(ctx context.Context, nodes []graph.ID, hasSQL map[grap
 	for name, others := range names {
 		all = append(append(all, name), others...)
 	}
-	resolved, more, err := v.resolveAll(ctx, sortedSet(all))
+	resolved, more, err := v.resolveAll(ctx, graph.SortedSet(all))
 	if err != nil {
 		return nil, nil, err
 	}

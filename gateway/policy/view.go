@@ -136,7 +136,7 @@ func (v *View) Flows(ctx context.Context, frontier []graph.ID, q view.FlowQuery,
 	if err := v.learn(ctx, ends); err != nil {
 		return nil, err
 	}
-	subjects = sortedSet(subjects)
+	subjects = graph.SortedSet(subjects)
 	shownSubjects, err := v.Conceal(ctx, subjects...)
 	if err != nil {
 		return nil, err
