@@ -1,7 +1,8 @@
 // Package access decides who may do what.
 //
-// An [Authenticator] turns a request into an [Identity]. People present a token of an OpenID Connect provider, programs a
-// named token (see [TokenFile]) or a client certificate. An identity has roles, and each [Role] includes some rights. The
+// An [Authenticator] turns a request into an [Identity]. People sign in at an OpenID Connect provider (see [SignIn]) or
+// present its token, programs a named token (see [TokenFile]) or a client certificate.
+// An identity has roles, and each [Role] includes some rights. The
 // server says which right a route or a field of the API needs, and calls [Identity.Check].
 package access
 

@@ -5,10 +5,10 @@ import (
 	"crypto/subtle"
 	"crypto/x509"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // AnonymousName is the name of all clients that have not been authenticated.
@@ -29,6 +29,8 @@ type Authenticator struct {
 	Tokens   *TokenFile
 	Provider *Provider
 	CA       *x509.CertPool
+	// SignIn is nil unless people can sign in. Their browsers then present a session in cookies.
+	SignIn *SignIn
 	// Log receives the reasons for refused tokens, at level debug. Clients do not learn them.
 	Log *slog.Logger
 }
@@ -36,11 +38,22 @@ type Authenticator struct {
 // Identify returns who makes a request. The error is an ErrUnauthenticated, or a graph.ErrUnavailable if an OpenID
 // provider does not respond.
 func (a *Authenticator) Identify(r *http.Request) (*Identity, error) {
+	return a.IdentifyAndRefresh(nil, r)
+}
+
+// IdentifyAndRefresh is like Identify, but refreshes a session that has expired, and sets its new cookies in w.
+func (a *Authenticator) IdentifyAndRefresh(w http.ResponseWriter, r *http.Request) (*Identity, error) {
 	if a.Open {
 		return &Identity{Name: AnonymousName, Roles: Roles, Program: true}, nil
 	}
 	header := r.Header.Get("Authorization")
 	if header == "" {
+		if a.SignIn != nil {
+			// The margin keeps a token from expiring between the decision and its verification.
+			if i, _, err := a.SignIn.resume(w, r, time.Second); i != nil || err != nil {
+				return i, err
+			}
+		}
 		if i := a.byCertificate(r); i != nil {
 			return i, nil
 		}
@@ -70,7 +83,7 @@ func (a *Authenticator) identifyToken(r *http.Request, token string) (*Identity,
 	switch {
 	case errors.Is(err, errUnavailable):
 		a.Log.Warn("can't verify a token", "err", err)
-		return nil, fmt.Errorf("%w: the OpenID provider does not respond", errUnavailable)
+		return nil, errProviderDown
 	case err != nil:
 		a.Log.Debug("refused a token", "client", r.RemoteAddr, "err", err)
 		return nil, Refuse(ErrUnauthenticated, "the token is not valid here, or no longer")

@@ -2,6 +2,7 @@ package access
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,12 +16,15 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 )
 
-// ProviderOptions configure a [Provider]. Issuer and Audience are required.
+// ProviderOptions configure a [Provider]. Issuer is required, and Audience or ClientID.
 type ProviderOptions struct {
 	// Issuer is the URL of the OpenID Connect provider, which serves its keys.
 	Issuer string
 	// Audience is the ID under which the provider knows headwater. Tokens for other services are refused.
 	Audience string
+	// ClientID is the client with which people sign in. Tokens for it are accepted too, and so are Keycloak's default tokens
+	// that were issued to it.
+	ClientID string
 	// NameClaim is the claim with the name for the audit trail, by default email. If a token does not have it, its subject
 	// is the name.
 	NameClaim string
@@ -31,6 +35,28 @@ type ProviderOptions struct {
 	Roles map[string]Role
 	// GroupsClaim is the claim with the groups that policies name, by default groups. A dot works as in RolesClaim.
 	GroupsClaim string
+	// DefaultRole, unless empty, is given to everybody with a valid token, in addition to other roles.
+	DefaultRole Role
+	// Domains has such a role for those with a verified e-mail address, by its domain in lower case.
+	Domains map[string]Role
+}
+
+// GoogleIssuer is the issuer of Google's tokens.
+const GoogleIssuer = "https://accounts.google.com"
+
+// providerTimeout limits a request to the provider.
+const providerTimeout = 10 * time.Second
+
+// metadata is what a provider publishes about itself.
+type metadata struct {
+	Keys          string   `json:"jwks_uri"`
+	Authorization string   `json:"authorization_endpoint"`
+	Token         string   `json:"token_endpoint"`
+	AuthMethods   []string `json:"token_endpoint_auth_methods_supported"`
+	Revocation    string   `json:"revocation_endpoint"`
+	EndSession    string   `json:"end_session_endpoint"`
+
+	keySet oidc.KeySet
 }
 
 // A Provider verifies tokens of an OpenID Connect provider. It contacts the provider when it sees the first token.
@@ -39,8 +65,8 @@ type Provider struct {
 	// http is the client for the provider's keys.
 	http *http.Client
 
-	mu   sync.Mutex // guards the fields below
-	keys oidc.KeySet
+	mu       sync.Mutex // guards the fields below
+	metadata *metadata
 	// failed is when discovery last failed, and why.
 	failed    time.Time
 	failedErr error
@@ -57,7 +83,7 @@ func NewProvider(o ProviderOptions) *Provider {
 	if o.GroupsClaim == "" {
 		o.GroupsClaim = "groups"
 	}
-	return &Provider{o: o, http: &http.Client{Transport: &recentResponses{}, Timeout: 10 * time.Second}}
+	return &Provider{o: o, http: &http.Client{Transport: &recentResponses{}, Timeout: providerTimeout}}
 }
 
 // recentResponses repeats a response of the provider for some seconds. Anybody can make up tokens with an unknown key,
@@ -100,30 +126,29 @@ func (t *recentResponses) RoundTrip(r *http.Request) (*http.Response, error) {
 // retryDiscovery is how long requests fail after the provider did not respond.
 const retryDiscovery = 2 * time.Second
 
-// keySet returns the provider's keys.
-func (p *Provider) keySet() (oidc.KeySet, error) {
+// discover returns the provider's metadata.
+func (p *Provider) discover() (*metadata, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case p.keys != nil:
-		return p.keys, nil
+	case p.metadata != nil:
+		return p.metadata, nil
 	case p.failedErr != nil && time.Since(p.failed) < retryDiscovery:
 		return nil, p.failedErr
 	}
 	ctx := oidc.ClientContext(context.Background(), p.http) // the keys are fetched again later
 	found, err := oidc.NewProvider(ctx, p.o.Issuer)
-	var metadata struct {
-		Keys string `json:"jwks_uri"`
-	}
+	m := &metadata{}
 	if err == nil {
-		err = found.Claims(&metadata)
+		err = found.Claims(m)
 	}
 	if err != nil {
 		p.failed, p.failedErr = time.Now(), err
 		return nil, err
 	}
-	p.keys = oidc.NewRemoteKeySet(ctx, metadata.Keys)
-	return p.keys, nil
+	m.keySet = oidc.NewRemoteKeySet(ctx, m.Keys)
+	p.metadata = m
+	return m, nil
 }
 
 // algorithms are those with public keys.
@@ -142,40 +167,94 @@ func (k *watchedKeySet) VerifySignature(ctx context.Context, jwt string) ([]byte
 }
 
 func (p *Provider) identify(ctx context.Context, jwt string) (*Identity, error) {
-	remote, err := p.keySet()
-	if err != nil {
-		return nil, p.unavailable(err)
-	}
-	keys := &watchedKeySet{KeySet: remote}
-	token, err := oidc.NewVerifier(p.o.Issuer, keys, &oidc.Config{ClientID: p.o.Audience, SupportedSigningAlgs: algorithms}).Verify(ctx, jwt)
-	if keys.err != nil && strings.HasPrefix(keys.err.Error(), "fetching keys") {
-		return nil, p.unavailable(keys.err)
-	}
+	_, claims, err := p.verify(ctx, jwt)
 	if err != nil {
 		return nil, err
+	}
+	return p.identity(claims)
+}
+
+// verify returns a token with its claims, if the provider has signed it for headwater and it has not expired.
+func (p *Provider) verify(ctx context.Context, jwt string) (*oidc.IDToken, map[string]any, error) {
+	m, err := p.discover()
+	if err != nil {
+		return nil, nil, p.unavailable(err)
+	}
+	keys := &watchedKeySet{KeySet: m.keySet}
+	token, err := oidc.NewVerifier(p.o.Issuer, keys, &oidc.Config{SkipClientIDCheck: true, SupportedSigningAlgs: algorithms}).Verify(ctx, jwt)
+	if keys.err != nil && strings.HasPrefix(keys.err.Error(), "fetching keys") {
+		return nil, nil, p.unavailable(keys.err)
+	}
+	if err != nil {
+		return nil, nil, err
 	}
 	claims := map[string]any{}
 	if err := token.Claims(&claims); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	i := &Identity{Name: token.Subject, Groups: texts(claim(claims, p.o.GroupsClaim))}
-	if name, ok := claims[p.o.NameClaim].(string); ok && name != "" && (p.o.NameClaim != "email" || fmt.Sprint(claims["email_verified"]) != "false") {
-		i.Name = name
+	if party, _ := claims["azp"].(string); !p.isForUs(token.Audience, party) {
+		return nil, nil, fmt.Errorf("the token is for another service: its audience is %q, and it was issued to %q", token.Audience, party)
 	}
+	return token, claims, nil
+}
+
+// isForUs reports whether a token with an audience, which was issued to a party, is for headwater.
+func (p *Provider) isForUs(audience []string, party string) bool {
+	has := func(name string) bool { return name != "" && slices.Contains(audience, name) }
+	// Keycloak does not name the client in the audience of its access tokens, but the other clients at which the person has
+	// roles. Its own account console is one of these, unless the client's scope is limited.
+	keycloakDefault := p.o.ClientID != "" && party == p.o.ClientID && (len(audience) == 0 || has("account"))
+	return has(p.o.Audience) || has(p.o.ClientID) || keycloakDefault
+}
+
+// identity returns the person whom verified claims describe.
+func (p *Provider) identity(claims map[string]any) (*Identity, error) {
+	if fmt.Sprint(claims["email_verified"]) == "false" {
+		delete(claims, "email") // anybody can have entered it
+	}
+	subject, _ := claims["sub"].(string)
+	name, _ := claims[p.o.NameClaim].(string)
+	i := &Identity{Name: cmp.Or(name, subject), Groups: texts(claim(claims, p.o.GroupsClaim))}
 	if i.Name == "" {
 		return nil, errors.New("the token has no subject")
 	}
-	for _, value := range texts(claim(claims, p.o.RolesClaim)) {
-		role, ok := p.o.Roles[value]
-		if len(p.o.Roles) == 0 {
-			role, ok = Role(value), slices.Contains(Roles, Role(value))
-		}
-		if ok && !slices.Contains(i.Roles, role) {
+	add := func(role Role) {
+		if slices.Contains(Roles, role) && !slices.Contains(i.Roles, role) {
 			i.Roles = append(i.Roles, role)
 		}
 	}
+	for _, value := range texts(claim(claims, p.o.RolesClaim)) {
+		if len(p.o.Roles) == 0 {
+			add(Role(value))
+		} else {
+			add(p.o.Roles[value])
+		}
+	}
+	if domain := p.domain(claims); domain != "" {
+		add(p.o.Domains[strings.ToLower(domain)])
+	}
+	add(p.o.DefaultRole)
 	return i, nil
 }
+
+// domain returns the domain to which a person is proven to belong, or "".
+func (p *Provider) domain(claims map[string]any) string {
+	email, _ := claims["email"].(string)
+	at := strings.LastIndex(email, "@")
+	if at < 0 || fmt.Sprint(claims["email_verified"]) != "true" {
+		return ""
+	}
+	if p.o.Issuer == GoogleIssuer {
+		// A private Google account can have a company's address, and keeps it when its owner leaves. Only the accounts that
+		// the company manages have hd.
+		hosted, _ := claims["hd"].(string)
+		return hosted
+	}
+	return email[at+1:]
+}
+
+// errProviderDown is what clients learn of an outage. The log has the cause.
+var errProviderDown = fmt.Errorf("%w: the OpenID provider does not respond", errUnavailable)
 
 func (p *Provider) unavailable(err error) error {
 	return fmt.Errorf("%w: the OpenID provider %s does not respond as expected: %w", errUnavailable, p.o.Issuer, err)

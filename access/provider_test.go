@@ -165,7 +165,7 @@ func TestProviderIsDown(t *testing.T) {
 	}
 	p.down.Store(false)
 	a.Provider.failed = time.Time{} // long ago
-	if _, err := a.Provider.keySet(); err != nil {
+	if _, err := a.Provider.discover(); err != nil {
 		t.Fatal(err)
 	}
 	p.down.Store(true)

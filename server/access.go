@@ -1,14 +1,12 @@
 package server
 
 import (
-	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
-	"net/url"
 	"strings"
 
 	"headwater/access"
@@ -29,6 +27,13 @@ type AccessConfig struct {
 		RolesClaim  string    `yaml:"rolesClaim"`
 		Roles       RoleNames `yaml:"roles"`
 		GroupsClaim string    `yaml:"groupsClaim"`
+
+		ClientID         string    `yaml:"clientID"`
+		ClientSecret     string    `yaml:"clientSecret"`
+		ClientSecretFile string    `yaml:"clientSecretFile"`
+		Scopes           Words     `yaml:"scopes"`
+		DefaultRole      string    `yaml:"defaultRole"`
+		Domains          RoleNames `yaml:"domains"`
 	} `yaml:"oidc"`
 	ClientCA string `yaml:"clientCA"`
 	Insecure Bool   `yaml:"insecure"`
@@ -41,8 +46,14 @@ func (c *AccessConfig) settings() []setting {
 		{"token", "`token` that clients can present as Authorization: Bearer, with all roles but admin; others can see it in the list of processes, so prefer token-file or HEADWATER_TOKEN", (*Text)(&c.Token)},
 		{"token-file", "`file` with this token", (*Text)(&c.TokenFile)},
 		{"tokens", "`file` with the tokens that `headwater token` creates; it is reloaded when it changes", (*Text)(&c.Tokens)},
-		{"oidc-issuer", "`URL` of the OpenID Connect provider whose tokens people present", (*Text)(&c.OIDC.Issuer)},
-		{"oidc-audience", "`ID` of headwater at the provider: the audience of its tokens", (*Text)(&c.OIDC.Audience)},
+		{"oidc-issuer", "`URL` of the OpenID Connect provider at which people sign in, or whose tokens they present", (*Text)(&c.OIDC.Issuer)},
+		{"oidc-audience", "`ID` of headwater at the provider: the audience of its tokens; not needed with oidc-client-id", (*Text)(&c.OIDC.Audience)},
+		{"oidc-client-id", "`ID` of the provider's client with which people sign in to the page; its tokens are accepted; requires public-url", (*Text)(&c.OIDC.ClientID)},
+		{"oidc-client-secret", "`secret` of this client, unless it is a public one", secret{(*Text)(&c.OIDC.ClientSecret)}},
+		{"oidc-client-secret-file", "`file` with the secret of this client, unless it is a public one; or set HEADWATER_OIDC_CLIENT_SECRET", (*Text)(&c.OIDC.ClientSecretFile)},
+		{"oidc-scopes", "`scopes` that a sign-in requests beside openid, email and profile, separated by commas, like offline_access,groups", &c.OIDC.Scopes},
+		{"oidc-default-role", "`role` of everybody with a token of the provider, in addition to their other roles", (*Text)(&c.OIDC.DefaultRole)},
+		{"oidc-domains", "such a role for the verified e-mail addresses of each `domain`, as DOMAIN=ROLE separated by commas", &c.OIDC.Domains},
 		{"oidc-name-claim", "`claim` with a person's name for the audit trail (default: email, or the subject without one)", (*Text)(&c.OIDC.NameClaim)},
 		{"oidc-roles-claim", "`claim` with a person's roles or groups, like groups or realm_access.roles (default: roles)", (*Text)(&c.OIDC.RolesClaim)},
 		{"oidc-roles", "the role of each `group`, as GROUP=ROLE separated by commas (default: the claim has the names of roles)", &c.OIDC.Roles},
@@ -138,32 +149,6 @@ func checkRight(who *access.Identity, needs access.Right) error {
 	return err
 }
 
-func (c *AccessConfig) provider() (*access.Provider, error) {
-	o := c.OIDC
-	if o.Issuer == "" {
-		if o.Audience != "" || o.RolesClaim != "" || o.NameClaim != "" || o.GroupsClaim != "" || len(o.Roles) > 0 {
-			return nil, errors.New("oidc-issuer: must be set, as other settings of OpenID Connect are")
-		}
-		return nil, nil
-	}
-	u, err := url.Parse(o.Issuer)
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("oidc-issuer: %w", err)
-	case u.Scheme != "https" && !(u.Scheme == "http" && onLoopback(net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80")))):
-		return nil, fmt.Errorf("oidc-issuer: %s must be an https:// URL, because the provider's keys come from there", o.Issuer)
-	case o.Audience == "":
-		return nil, errors.New("oidc-audience: must be set, so that tokens for other services are refused")
-	}
-	for group, role := range o.Roles {
-		if _, err := access.ParseRoles([]string{string(role)}); err != nil {
-			return nil, fmt.Errorf("oidc-roles: %s: %w", group, err)
-		}
-	}
-	return access.NewProvider(access.ProviderOptions{Issuer: o.Issuer, Audience: o.Audience, NameClaim: o.NameClaim, RolesClaim: o.RolesClaim, Roles: o.Roles,
-		GroupsClaim: o.GroupsClaim}), nil
-}
-
 // onLoopback reports whether only this machine can connect to an address.
 func onLoopback(address string) bool {
 	a, err := net.ResolveTCPAddr("tcp", address)
@@ -194,7 +179,7 @@ func acceptCertificates(secure *tls.Config, file string) (*x509.CertPool, error)
 	return pool, nil
 }
 
-// RoleNames have the role for each group of an OpenID provider, written GROUP=ROLE and separated by commas.
+// RoleNames have the role for each group or domain of an OpenID provider, written NAME=ROLE and separated by commas.
 type RoleNames map[string]access.Role
 
 // Set reads a list of groups.
@@ -203,7 +188,7 @@ func (n *RoleNames) Set(s string) error {
 	for part := range strings.SplitSeq(s, ",") {
 		i := strings.LastIndex(part, "=")
 		if i < 1 {
-			return fmt.Errorf("%q is not GROUP=ROLE", part)
+			return fmt.Errorf("%q is not GROUP=ROLE or DOMAIN=ROLE", part)
 		}
 		role, err := access.ParseRoles([]string{part[i+1:]})
 		if err != nil {

@@ -45,7 +45,7 @@ func (o *Origins) UnmarshalYAML(n *yaml.Node) error { return unmarshalList(n, o.
 //   - Requests under a foreign name, if the server is only protected by listening on loopback. A page can let its own
 //     name resolve to 127.0.0.1, and is then of the same origin (DNS rebinding).
 //
-// Pages never get to use what the browser knows about a user, such as client certificates: their requests need a token.
+// Pages never get to use what the browser knows about a user, such as client certificates or a session: their requests need a token.
 type crossOrigin struct {
 	// protection is nil if all origins are allowed.
 	protection *http.CrossOriginProtection

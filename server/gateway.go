@@ -148,6 +148,9 @@ func (s *Gateway) routes() (http.Handler, error) {
 	}
 	s.router = newRouter(s.auth, s.members)
 	s.router.guard = guard
+	if err := s.router.routeSignIn(&s.Config.AccessConfig, s.Config.PublicURL, false); err != nil {
+		return nil, err
+	}
 	s.router.handle("/graphql", access.Read, withUser(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())

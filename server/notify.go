@@ -49,7 +49,7 @@ func defaultNotifyConfig() NotifyConfig {
 
 func (c *NotifyConfig) settings() []setting {
 	return []setting{
-		{"public-url", "`URL` at which people open the page, for the links in notifications (default: the address it listens on)", (*Text)(&c.PublicURL)},
+		{"public-url", "`URL` at which people open the page, for signing in and for the links in notifications (default: the address it listens on)", (*Text)(&c.PublicURL)},
 		{"notify-interval", "how often the rules for notifications are evaluated, as a `duration`; a file of settings lists the receivers under notify", &c.NotifyInterval},
 	}
 }

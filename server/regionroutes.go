@@ -52,6 +52,9 @@ func (s *Region) routes() (http.Handler, error) {
 	}
 	s.router = newRouter(s.auth, s.members)
 	s.router.guard = guard
+	if err := s.router.routeSignIn(&s.config.AccessConfig, s.config.PublicURL, s.config.ServeGateways); err != nil {
+		return nil, err
+	}
 	s.router.handle("/graphql", access.Read, withUser(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())

@@ -30,6 +30,8 @@ type router struct {
 	// guard is nil in a region behind gateways, and restriction everywhere else.
 	guard       *policy.Guard
 	restriction *regionRestriction
+	// mcpMetadata is the URL at which clients of MCP find the OpenID provider. It is empty without one, or without a public URL.
+	mcpMetadata string
 }
 
 func newRouter(a *access.Authenticator, members *tls.Config) *router {
@@ -58,14 +60,21 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 			}
 		default:
 			identify := s.auth.Identify
+			var who *access.Identity
+			var err error
 			if strings.Contains(pattern, atlasapi.Prefix) {
 				identify = s.auth.IdentifyBasic
+				who, err = identify(r)
+			} else {
+				who, err = s.auth.IdentifyAndRefresh(w, r)
 			}
-			who, err := identify(r)
 			if err == nil {
 				err = s.check(r.Context(), who, pattern)
 			}
 			if err != nil {
+				if errors.Is(err, access.ErrUnauthenticated) && r.URL.Path == mcpResource && s.mcpMetadata != "" {
+					w.Header().Set("WWW-Authenticate", `Bearer resource_metadata="`+s.mcpMetadata+`"`)
+				}
 				refuse(w, r, err)
 				return
 			}
@@ -125,7 +134,7 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 	switch {
 	case errors.Is(err, access.ErrUnauthenticated):
 		status, code, grpc = http.StatusUnauthorized, "UNAUTHENTICATED", "16"
-		w.Header().Set("WWW-Authenticate", "Bearer")
+		w.Header().Set("WWW-Authenticate", cmp.Or(w.Header().Get("WWW-Authenticate"), "Bearer"))
 	case errors.Is(err, graph.ErrUnavailable):
 		status, code, grpc = http.StatusServiceUnavailable, "UNAVAILABLE", "14"
 		w.Header().Set("Retry-After", "5")

@@ -214,6 +214,20 @@ func (t *Text) Set(s string) error { *t = Text(s); return nil }
 
 func (t *Text) String() string { return string(*t) }
 
+// Words are a setting that is a list of words.
+type Words []string
+
+// Set reads words, separated by commas or spaces.
+func (w *Words) Set(s string) error {
+	*w = strings.Fields(strings.ReplaceAll(s, ",", " "))
+	return nil
+}
+
+func (w *Words) String() string { return strings.Join(*w, ",") }
+
+// UnmarshalYAML reads a list, or what Set reads.
+func (w *Words) UnmarshalYAML(n *yaml.Node) error { return unmarshalList(n, w.Set) }
+
 // ReadFile reads settings from a YAML file into c. Unknown keys are errors.
 func ReadFile(file string, c Config) error {
 	b, err := usertext.ReadFile(file)

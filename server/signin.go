@@ -1,0 +1,138 @@
+package server
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"headwater/access"
+	"headwater/ingest/source"
+)
+
+// provider returns the OpenID provider, or nil if there is none.
+func (c *AccessConfig) provider() (*access.Provider, error) {
+	o := c.OIDC
+	forClient := o.ClientSecret+o.ClientSecretFile != "" || len(o.Scopes) > 0
+	if o.Issuer == "" {
+		if o.Audience+o.RolesClaim+o.NameClaim+o.GroupsClaim+o.ClientID+o.DefaultRole != "" || len(o.Roles)+len(o.Domains) > 0 || forClient {
+			return nil, errors.New("oidc-issuer: must be set, as other settings of OpenID Connect are")
+		}
+		return nil, nil
+	}
+	u, err := url.Parse(o.Issuer)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("oidc-issuer: %w", err)
+	case u.Scheme != "https" && !(u.Scheme == "http" && onLoopback(net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80")))):
+		return nil, fmt.Errorf("oidc-issuer: %s must be an https:// URL, because the provider's keys come from there", o.Issuer)
+	case o.Audience == "" && o.ClientID == "":
+		return nil, errors.New("oidc-audience: must be set, or oidc-client-id, so that tokens for other services are refused")
+	case o.ClientID == "" && forClient:
+		return nil, errors.New("oidc-client-id: must be set, as the client's secret or scopes are")
+	case o.DefaultRole != "" && o.Issuer == access.GoogleIssuer:
+		return nil, errors.New("oidc-default-role: anybody can get a token from Google; give the role to your domain with oidc-domains")
+	}
+	for group, role := range o.Roles {
+		if _, err := access.ParseRoles([]string{string(role)}); err != nil {
+			return nil, fmt.Errorf("oidc-roles: %s: %w", group, err)
+		}
+	}
+	if _, err := access.ParseRoles([]string{o.DefaultRole}); err != nil && o.DefaultRole != "" {
+		return nil, fmt.Errorf("oidc-default-role: %w", err)
+	}
+	domains := map[string]access.Role{}
+	for domain, role := range o.Domains {
+		if domain == "" || strings.ContainsAny(domain, "@*/ ") {
+			return nil, fmt.Errorf("oidc-domains: %q is not a domain like example.com", domain)
+		}
+		if _, err := access.ParseRoles([]string{string(role)}); err != nil {
+			return nil, fmt.Errorf("oidc-domains: %s: %w", domain, err)
+		}
+		domains[strings.ToLower(domain)] = role
+	}
+	return access.NewProvider(access.ProviderOptions{
+		Issuer: o.Issuer, Audience: o.Audience, ClientID: o.ClientID, NameClaim: o.NameClaim, RolesClaim: o.RolesClaim, Roles: o.Roles,
+		GroupsClaim: o.GroupsClaim, DefaultRole: access.Role(o.DefaultRole), Domains: domains,
+	}), nil
+}
+
+// signIn returns what signs people in at a provider.
+func (c *AccessConfig) signIn(a *access.Authenticator, publicURL string) (*access.SignIn, error) {
+	clientSecret, err := secretFrom("oidc-client-secret-file", c.OIDC.ClientSecret, c.OIDC.ClientSecretFile)
+	switch {
+	case err != nil:
+		return nil, err
+	case publicURL == "":
+		return nil, errors.New("public-url: must be set with oidc-client-id, since the provider sends people back there; like https://lineage.example.com")
+	case clientSecret == "" && c.OIDC.Issuer == access.GoogleIssuer:
+		return nil, errors.New("oidc-client-secret-file: must be set, since Google requires the client's secret")
+	}
+	return access.NewSignIn(a.Provider, access.SignInOptions{PublicURL: publicURL, ClientSecret: clientSecret, Scopes: c.OIDC.Scopes, Log: a.Log})
+}
+
+const (
+	// resourceMetadataPath, followed by the path of a resource, tells OAuth clients where to get a token for it (RFC 9728).
+	resourceMetadataPath = "/.well-known/oauth-protected-resource"
+	// mcpResource is the path whose clients find the provider that way.
+	mcpResource = "/mcp"
+)
+
+// routeSignIn adds the routes with which people sign in. A region behind gateways accepts the client's tokens, but has no
+// public URL at which anybody could sign in.
+func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways bool) (err error) {
+	if c.OIDC.ClientID != "" && !behindGateways {
+		if s.auth.SignIn, err = c.signIn(s.auth, publicURL); err != nil {
+			return err
+		}
+	}
+	for pattern, serve := range map[string]func(*access.SignIn, http.ResponseWriter, *http.Request){
+		"GET " + access.LoginPath:    (*access.SignIn).ServeLogin,
+		"GET " + access.CallbackPath: (*access.SignIn).ServeCallback,
+		"POST " + access.LogoutPath:  (*access.SignIn).ServeLogout,
+	} {
+		s.handleFunc(pattern, access.Public, func(w http.ResponseWriter, r *http.Request) {
+			if s.auth.SignIn == nil {
+				respond(w, http.StatusNotFound, source.ErrorResponse{Error: "people can't sign in here: that takes `serve` or a gateway with oidc-client-id"})
+				return
+			}
+			serve(s.auth.SignIn, w, r)
+		})
+	}
+	s.handleFunc("GET "+access.SessionPath, access.Public, func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "no-store")
+		account, err := s.auth.Account(w, r)
+		if err != nil {
+			refuse(w, r, err)
+			return
+		}
+		respond(w, http.StatusOK, account)
+	})
+
+	base := strings.TrimRight(publicURL, "/")
+	if c.OIDC.Issuer != "" && base != "" {
+		s.mcpMetadata = base + resourceMetadataPath + mcpResource
+	}
+	s.handleFunc("GET "+resourceMetadataPath+mcpResource, access.Public, func(w http.ResponseWriter, _ *http.Request) {
+		if s.mcpMetadata == "" {
+			respond(w, http.StatusNotFound, source.ErrorResponse{Error: "this server has no oidc-issuer, or no public-url"})
+			return
+		}
+		respond(w, http.StatusOK, map[string]any{
+			"resource": base + mcpResource, "resource_name": "headwater", "authorization_servers": []string{c.OIDC.Issuer},
+			"scopes_supported": append([]string{"openid", "email", "profile"}, c.OIDC.Scopes...), "bearer_methods_supported": []string{"header"},
+		})
+	})
+	return nil
+}
+
+// respond writes a response in JSON.
+func respond(w http.ResponseWriter, status int, body any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
+	_ = json.NewEncoder(w).Encode(body) // the client may be gone
+}
