@@ -2,7 +2,6 @@ package server
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -97,7 +96,7 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 	} {
 		s.handleFunc(pattern, access.Public, func(w http.ResponseWriter, r *http.Request) {
 			if s.auth.SignIn == nil {
-				respond(w, http.StatusNotFound, source.ErrorResponse{Error: "people can't sign in here: that takes `serve` or a gateway with oidc-client-id"})
+				writeJSON(w, http.StatusNotFound, source.ErrorResponse{Error: "people can't sign in here: that takes `serve` or a gateway with oidc-client-id"})
 				return
 			}
 			serve(s.auth.SignIn, w, r)
@@ -110,7 +109,7 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 			refuse(w, r, err)
 			return
 		}
-		respond(w, http.StatusOK, account)
+		writeJSON(w, http.StatusOK, account)
 	})
 
 	base := strings.TrimRight(publicURL, "/")
@@ -119,20 +118,13 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 	}
 	s.handleFunc("GET "+resourceMetadataPath+mcpResource, access.Public, func(w http.ResponseWriter, _ *http.Request) {
 		if s.mcpMetadata == "" {
-			respond(w, http.StatusNotFound, source.ErrorResponse{Error: "this server has no oidc-issuer, or no public-url"})
+			writeJSON(w, http.StatusNotFound, source.ErrorResponse{Error: "this server has no oidc-issuer, or no public-url"})
 			return
 		}
-		respond(w, http.StatusOK, map[string]any{
+		writeJSON(w, http.StatusOK, map[string]any{
 			"resource": base + mcpResource, "resource_name": "headwater", "authorization_servers": []string{c.OIDC.Issuer},
 			"scopes_supported": append([]string{"openid", "email", "profile"}, c.OIDC.Scopes...), "bearer_methods_supported": []string{"header"},
 		})
 	})
 	return nil
-}
-
-// respond writes a response in JSON.
-func respond(w http.ResponseWriter, status int, body any) {
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(body) // the client may be gone
 }

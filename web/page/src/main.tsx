@@ -6,6 +6,7 @@ import {createRoot} from 'react-dom/client'
 import {queries} from './api/client'
 import {language, languages, setLanguage, t, type Language} from './messages'
 import {Search} from './search'
+import {AccountButton} from './signin'
 import {Loading} from './state'
 import './style.css'
 import './health/health.css'
@@ -43,6 +44,7 @@ function Page() {
           {Object.entries(languages).map(([code, name]) => <option key={code} value={code}>{name}</option>)}
         </select>
         <button onClick={toggleTheme} aria-label={t('theme')} title={t('theme')}><SunMoon size={16} aria-hidden="true" /></button>
+        <AccountButton />
       </header>
       <Suspense fallback={<Loading />}>{view.report ? <Reports /> : view.deadline ? <Deadlines /> : !view.of ? <Platform /> : view.table === 'down' ? <Affected /> : view.table ? <LineageTable /> : <Lineage />}</Suspense>
     </>

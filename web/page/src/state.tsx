@@ -1,7 +1,8 @@
-import {CircleAlert, LoaderCircle, Lock, TriangleAlert} from 'lucide-react'
+import {CircleAlert, LoaderCircle, TriangleAlert} from 'lucide-react'
 import {useEffect, useState, type ReactNode} from 'react'
-import {ApiError, isForbidden, restartQueries, setToken} from './api/client'
+import {ApiError, isForbidden, restartQueries} from './api/client'
 import {t} from './messages'
+import {Forbidden, Unauthenticated} from './signin'
 
 /** A spinner that offers to try again once it has been there for five seconds. */
 function Spinner({size}: {size: number}) {
@@ -34,28 +35,8 @@ export function Paged<T>({list, children}: {list: readonly T[]; children: (shown
 
 /** Shows why there is nothing to see, and what can be done. */
 export function Failure({error, retry}: {error: Error; retry: () => void}) {
-  const [token, setText] = useState('')
-  const [signingIn, setSigningIn] = useState(false)
-  const code = error instanceof ApiError ? error.code : ''
-  if (code === 'UNAUTHENTICATED' || signingIn) {
-    return (
-      <form className="empty" onSubmit={e => { e.preventDefault(); setToken(token); if (signingIn) { setSigningIn(false); retry() } }}>
-        {!signingIn && <p>{t('needsToken')}</p>}
-        <label>{t('token')} <input type="password" autoFocus value={token} onChange={e => setText(e.target.value)} /></label>
-        <button>{t('signIn')}</button>
-      </form>
-    )
-  }
-  if (isForbidden(error)) {
-    return (
-      <div className="empty" role="alert">
-        <Lock size={22} aria-hidden="true" />
-        <p>{t('forbidden')}</p>
-        <p className="quiet">{error.message}</p>
-        <button onClick={() => setSigningIn(true)}>{t('otherToken')}</button>
-      </div>
-    )
-  }
+  if (error instanceof ApiError && error.code === 'UNAUTHENTICATED') return <Unauthenticated />
+  if (isForbidden(error)) return <Forbidden reason={error.message} retry={retry} />
   return (
     <div className="empty" role="alert">
       <CircleAlert size={22} aria-hidden="true" />

@@ -1,5 +1,6 @@
 import {keepPreviousData, QueryClient, useQuery} from '@tanstack/react-query'
 import {t} from '../messages'
+import {authorization, keepSession, pastedToken} from '../signinsession'
 import type {TypedDocumentString} from './generated'
 import {parseAnswer} from './restricted'
 
@@ -17,13 +18,8 @@ export const isForbidden = (error: Error): boolean => error instanceof ApiError 
 /** Reports whether a text of an answer stands for one that the reader may not see. */
 export const isWithheld = (text: string | null): boolean => text === t('withheld')
 
-const token = {
-  get: () => sessionStorage.getItem('token') ?? '',
-  set: (value: string) => sessionStorage.setItem('token', value),
-}
-
 export function setToken(value: string) {
-  token.set(value)
+  pastedToken.set(value)
   void queries.invalidateQueries()
 }
 
@@ -31,11 +27,12 @@ export function setToken(value: string) {
 export async function request<Data, Variables>(
   document: TypedDocumentString<Data, Variables>, variables: Variables, signal?: AbortSignal,
 ): Promise<Data & {warning?: string}> {
+  await keepSession()
   let response: Response
   try {
     response = await fetch('graphql', {
       method: 'POST', signal: signal ?? null,
-      headers: {'Content-Type': 'application/json', ...(token.get() && {Authorization: `Bearer ${token.get()}`})},
+      headers: {'Content-Type': 'application/json', ...authorization()},
       body: JSON.stringify({query: document, variables}),
     })
   } catch (e) {
