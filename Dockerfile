@@ -5,7 +5,9 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN CGO_ENABLED=0 go build -trimpath -ldflags=-s -o /headwater ./cmd/headwater \
+# For `headwater version`: docker build --build-arg COMMIT=$(git rev-parse HEAD) .
+ARG COMMIT
+RUN CGO_ENABLED=0 go build -trimpath -ldflags="-s -X main.commit=$COMMIT" -o /headwater ./cmd/headwater \
  && mkdir -p /data && chown 65532:65532 /data
 
 FROM gcr.io/distroless/static-debian12:nonroot

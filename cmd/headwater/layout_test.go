@@ -163,6 +163,7 @@ var layout = map[string][]string{
 	// Development tools and test helpers, which the product does not import.
 	"internal/bench":      {"*"},
 	"internal/bustest":    {"graph", "graph/plan", "graph/view", "region/bus"},
+	"internal/dist":       {},
 	"internal/graphtest":  {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},
 	"internal/kafkatest":  {"internal/longtest"},
 	"internal/longtest":   {},
@@ -183,7 +184,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{

@@ -10,7 +10,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"strings"
 	"syscall"
 )
@@ -22,50 +21,97 @@ type command struct {
 	setup             func(flags *flag.FlagSet) func(ctx context.Context, args []string) error
 }
 
-// commands returns the subcommands in the order of the help.
-func commands(out, log io.Writer) []command {
+// A job is a group of commands in the help.
+type job struct {
+	title    string
+	commands []command
+}
+
+// jobs returns all subcommands.
+func jobs(out, log io.Writer) []job {
 	plain := plainWriter{out}
-	return []command{
+	start := []command{
 		{"demo", "", "a sample platform to explore", demoCommand(out, log)},
 		{"scan", "SOURCE ...", "read the lineage of a folder of scripts or of a database, and serve it or send it to a server", scanCommand(out, log)},
-		{"serve", "", "run a server: events, graph and GraphQL in one process", serveCommand(log, false)},
-		{"region", "", "run one of several regions: like serve, and it answers gateways", serveCommand(log, true)},
-		{"standby", "", "keep a copy of a region on another machine, which can take its place", standbyCommand(log)},
-		{"takeover", "[OTHER-STANDBY ...]", "run a region on the folder of its standby, with all that any standby has", takeoverCommand(log)},
-		{"gateway", "", "run a gateway, which answers over all regions", gatewayCommand(log)},
-		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain)},
-		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
+	}
+	ask := []command{
 		{"lineage", "NAMESPACE NAME[#COLUMN]", "query where data comes from and what depends on it", lineageCommand(plain)},
 		{"why", "NAMESPACE NAME[#COLUMN]", "why something is late or wrong: the suspects upstream, with their evidence", whyCommand(plain)},
 		{"runs", "NAMESPACE NAME", "the runs of a task or the writes of a table, its tests, and when it is due", runsCommand(plain)},
 		{"deadlines", "[NAME] | set NAME NAMESPACE NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
-		{"affected", "NAMESPACE NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
-		{"backfill", "NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
-		{"shadow", "NAMESPACE TASK", "write the SQL of a task and all downstream of it with their outputs renamed, to try a change", shadowCommand(plain)},
-		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
 		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
 		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused, layers, security or quality; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
-		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
 		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
+		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
+	}
+	change := []command{
+		{"affected", "NAMESPACE NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
+		{"backfill", "NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
+		{"shadow", "NAMESPACE TASK", "write the SQL of a task and all downstream of it with their outputs renamed, to try a change", shadowCommand(plain)},
+		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
+	}
+	curate := []command{
+		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
 		{"declare", "FILE.csv", "declare or remove flows, owners, descriptions and tags", declareCommand(plain)},
 		{"tag", "VERB [ARGUMENT ...]", "tag columns by hand or by rules, and see where the tags end up", tagCommand(plain)},
 		{"quality", "VERB [ARGUMENT ...]", "flag flows as wrong or missing, resolve flags, and keep a history of the score", qualityCommand(plain)},
 		{"notify", "VERB [ARGUMENT ...]", "set rules for notifications, try them on the last days, and announce planned changes", notifyCommand(plain)},
 		{"delete", "NAMESPACE NAME", "mark a data store or process as deleted", deleteCommand(plain)},
 		{"temporary", "check [PATTERN ...] | prune", "count the stored tables that rules for temporary tables match, or remove them", temporaryCommand(plain)},
-		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},
+	}
+	serve := []command{
+		{"serve", "", "run a server: events, graph and GraphQL in one process", serveCommand(log, false)},
+		{"region", "", "run one of several regions: like serve, and it answers gateways", serveCommand(log, true)},
+		{"gateway", "", "run a gateway, which answers over all regions", gatewayCommand(log)},
+		{"standby", "", "keep a copy of a region on another machine, which can take its place", standbyCommand(log)},
+		{"takeover", "[OTHER-STANDBY ...]", "run a region on the folder of its standby, with all that any standby has", takeoverCommand(log)},
+	}
+	operate := []command{
+		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain)},
+		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
 		{"policy", "list | set TAG | remove TAG", "restrict a tag to some groups and identities", policyCommand(plain)},
 		{"admin", "SUBJECT list|set|remove [ARGUMENT ...]", "show and change the catalog of regions, names and global tables", adminCommand(os.Stdin, plain)},
+		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},
 		{"backup", "FILE|-", "save all that a running server has in an archive", backupCommand(out, log)},
 		{"restore", "FILE", "fill an empty data folder from an archive, with or without NebulaGraph", restoreCommand(plain, log)},
-		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
+	}
+	other := []command{
 		{"sample", "eu=URL us=URL [ap=URL]", "load the sample platform of the demo into running regions and gateways", sampleCommand(plain)},
 		{"generate", "", "write events of a synthetic platform, for load tests", generateCommand(out, log)},
 		{"bench", "[FIGURE ...]", "deprecated: has moved to go run ./internal/bench", benchCommand},
-		{"version", "", "print the version", versionCommand(out)},
+		{"completion", "bash|zsh|fish", "print the script with which a shell completes commands, verbs and flags", completionCommand(out)},
+		{"version", "", "print the version and the commit", versionCommand(out)},
 	}
+	return []job{
+		{"Try it", start},
+		{"Ask about lineage", ask},
+		{"Plan a change", change},
+		{"Add and correct lineage", curate},
+		{"Run servers", serve},
+		{"Operate them", operate},
+		{"Other", other},
+	}
+}
+
+// commands returns the subcommands in the order of the help.
+func commands(out, log io.Writer) (all []command) {
+	for _, j := range jobs(out, log) {
+		all = append(all, j.commands...)
+	}
+	return all
+}
+
+// flags returns the flags of a command, whose usage goes to a writer, and the function that runs it.
+func (c command) flags(usageTo io.Writer) (*flag.FlagSet, func(ctx context.Context, args []string) error) {
+	flags := flag.NewFlagSet(c.name, flag.ContinueOnError)
+	flags.SetOutput(usageTo)
+	flags.Usage = func() {
+		fmt.Fprintf(flags.Output(), "Usage: headwater %s [flags] %s\n\n%s.\n\nFlags:\n", c.name, c.args, capital(c.short))
+		flags.PrintDefaults()
+	}
+	return flags, c.setup(flags)
 }
 
 // errUsage is returned for a wrong command line, after which the usage is printed.
@@ -81,26 +127,23 @@ func main() {
 // was not found, 4 if there are changes that --fail-on names or a checked report has findings, 5 if shadow or switch left
 // something out or a checked report is incomplete.
 func run(ctx context.Context, args []string, out, log io.Writer) int {
-	list := commands(out, log)
+	if len(args) > 0 && args[0] == completeArgument {
+		complete(out, args[1:])
+		return 0
+	}
 	if len(args) == 0 || args[0] == "-h" || args[0] == "--help" || args[0] == "-help" || args[0] == "help" {
 		if len(args) > 1 {
 			args = []string{args[1], "-h"}
 		} else {
-			help(out, list)
+			help(out)
 			return 0
 		}
 	}
-	for _, c := range list {
+	for _, c := range commands(out, log) {
 		if c.name != args[0] {
 			continue
 		}
-		flags := flag.NewFlagSet(c.name, flag.ContinueOnError)
-		flags.SetOutput(log)
-		flags.Usage = func() {
-			fmt.Fprintf(flags.Output(), "Usage: headwater %s [flags] %s\n\n%s.\n\nFlags:\n", c.name, c.args, capital(c.short))
-			flags.PrintDefaults()
-		}
-		do := c.setup(flags)
+		flags, do := c.flags(log)
 		for _, a := range args[1:] {
 			if a == "-h" || a == "--help" || a == "-help" {
 				flags.SetOutput(out)
@@ -134,7 +177,7 @@ func run(ctx context.Context, args []string, out, log io.Writer) int {
 		}
 	}
 	fmt.Fprintf(log, "headwater: %q is an unknown command\n\n", args[0])
-	help(log, list)
+	help(log)
 	return 2
 }
 
@@ -155,30 +198,19 @@ func parse(flags *flag.FlagSet, args []string) (rest []string, err error) {
 	}
 }
 
-func help(w io.Writer, list []command) {
+func help(w io.Writer) {
 	fmt.Fprint(w, `headwater records how data moves through a platform, and answers where it
 comes from and what depends on it, by table, column and job, over GraphQL.
 
 Usage: headwater COMMAND [flags] [arguments]
-
 `)
-	for _, c := range list {
-		fmt.Fprintf(w, "  %-10s %s\n", c.name, c.short)
+	for _, j := range jobs(w, w) {
+		fmt.Fprintf(w, "\n%s:\n", j.title)
+		for _, c := range j.commands {
+			fmt.Fprintf(w, "  %-10s %s\n", c.name, c.short)
+		}
 	}
 	fmt.Fprint(w, "\nheadwater COMMAND -h explains a command.\n")
 }
 
 func capital(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
-
-func versionCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
-	return func(*flag.FlagSet) func(context.Context, []string) error {
-		return func(context.Context, []string) error {
-			version := "unknown"
-			if info, ok := debug.ReadBuildInfo(); ok {
-				version = info.Main.Version
-			}
-			_, err := fmt.Fprintln(out, "headwater", version)
-			return err
-		}
-	}
-}
