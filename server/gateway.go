@@ -161,6 +161,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.router.handleFunc("GET "+BackupPath, access.Administer, s.serveBackup)
 	s.routeAtlas()
 	s.router.handle("/metrics", access.Observe, s.metrics.handler())
+	s.router.handleFunc("GET "+openAPIPath, access.Public, serveOpenAPI)
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	s.router.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, _ *http.Request) {
 		if why := s.Gateway.NotReadyReason(); why != "" {

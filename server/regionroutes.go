@@ -72,6 +72,7 @@ func (s *Region) routes() (http.Handler, error) {
 	s.router.handleFunc("GET "+BackupPath, access.Administer, s.serveBackup)
 	s.routeAtlas(catalog)
 	s.router.handle("/metrics", access.Observe, m.handler())
+	s.router.handleFunc("GET "+openAPIPath, access.Public, serveOpenAPI)
 	s.router.handleFunc("/healthz", access.Public, s.healthz)
 	s.router.handleFunc("/readyz", access.Public, s.readyz)
 	s.router.handle("/{$}", access.Public, web.Page())

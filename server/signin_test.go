@@ -52,12 +52,18 @@ func TestInvalidSignInSettings(t *testing.T) {
 	}
 }
 
-func TestSignInRoutes(t *testing.T) {
+// discoverableProvider returns the URL of a provider that has its metadata, and no more.
+func discoverableProvider(t *testing.T) string {
 	keys := &oidctest.Server{}
 	provider := httptest.NewServer(keys)
-	defer provider.Close()
+	t.Cleanup(provider.Close)
 	keys.SetIssuer(provider.URL)
-	s, err := signInRouter(t, "issuer: '"+provider.URL+"', clientID: h, scopes: [groups]", "https://tools.example/lineage", false)
+	return provider.URL
+}
+
+func TestSignInRoutes(t *testing.T) {
+	issuer := discoverableProvider(t)
+	s, err := signInRouter(t, "issuer: '"+issuer+"', clientID: h, scopes: [groups]", "https://tools.example/lineage", false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +73,7 @@ func TestSignInRoutes(t *testing.T) {
 		{"/auth/login", "Location", "scope=openid+email+profile+groups"},
 		{"/auth/session", "", `{"roles":[],"signIn":"https://tools.example/lineage/auth/login"}`},
 		{"/mcp", "WWW-Authenticate", `Bearer resource_metadata="https://tools.example/lineage/.well-known/oauth-protected-resource/mcp"`},
-		{"/.well-known/oauth-protected-resource/mcp", "", `"authorization_servers":["` + provider.URL + `"]`},
+		{"/.well-known/oauth-protected-resource/mcp", "", `"authorization_servers":["` + issuer + `"]`},
 		{"/.well-known/oauth-protected-resource/mcp", "", `"resource":"https://tools.example/lineage/mcp"`},
 	} {
 		w := httptest.NewRecorder()

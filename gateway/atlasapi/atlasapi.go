@@ -53,26 +53,40 @@ type api struct {
 	running chan struct{}
 }
 
+const byAttribute = "uniqueAttribute/type/{type}"
+
+// routes has the requests that are implemented, with paths below v2/.
+var routes = map[string]func(*request) (answer, error){
+	"GET lineage/{guid}":                     (*request).lineage,
+	"GET lineage/" + byAttribute:             (*request).lineage,
+	"GET entity/guid/{guid}":                 (*request).entity,
+	"GET entity/" + byAttribute:              (*request).entity,
+	"GET entity/guid/{guid}/header":          (*request).entityHeader,
+	"GET entity/" + byAttribute + "/header":  (*request).entityHeader,
+	"GET entity/bulk":                        (*request).entities,
+	"GET entity/bulk/{$}":                    (*request).entities,
+	"GET entity/bulk/" + byAttribute:         (*request).entitiesByName,
+	"GET entity/guid/{guid}/classifications": (*request).classifications,
+	"GET search/basic":                       (*request).searchByURL,
+	"POST search/basic":                      (*request).searchByBody,
+}
+
+func fullPattern(route string) string { return strings.Replace(route, " ", " "+Prefix+"v2/", 1) }
+
+// Patterns returns the requests that are implemented, as patterns of http.ServeMux, in no order.
+func Patterns() (patterns []string) {
+	for route := range routes {
+		patterns = append(patterns, fullPattern(route))
+	}
+	return patterns
+}
+
 // New returns the handler of the paths below Prefix. The caller authorizes requests.
 func New(o Options) http.Handler {
 	o.MaxNodes, o.Log = cmp.Or(o.MaxNodes, 10_000), cmp.Or(o.Log, slog.Default())
 	a, mux := &api{Options: o, running: make(chan struct{}, 4*runtime.GOMAXPROCS(0))}, http.NewServeMux()
-	const byAttribute = "uniqueAttribute/type/{type}"
-	for pattern, answer := range map[string]func(*request) (answer, error){
-		"GET lineage/{guid}":                     (*request).lineage,
-		"GET lineage/" + byAttribute:             (*request).lineage,
-		"GET entity/guid/{guid}":                 (*request).entity,
-		"GET entity/" + byAttribute:              (*request).entity,
-		"GET entity/guid/{guid}/header":          (*request).entityHeader,
-		"GET entity/" + byAttribute + "/header":  (*request).entityHeader,
-		"GET entity/bulk":                        (*request).entities,
-		"GET entity/bulk/{$}":                    (*request).entities,
-		"GET entity/bulk/" + byAttribute:         (*request).entitiesByName,
-		"GET entity/guid/{guid}/classifications": (*request).classifications,
-		"GET search/basic":                       (*request).searchByURL,
-		"POST search/basic":                      (*request).searchByBody,
-	} {
-		mux.HandleFunc(strings.Replace(pattern, " ", " "+Prefix+"v2/", 1), func(w http.ResponseWriter, r *http.Request) {
+	for pattern, answer := range routes {
+		mux.HandleFunc(fullPattern(pattern), func(w http.ResponseWriter, r *http.Request) {
 			a.serve(w, r, answer)
 		})
 	}
