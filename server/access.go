@@ -44,16 +44,16 @@ type AccessConfig struct {
 func (c *AccessConfig) settings() []setting {
 	return []setting{
 		{"token", "`token` that clients can present as Authorization: Bearer, with all roles but admin; others can see it in the list of processes, so prefer token-file or HEADWATER_TOKEN", (*Text)(&c.Token)},
-		{"token-file", "`file` with this token", (*Text)(&c.TokenFile)},
+		{"token-file", "`file` with the shared token, in place of token", (*Text)(&c.TokenFile)},
 		{"tokens", "`file` with the tokens that `headwater token` creates; it is reloaded when it changes", (*Text)(&c.Tokens)},
 		{"oidc-issuer", "`URL` of the OpenID Connect provider at which people sign in, or whose tokens they present", (*Text)(&c.OIDC.Issuer)},
 		{"oidc-audience", "`ID` of headwater at the provider: the audience of its tokens; not needed with oidc-client-id", (*Text)(&c.OIDC.Audience)},
 		{"oidc-client-id", "`ID` of the provider's client with which people sign in to the page; its tokens are accepted; requires public-url", (*Text)(&c.OIDC.ClientID)},
-		{"oidc-client-secret", "`secret` of this client, unless it is a public one", secret{(*Text)(&c.OIDC.ClientSecret)}},
-		{"oidc-client-secret-file", "`file` with the secret of this client, unless it is a public one; or set HEADWATER_OIDC_CLIENT_SECRET", (*Text)(&c.OIDC.ClientSecretFile)},
+		{"oidc-client-secret", "secret of the client in oidc-client-id, unless it is a public one", secret{(*Text)(&c.OIDC.ClientSecret)}},
+		{"oidc-client-secret-file", "`file` with the secret of the client in oidc-client-id, unless it is a public one; or set HEADWATER_OIDC_CLIENT_SECRET", (*Text)(&c.OIDC.ClientSecretFile)},
 		{"oidc-scopes", "`scopes` that a sign-in requests beside openid, email and profile, separated by commas, like offline_access,groups", &c.OIDC.Scopes},
 		{"oidc-default-role", "`role` of everybody with a token of the provider, in addition to their other roles", (*Text)(&c.OIDC.DefaultRole)},
-		{"oidc-domains", "such a role for the verified e-mail addresses of each `domain`, as DOMAIN=ROLE separated by commas", &c.OIDC.Domains},
+		{"oidc-domains", "the role of the verified e-mail addresses of each `domain`, in addition to their other roles, as DOMAIN=ROLE separated by commas", &c.OIDC.Domains},
 		{"oidc-name-claim", "`claim` with a person's name for the audit trail (default: email, or the subject without one)", (*Text)(&c.OIDC.NameClaim)},
 		{"oidc-roles-claim", "`claim` with a person's roles or groups, like groups or realm_access.roles (default: roles)", (*Text)(&c.OIDC.RolesClaim)},
 		{"oidc-roles", "the role of each `group`, as GROUP=ROLE separated by commas (default: the claim has the names of roles)", &c.OIDC.Roles},
@@ -73,7 +73,7 @@ type ClusterConfig struct {
 func (c *ClusterConfig) settings() []setting {
 	return []setting{
 		{"cluster-token", "`token` with which regions and gateways authenticate each other, unless they have a tls-ca; others can see it in the list of processes, so prefer cluster-token-file or HEADWATER_CLUSTER_TOKEN", (*Text)(&c.Cluster)},
-		{"cluster-token-file", "`file` with this token", (*Text)(&c.ClusterFile)},
+		{"cluster-token-file", "`file` with the token of regions and gateways, in place of cluster-token", (*Text)(&c.ClusterFile)},
 	}
 }
 

@@ -32,8 +32,8 @@ type ReceiverConfig struct {
 func (c *ForwardConfig) settings() []setting {
 	return []setting{
 		{"forward", "`URL` of a receiver of OpenLineage events, to which all lineage is forwarded; a file of settings can list more under receivers", (*Text)(&c.Forward)},
-		{"forward-token", "", secret{(*Text)(&c.ForwardToken)}},
-		{"forward-token-file", "`file` with the bearer token for this receiver (default: HEADWATER_FORWARD_TOKEN)", (*Text)(&c.ForwardTokenFile)},
+		{"forward-token", "bearer token for the receiver in forward", secret{(*Text)(&c.ForwardToken)}},
+		{"forward-token-file", "`file` with the bearer token for the receiver in forward (default: HEADWATER_FORWARD_TOKEN)", (*Text)(&c.ForwardTokenFile)},
 	}
 }
 

@@ -149,7 +149,7 @@ func BindFlags(f *flag.FlagSet, c Config) func() error {
 			}
 		}
 		for _, s := range set {
-			env := "HEADWATER_" + strings.ToUpper(strings.ReplaceAll(s.flag, "-", "_"))
+			env := variableOf(s.flag)
 			v := os.Getenv(env)
 			ok := v != "" // an empty variable counts as unset
 			if flagged, byFlag := values[s.flag]; byFlag {
@@ -163,6 +163,11 @@ func BindFlags(f *flag.FlagSet, c Config) func() error {
 		}
 		return c.check()
 	}
+}
+
+// variableOf returns the environment variable for a flag.
+func variableOf(flag string) string {
+	return "HEADWATER_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
 }
 
 // A Bool is a flag without an argument.

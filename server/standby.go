@@ -45,7 +45,7 @@ func DefaultStandbyConfig() StandbyConfig {
 func (c *StandbyConfig) settings() []setting {
 	return append(append(append(c.TLS.settings(), c.AccessConfig.settings()...), c.ClusterConfig.settings()...), []setting{
 		{"listen", "`address` for the region's other copies and gateways, and for /healthz, /readyz and /metrics", (*Text)(&c.Listen)},
-		{"advertise", "`host` under which they reach this machine (default: that of listen, or the address that it connects from)", (*Text)(&c.Advertise)},
+		{"advertise", "`host` under which the other copies and the gateways reach this machine (default: that of listen, or the address that it connects from)", (*Text)(&c.Advertise)},
 		{"data", "`folder` for the copy; created if it does not exist", (*Text)(&c.Data)},
 		{"region", "`name` of the region", (*Text)(&c.Region)},
 		{"of", "`address` of the region, as host:port", (*Text)(&c.Of)},
@@ -145,6 +145,11 @@ func standbyRoutes(s *standby.Standby, region string, auth *access.Authenticator
 		}
 		_, _ = fmt.Fprintf(w, "ok standby of %s@%s\n", region, st.Position)
 	})
+	r.handle("/metrics", access.Observe, newStandbyMetrics(s).handler())
+	return r
+}
+
+func newStandbyMetrics(s *standby.Standby) *metrics {
 	m := &metrics{registry: prometheus.NewRegistry()}
 	m.gauge("headwater_log_position", "Newest entry of the region's log that the standby has.", func() float64 { return float64(s.Status().Position.Offset) })
 	m.gauge("headwater_standby_graph_position", "Position up to which the standby's copy of the graph has everything. A region that is started on it applies the rest.", func() float64 { return float64(s.Status().Graph) })
@@ -154,6 +159,5 @@ func standbyRoutes(s *standby.Standby, region string, auth *access.Authenticator
 		}
 		return -1
 	})
-	r.handle("/metrics", access.Observe, m.handler())
-	return r
+	return m
 }

@@ -168,6 +168,7 @@ var layout = map[string][]string{
 	"internal/kafkatest":  {"internal/longtest"},
 	"internal/longtest":   {},
 	"internal/nebulatest": {},
+	"internal/reference":  {},
 	"internal/release":    {"graph/pebble/disk"},
 	"internal/sqlproject": {"ingest/metadata", "ingest/task"},
 	"internal/sqlscore":   {"internal/sqlscore/score"},
@@ -184,7 +185,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/release", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/reference", "internal/release", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{

@@ -1,0 +1,100 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"headwater/internal/reference"
+)
+
+func TestReferenceOfCommands(t *testing.T) {
+	for _, variable := range os.Environ() {
+		if name, _, _ := strings.Cut(variable, "="); strings.HasPrefix(name, "HEADWATER_") {
+			t.Setenv(name, "") // it may be the default of a flag
+		}
+	}
+	var index, sections strings.Builder
+	for _, j := range jobs(io.Discard, io.Discard) {
+		fmt.Fprintf(&sections, "\n## %s\n", j.title)
+		var links []string
+		for _, c := range j.commands {
+			links = append(links, fmt.Sprintf("[%s](#%[1]s)", c.name))
+			sections.WriteString(commandReference(c))
+		}
+		index.WriteString(reference.Row(j.title, strings.Join(links, ", ")))
+	}
+	reference.Check(t, "../../docs/reference/commands.md", "# Commands\n\n"+
+		"`headwater help COMMAND` prints the same as this page. Flags may stand anywhere among the arguments. The exit code is 0 for success, 1 for a\n"+
+		"failure, 2 for wrong usage and 3 if something was not found. It is 4 for changes that `--fail-on` names and for findings of a checked report, and\n"+
+		"5 if `shadow` or `switch` left something out or a checked report is incomplete.\n\n"+
+		reference.Header("job", "commands")+index.String()+
+		"\nThe commands that talk to a server share these flags:\n\n"+flagTable(commonFlags(), func(*flag.Flag) bool { return true })+sections.String())
+}
+
+func commonFlags() *flag.FlagSet {
+	f := flag.NewFlagSet("", flag.ContinueOnError)
+	clientFlags(f)
+	return f
+}
+
+func commandReference(c command) string {
+	text := fmt.Sprintf("\n### %s\n\n    %s\n\n%s.\n", c.name, strings.TrimSpace("headwater "+c.name+" [flags] "+c.args), reference.Escape(capital(c.short)))
+	var defaults strings.Builder
+	flags, _ := c.flags(&defaults)
+	flags.PrintDefaults()
+	// Some commands explain more after their flags.
+	if _, more, _ := strings.Cut(c.help(), "Flags:\n"+defaults.String()); strings.TrimSpace(more) != "" {
+		text += "\n```text\n" + strings.Trim(more, "\n") + "\n```\n"
+	}
+
+	// Flags that are explained elsewhere are only named.
+	shared, note := commonFlags(), "It takes %s, as above."
+	servers := []string{"serve", "region", "gateway", "standby"}
+	if i := slices.Index(servers, strings.Replace(c.name, "takeover", "region", 1)); i >= 0 {
+		server, _ := findCommand(servers[i])
+		shared, _ = server.flags(io.Discard)
+		note = ""
+		text += "\nIt takes the [settings](settings.md) of `" + servers[i] + "`.\n"
+	}
+	var named []string
+	own := flagTable(flags, func(f *flag.Flag) bool {
+		other := shared.Lookup(f.Name)
+		if other == nil || other.Usage != f.Usage || other.DefValue != f.DefValue {
+			return true
+		}
+		named = append(named, "`--"+f.Name+"`")
+		return false
+	})
+	if note != "" && len(named) > 0 {
+		text += "\n" + fmt.Sprintf(note, strings.Join(named, ", ")) + "\n"
+	}
+	if own != "" {
+		text += "\n" + own
+	}
+	return text
+}
+
+// flagTable returns a table of some flags, or "" if there are none.
+func flagTable(flags *flag.FlagSet, include func(*flag.Flag) bool) string {
+	var rows string
+	flags.VisitAll(func(f *flag.Flag) {
+		if !include(f) {
+			return
+		}
+		argument, usage := flag.UnquoteUsage(f)
+		byDefault := "`" + f.DefValue + "`"
+		if slices.Contains([]string{"", "false", "0", "0s"}, f.DefValue) {
+			byDefault = ""
+		}
+		rows += reference.Row("`"+strings.TrimSpace("--"+f.Name+" "+argument)+"`", byDefault, reference.Escape(usage))
+	})
+	if rows == "" {
+		return ""
+	}
+	return reference.Header("flag", "default", "meaning") + rows
+}
