@@ -96,7 +96,7 @@ func TestDemo(t *testing.T) {
 	fetch(t, base+"/metrics", `headwater_region_followed{region="us"} 1`)
 	fetch(t, base+"/graphiql/", "<html")
 	fetch(t, base+"/graphql?query="+url.QueryEscape(shop.Query), `"Net revenue"`) // as the printed curl asks
-	for _, want := range []string{base + "/graphiql", "79 tasks", "533 events", "'https://office.shop.example' '/revenue#Net revenue'", "--server " + base} {
+	for _, want := range []string{base + "/graphiql", "80 tasks", "539 events", "'https://office.shop.example' '/revenue#Net revenue'", "--server " + base} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("the output of the demo does not contain %q:\n%s", want, &out)
 		}

@@ -71,10 +71,10 @@ func TestEventsFollowSpecification(t *testing.T) {
 	for _, state := range states {
 		ends[state]++
 	}
-	if got, want := fmt.Sprint(counts), "map[COMPLETE:215 FAIL:1 RUNNING:33 START:227 dataset:41]"; got != want {
+	if got, want := fmt.Sprint(counts), "map[COMPLETE:218 FAIL:1 RUNNING:33 START:230 dataset:41]"; got != want {
 		t.Errorf("got events %s, want %s", got, want)
 	}
-	if got, want := fmt.Sprint(ends), "map[COMPLETE:215 FAIL:1 RUNNING:11]"; got != want {
+	if got, want := fmt.Sprint(ends), "map[COMPLETE:218 FAIL:1 RUNNING:11]"; got != want {
 		t.Errorf("runs ended with %s, want %s", got, want)
 	}
 }

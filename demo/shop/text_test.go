@@ -138,7 +138,7 @@ func TestPlatformCoversAllEnginesAndKinds(t *testing.T) {
 		}
 	}
 	size, err := Measure()
-	if err != nil || size.Tasks != 79 || size.DataStores != 95 || size.Columns < 700 {
+	if err != nil || size.Tasks != 80 || size.DataStores != 96 || size.Columns < 700 {
 		t.Errorf("the platform has %+v, %v", size, err)
 	}
 	if n := len(p.tableOf["dws.user_profile"].columns); n != 150 {
