@@ -3,10 +3,11 @@ import {useMemo, useState} from 'react'
 import {useApi} from './api/client'
 import {OverviewDocument} from './api/generated'
 import {Changes} from './changes'
+import {FirstSteps} from './firststeps'
 import {Endangered} from './health/deadlines'
 import {Canvas} from './lineage/canvas'
 import type {CardActions} from './lineage/card'
-import {drawOverview} from './lineage/picture'
+import {drawOverview} from './lineage/overview'
 import {t} from './messages'
 import {missingFrom} from './missing'
 import {Questions} from './reports/questions'
@@ -36,7 +37,7 @@ export function Platform() {
       if (groups.length > 0) show({open: [...view.open, ...groups]})
       else if (ends[1].kind !== 'REST') showLineage(ends[1].id)
     },
-    grow: () => {}, showProcess: () => {}, showRows: () => {},
+    grow: () => {}, showProcess: () => {}, showRows: () => {}, unfold: () => {},
   }), [view])
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data || !picture) return <Loading />
@@ -50,9 +51,6 @@ export function Platform() {
       <section className="welcome">
         <Search large />
         <Questions />
-        <ul className="regions" aria-label={t('regions')}>
-          {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
-        </ul>
         <Endangered />
       </section>
       <div className="columns">
@@ -65,9 +63,12 @@ export function Platform() {
             {view.open.length > 0 && <button onClick={() => show({open: view.open.slice(0, -1)})}>{t('close')} {decodeURIComponent(view.open.at(-1)!.split('/').at(-1)!)}</button>}
             <span className="space" />
             <span className="quiet hint">{t('platformHint')}</span>
+            <ul className="regions" aria-label={t('regions')}>
+              {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
+            </ul>
           </div>
-          {picture.cards.length === 0 ? <div className="empty"><p>{t('nothing')}</p><p className="quiet">{t('nothingHint')}</p></div>
-            : <Canvas picture={picture} actions={actions} anchor={anchor} fitKey={[by, view.open, isPlaceholderData].join()} readableZoom={0.33} label={t('platformMap')} />}
+          {picture.cards.length === 0 ? <FirstSteps />
+            : <Canvas picture={picture} actions={actions} anchor={anchor} fitKey={[by, view.open, isPlaceholderData].join()} label={t('platformMap')} />}
           <Notes notes={notes} busy={isPlaceholderData} />
         </div>
         <Changes />

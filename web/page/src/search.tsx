@@ -94,6 +94,8 @@ export function Search({large}: {large?: boolean}) {
         aria-activedescendant={open && results[active] ? `${list}-${active}` : undefined} placeholder={t('search')} value={text} autoComplete="off" spellCheck={false}
         onFocus={() => setOpen(true)} onChange={e => { setText(e.target.value); setOpen(true); setActive(0) }}
         onKeyDown={e => {
+          // While an input method composes, the keys are its own. Safari has ended the composition by then, but sends code 229.
+          if (e.nativeEvent.isComposing || e.keyCode === 229) return
           if (e.key === 'ArrowDown') setActive(Math.min(active + 1, results.length - 1))
           else if (e.key === 'ArrowUp') setActive(Math.max(active - 1, 0))
           else if (e.key === 'Enter') choose(results[active])
@@ -109,7 +111,7 @@ export function Search({large}: {large?: boolean}) {
             {results.map((r, i) => (
               <li key={r.id} id={`${list}-${i}`} role="option" aria-selected={i === active} onMouseEnter={() => setActive(i)} onMouseDown={e => { e.preventDefault(); choose(r) }}>
                 <KindIcon kind={r.kind} />
-                <span><Match text={r.path || r.name} part={parse(asked).text} /></span>
+                <span><Match text={r.path || r.name} words={parse(asked).text} /></span>
                 <small>{r.path ? `${r.name} · ` : ''}{r.namespace}</small>
                 {r.region && <small className="region">{r.region}</small>}
               </li>
@@ -124,7 +126,9 @@ export function Search({large}: {large?: boolean}) {
   )
 }
 
-function Match({text, part}: {text: string; part: string}) {
-  const at = part ? text.toLowerCase().indexOf(part.toLowerCase()) : -1
-  return at < 0 ? text : <>{text.slice(0, at)}<mark>{text.slice(at, at + part.length)}</mark>{text.slice(at + part.length)}</>
+/** Marks the words of the search in a text. */
+function Match({text, words}: {text: string; words: string}) {
+  const parts = words.split(/[\s.#]+/).filter(Boolean).sort((a, b) => b.length - a.length).map(w => w.replace(/[\\^$*+?()[\]{}|]/g, '\\$&'))
+  if (parts.length === 0) return text
+  return text.split(new RegExp(`(${parts.join('|')})`, 'i')).map((part, i) => i % 2 === 1 ? <mark key={i}>{part}</mark> : part)
 }

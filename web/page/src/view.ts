@@ -11,6 +11,13 @@ export interface View {
   /** How many hops are shown on each side. */
   up: number
   down: number
+  /** The same for the path of the selected column. With -1, as many are shown as fit. */
+  columnUp: number
+  columnDown: number
+  /** Whether the flows among the neighbours of the root are drawn even if the picture then does not fit. */
+  allLines: boolean
+  /** Plain copies that are not folded. */
+  unfolded: string[]
   /** Nodes whose neighbours are shown, too: an ID and, behind it, < or > for the side. */
   grown: string[]
   /** The other end, if only the shortest paths to or from a node are shown. */
@@ -60,7 +67,7 @@ export interface View {
 const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
   unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
-  trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
+  columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
 }
 
 function parse(search: string): View {
@@ -98,7 +105,8 @@ window.addEventListener('popstate', () => changed(parse(location.search)))
 
 /** Changes what the page shows. The browser's back button undoes it, unless replace is set. */
 export function show(change: Partial<View>, replace = false) {
-  const next = {...current, ...change}
+  const {columnUp, columnDown, unfolded} = change.selected === undefined || change.selected === current.selected ? current : initial
+  const next = {...current, columnUp, columnDown, unfolded, ...change}
   history[replace ? 'replaceState' : 'pushState'](null, '', address(next))
   changed(next)
 }

@@ -6,7 +6,7 @@ const url = process.argv[2] ?? 'http://127.0.0.1:8080'
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--disable-background-networking']})
 
 async function open(options = {}) {
-  const page = await browser.newPage({viewport: {width: 1280, height: 760}, locale: 'en-US', deviceScaleFactor: 1.5, ...options})
+  const page = await browser.newPage({viewport: {width: 1440, height: 900}, locale: 'en-US', deviceScaleFactor: 1.25, ...options})
   await page.goto(url)
   return page
 }
@@ -17,7 +17,7 @@ async function search(page, text, result) {
 }
 
 async function save(page, name) {
-  await page.locator('.canvas[data-ready=true] .card, table').first().waitFor()
+  await page.locator('.canvas[data-ready=true] .card, table:visible, .step .sql').first().waitFor()
   await page.waitForFunction(() => !document.querySelector('.spin'))
   await page.waitForTimeout(500) // for what moves
   await page.screenshot({path: new URL(`../../../docs/images/${name}.png`, import.meta.url).pathname})
@@ -35,6 +35,20 @@ await page.goto(url)
 await search(page, 'email', 'crm.users')
 await page.locator('.card .lit').nth(5).waitFor()
 await save(page, 'column')
+await search(page, 'net revenue', 'Net revenue')
+await page.locator('.card .copies').first().waitFor()
+await save(page, 'copies')
+await page.getByRole('button', {name: 'How is it computed?'}).click()
+await page.locator('.condition').first().waitFor()
+await save(page, 'computation')
+await page.getByRole('button', {name: 'orders_daily.dws_order_revenue'}).click()
+const edge = page.getByRole('separator')
+for (let i = 0; i < 5; i++) await edge.press('ArrowLeft')
+await edge.blur()
+await page.locator('.plan .legend').waitFor()
+await page.locator('.plan').scrollIntoViewIfNeeded()
+await save(page, 'plan')
+await edge.dblclick()
 await search(page, 'crm.users', 'crm.users')
 await page.getByRole('radio', {name: 'Who is affected'}).click()
 await page.getByLabel('What if').selectOption('DROP')

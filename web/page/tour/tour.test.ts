@@ -40,9 +40,9 @@ const checkAccessibility = (state: string) => expectAccessible(page, state)
 
 test('the platform opens, and its groups', async () => {
   await page.goto(url)
-  await card('doris').waitFor()
+  await card('Doris').waitFor()
   await checkAccessibility('platform')
-  await card('doris').getByRole('button').first().click() // what is in it has no further groups
+  await card('Doris').getByRole('button').first().click() // what is in it has no further groups
   await card('daily_revenue').waitFor()
 }, patience)
 
@@ -252,7 +252,7 @@ test('a slow server can be asked again', async () => {
     await page.getByText('takes longer than usual').waitFor()
     slow = false
     await page.getByRole('button', {name: 'Try again'}).click()
-    await card('doris').waitFor()
+    await card('Doris').waitFor()
   })
 }, patience)
 

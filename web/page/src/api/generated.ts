@@ -307,6 +307,42 @@ export type Symptom =
   /** Its data is not right. */
   | 'WRONG';
 
+export type ComputationQueryVariables = Exact<{
+  of: NodeRef;
+  asOf?: string | null | undefined;
+  dependencies: Array<DependencyKind> | DependencyKind;
+}>;
+
+
+export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ node:
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
+
+export type PlanOfSqlQueryVariables = Exact<{
+  sql: string;
+  dialect: string;
+}>;
+
+
+export type PlanOfSqlQuery = { analyzeSql: { timedOut: boolean, targets: Array<{ plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }> }> } };
+
+export type InputsOfColumnQueryVariables = Exact<{
+  of: NodeRef;
+  asOf?: string | null | undefined;
+  dependencies: Array<DependencyKind> | DependencyKind;
+}>;
+
+
+export type InputsOfColumnQuery = { lineage: { complete: boolean, nodes: Array<{ node:
+        | { path: string, id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+       }>, edges: Array<{ from: string, to: string, sources: Array<{ process: { id: string } | null, operators: Array<{ kind: string, snippet: string | null }> }> }>, gaps: Array<{ region: string, reason: string }> } };
+
 export type InputsQueryVariables = Exact<{
   of: NodeRef;
   granularity: Granularity;
@@ -689,15 +725,17 @@ export type DetailsQueryVariables = Exact<{
 export type DetailsQuery = { node:
     | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
     | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ operator: string, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
    | null };
 
 export type SqlOfColumnQueryVariables = Exact<{
   of: NodeRef;
+  depth: number;
+  limit: number;
 }>;
 
 
-export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string } }>, gaps: Array<{ region: string, reason: string }> } };
+export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ column: string, sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string }, dataStore: { id: string } }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type UpstreamQueryVariables = Exact<{
   of: NodeRef;
@@ -787,6 +825,14 @@ export class TypedDocumentString<TResult, TVariables>
     return this.value;
   }
 }
+export const PlanOperatorFragmentDoc = new TypedDocumentString(`
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+    `, {"fragmentName":"PlanOperator"}) as unknown as TypedDocumentString<PlanOperatorFragment, unknown>;
 export const PathNodeFragmentDoc = new TypedDocumentString(`
     fragment PathNode on Node {
   __typename
@@ -882,6 +928,148 @@ export const DashboardSummaryFragmentDoc = new TypedDocumentString(`
   url
 }
     `, {"fragmentName":"DashboardSummary"}) as unknown as TypedDocumentString<DashboardSummaryFragment, unknown>;
+export const ComputationDocument = new TypedDocumentString(`
+    query Computation($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!]!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: COLUMN
+    depth: 100
+    limit: 500
+    asOf: $asOf
+    dependencies: $dependencies
+    filter: {showUnimportant: true}
+  ) {
+    nodes {
+      node {
+        ...NodeSummary
+        ... on Column {
+          dataStore {
+            ...NodeSummary
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      kinds
+      coarse
+      sources {
+        expression
+        process {
+          id
+          name
+          tags {
+            name
+          }
+        }
+      }
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    type
+  }
+}`) as unknown as TypedDocumentString<ComputationQuery, ComputationQueryVariables>;
+export const PlanOfSqlDocument = new TypedDocumentString(`
+    query PlanOfSql($sql: String!, $dialect: String!) {
+  analyzeSql(sql: $sql, dialect: $dialect) {
+    timedOut
+    targets {
+      plan {
+        ...PlanOperator
+      }
+    }
+  }
+}
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}`) as unknown as TypedDocumentString<PlanOfSqlQuery, PlanOfSqlQueryVariables>;
+export const InputsOfColumnDocument = new TypedDocumentString(`
+    query InputsOfColumn($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!]!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: COLUMN
+    depth: 1
+    asOf: $asOf
+    dependencies: $dependencies
+    filter: {showUnimportant: true}
+  ) {
+    nodes {
+      node {
+        id
+        name
+        ... on Column {
+          path
+        }
+      }
+    }
+    edges {
+      from
+      to
+      sources {
+        process {
+          id
+        }
+        operators {
+          kind
+          snippet
+        }
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<InputsOfColumnQuery, InputsOfColumnQueryVariables>;
 export const InputsDocument = new TypedDocumentString(`
     query Inputs($of: NodeRef!, $granularity: Granularity!) {
   lineage(
@@ -2039,8 +2227,7 @@ export const DetailsDocument = new TypedDocumentString(`
         endedAt
       }
       plan {
-        operator
-        snippet
+        ...PlanOperator
       }
       reads {
         id
@@ -2055,7 +2242,13 @@ export const DetailsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -2092,13 +2285,17 @@ fragment NodeSummary on Node {
   }
 }`) as unknown as TypedDocumentString<DetailsQuery, DetailsQueryVariables>;
 export const SqlOfColumnDocument = new TypedDocumentString(`
-    query SqlOfColumn($of: NodeRef!) {
-  sqlChain(of: $of, depth: 1) {
+    query SqlOfColumn($of: NodeRef!, $depth: Int!, $limit: Int!) {
+  sqlChain(of: $of, depth: $depth, limit: $limit) {
     steps {
       process {
         id
         name
       }
+      dataStore {
+        id
+      }
+      column
       sql
       dialect
       assumes

@@ -4,16 +4,18 @@ import {Maximize, Minus, Plus} from 'lucide-react'
 import {memo, useEffect, useMemo, useRef, useState, type MouseEvent} from 'react'
 import {t} from '../messages'
 import {Loading} from '../state'
+import {arrange, dashes, margins, readableZoom, roomIn, toLayout, type Box, type Route} from './arrange'
 import {CardView, type CardActions} from './card'
-import {laneGap, type Layout, type Point} from './layout'
+import type {Layout, Point, Size} from './layout'
 import type {Request} from './layout.worker'
-import {cardHeight, port, toLayout, type Card, type Line, type Picture} from './picture'
+import {Outside} from './outside'
+import type {Card, Line, Picture} from './picture'
 
-/** A picture with its layout, its cards by ID, and the path of each line. */
-interface Drawn {picture: Picture; layout: Layout; cards: Map<string, Card>; paths: Path2D[]}
+/** A picture with its layout, its cards and their boxes by ID, and its lines. One with a new key is laid out and fitted afresh. */
+interface Drawn {key: string; picture: Picture; layout: Layout; cards: Map<string, Card>; boxes: Map<string, Box>; routes: (Route & {shape: Path2D})[]}
 
 /** Lays a picture out in a worker. It returns the latest one that is ready. */
-function useLayout(picture: Picture): Drawn | undefined {
+function useLayout(picture: Picture, fitKey: string, {width, height}: Size): Drawn | undefined {
   const [drawn, setDrawn] = useState<Drawn>()
   const worker = useRef<Worker>(null)
   const number = useRef(0)
@@ -24,16 +26,17 @@ function useLayout(picture: Picture): Drawn | undefined {
     return () => w.terminate()
   }, [])
   useEffect(() => {
-    const w = worker.current!
-    const request: Request = {number: ++number.current, ...toLayout(picture, latest.current?.layout.nodes)}
+    if (width === 0) return
+    const w = worker.current!, key = `${fitKey} ${width}`, previous = latest.current?.key === key ? latest.current.layout.nodes : undefined
+    const request: Request = {number: ++number.current, ...toLayout(picture, roomIn({width, height}), previous)}
     w.onmessage = (m: MessageEvent<{number: number; layout: Layout}>) => {
       if (m.data.number !== number.current) return
-      const {layout} = m.data, cards = new Map(picture.cards.map(c => [c.id, c]))
-      latest.current = {picture, layout, cards, paths: picture.lines.map((l, i) => new Path2D(svgPath(linePoints(l, layout, cards, i))))}
+      const {layout} = m.data, {boxes, routes} = arrange(picture, layout)
+      latest.current = {key, picture, layout, boxes, cards: new Map(picture.cards.map(c => [c.id, c])), routes: routes.map(r => ({...r, shape: new Path2D(r.path)}))}
       setDrawn(latest.current)
     }
     w.postMessage(request)
-  }, [picture])
+  }, [picture, fitKey, width, height])
   return drawn
 }
 
@@ -57,11 +60,14 @@ function useGradually(nodes: CardNode[], anchor: string): CardNode[] {
   return shown
 }
 
+/** A small picture is enlarged by at most this factor. */
+const largestFit = 1.15
+
 const hitTest = document.createElement('canvas').getContext('2d')!
 
 type CardNode = Node<{card: Card; actions: CardActions}, 'card'>
 
-const CardNodeView = memo(({data}: NodeProps<CardNode>) => <CardView card={data.card} actions={data.actions} />)
+const CardNodeView = memo(({data, width}: NodeProps<CardNode>) => <CardView card={data.card} width={width!} actions={data.actions} />)
 const nodeTypes = {card: CardNodeView}
 
 interface Props {
@@ -71,8 +77,6 @@ interface Props {
   anchor: string
   /** The picture is fitted into the window whenever this changes. */
   fitKey: string
-  /** The zoom at which the cards can still be read. */
-  readableZoom: number
   label: string
 }
 
@@ -80,24 +84,24 @@ export function Canvas(props: Props) {
   return <ReactFlowProvider><Flow {...props} /></ReactFlowProvider>
 }
 
-function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
-  const drawn = useLayout(picture)
+function Flow({picture, actions, anchor, fitKey, label}: Props) {
   const flow = useReactFlow()
   const fitted = useRef('')
   const last = useRef<{anchor: string; at: Point}>(undefined)
   const width = useStore(s => s.width), height = useStore(s => s.height), far = useStore(s => s.transform[2] < 0.6)
+  const drawn = useLayout(picture, fitKey, {width, height})
 
-  const nodes = useMemo((): CardNode[] => (drawn?.picture.cards ?? []).map(card => ({
-    id: card.id, type: 'card', position: drawn!.layout.nodes[card.id]!, data: {card, actions}, width: card.width, height: cardHeight(card),
-    draggable: false, selectable: false, focusable: false,
-  })), [drawn, actions])
+  const nodes = useMemo((): CardNode[] => (drawn?.picture.cards ?? []).map(card => {
+    const {x, y, width, height} = drawn!.boxes.get(card.id)!
+    return {id: card.id, type: 'card', position: {x, y}, data: {card, actions}, width, height, draggable: false, selectable: false, focusable: false}
+  }), [drawn, actions])
   const shown = useGradually(nodes, anchor)
 
   useEffect(() => {
     if (!drawn || drawn.picture.cards.length === 0 || width === 0) return
-    const at = drawn.layout.nodes[anchor]
-    if (fitted.current !== fitKey) {
-      fitted.current = fitKey
+    const at = drawn.boxes.get(anchor)
+    if (fitted.current !== drawn.key) {
+      fitted.current = drawn.key
       fit(false)
     } else if (at && last.current?.anchor === anchor) {
       const v = flow.getViewport()
@@ -110,20 +114,21 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
   /** Shows the whole picture, or if that would be too small to read, the part around the anchor. */
   function fit(whole: boolean) {
     if (!drawn) return
-    const {layout} = drawn, margin = 24, label = layout.lanes.length > 1 ? 16 : 0, {x, y} = layout.nodes[anchor] ?? {x: 0, y: 0}
-    const all = Math.min(1, (width - label - 2 * margin) / layout.width, (height - 2 * margin) / layout.height)
-    const zoom = whole ? Math.max(0.05, all) : Math.max(readableZoom, all)
+    const {layout} = drawn, room = roomIn({width, height}), box = drawn.boxes.get(anchor) ?? {x: 0, y: 0, width: 0}
+    const all = Math.min(largestFit, room.width / layout.width, room.height / layout.height)
+    const zoom = Math.max(whole ? 0.05 : readableZoom, all)
     // The picture is centred if there is room. Otherwise it fills the window, with the anchor as near to the middle as possible.
-    const place = (size: number, length: number, middle: number) => length * zoom <= size - 2 * margin ? (size - length * zoom) / 2
-      : Math.min(margin, Math.max(size - margin - length * zoom, size / 2 - middle * zoom))
-    void flow.setViewport({zoom, x: label + place(width - label, layout.width, x + drawn.picture.cards[0]!.width / 2), y: place(height, layout.height, y + 40)}, {duration: whole ? 150 : 0})
+    const place = (size: number, length: number, middle: number) => Math.round(length * zoom <= size ? (size - length * zoom) / 2
+      : Math.min(0, Math.max(size - length * zoom, size / 2 - middle * zoom)))
+    const x = margins.left + place(room.width, layout.width, box.x + box.width / 2), y = margins.top + place(room.height, layout.height, box.y + 40)
+    void flow.setViewport({zoom, x, y}, {duration: whole ? 150 : 0})
   }
 
   /** Returns the line below the pointer. */
   function lineAt(e: MouseEvent): Line | undefined {
     const {x, y} = flow.screenToFlowPosition({x: e.clientX, y: e.clientY})
     hitTest.lineWidth = 8 / flow.getZoom()
-    return drawn?.picture.lines.find((_, i) => hitTest.isPointInStroke(drawn.paths[i]!, x, y))
+    return drawn?.routes.find(r => hitTest.isPointInStroke(r.shape, x, y))?.line
   }
 
   function selectLine(e: MouseEvent) {
@@ -143,6 +148,7 @@ function Flow({picture, actions, anchor, fitKey, readableZoom, label}: Props) {
         <Background gap={1e6} />
       </ReactFlow>
       {!drawn && <div className="waiting"><Loading /></div>}
+      {drawn && <Outside boxes={drawn.boxes} />}
       <div className="zoom">
         <button onClick={() => void flow.zoomIn({duration: 150})} aria-label={t('zoomIn')} title={t('zoomIn')}><Plus size={16} /></button>
         <button onClick={() => void flow.zoomOut({duration: 150})} aria-label={t('zoomOut')} title={t('zoomOut')}><Minus size={16} /></button>
@@ -157,7 +163,6 @@ function Lines({drawn}: {drawn: Drawn}) {
   const [x, y, zoom] = useStore(s => s.transform)
   const width = useStore(s => s.width), height = useStore(s => s.height)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const {cards, paths} = drawn
   const [theme, setTheme] = useState(0)
 
   useEffect(() => { // colours change with the theme
@@ -174,67 +179,37 @@ function Lines({drawn}: {drawn: Drawn}) {
     const style = getComputedStyle(c)
     const colour = (name: string) => style.getPropertyValue(`--${name}`)
     g.setTransform(ratio, 0, 0, ratio, 0, 0)
-    const margin = laneGap * drawn.picture.spacing / 2
-    drawn.layout.lanes.forEach((lane, i) => {
-      if (drawn.layout.lanes.length < 2) return
-      const top = y + (lane.top - margin) * zoom, bottom = y + (lane.bottom + margin) * zoom
+    const {lanes} = drawn.layout, margin = lanes.length > 1 ? (lanes[1]!.top - lanes[0]!.bottom) / 2 : 0
+    lanes.forEach((lane, i) => {
+      if (lanes.length < 2) return
+      const top = i === 0 ? 0 : y + (lane.top - margin) * zoom, bottom = i === lanes.length - 1 ? height : y + (lane.bottom + margin) * zoom
       g.fillStyle = colour(i % 2 === 0 ? 'lane-a' : 'lane-b')
       g.fillRect(0, top, width, bottom - top)
       g.fillStyle = colour('quiet')
       g.font = `600 12px ${style.fontFamily}`
-      g.fillText(lane.name || t('global'), 12, Math.min(bottom - 8, Math.max(18, top + 18)))
+      g.fillText(lane.name || t('global'), 8, Math.min(bottom - 8, Math.max(18, top + 18)))
     })
     g.setTransform(ratio * zoom, 0, 0, ratio * zoom, ratio * x, ratio * y)
     g.lineCap = 'round'
     const strongest = Math.log(Math.max(...drawn.picture.lines.map(l => l.weight))), weakest = Math.log(Math.min(...drawn.picture.lines.map(l => l.weight)))
-    const lineWidth = (l: Line) => 1.4 + 2.2 * (Math.log(l.weight) - weakest) / Math.max(1, strongest - weakest)
+    const lineWidth = (l: Line) => 1.4 + 1.6 * (Math.log(l.weight) - weakest) / Math.max(1, strongest - weakest)
     const crowded = drawn.picture.lines.length > 300
     const order = {dim: 0, plain: 1, up: 2, down: 2, selected: 3}
-    const lines = drawn.picture.lines.map((line, i) => ({line, path: paths[i]!, back: drawn.layout.back[i]!, end: linePoints(line, drawn.layout, cards, i).at(-1)!})).sort((a, b) => order[a.line.tone] - order[b.line.tone])
-    for (const {line, path, back, end} of lines) {
-      g.strokeStyle = line.status === 'added' ? colour('added') : line.status === 'gone' ? colour('gone') : line.status === 'changed' ? colour('changed')
+    for (const {line, shape, arrow} of drawn.routes.toSorted((a, b) => order[a.line.tone] - order[b.line.tone])) {
+      g.fillStyle = g.strokeStyle = line.status === 'added' ? colour('added') : line.status === 'gone' ? colour('gone') : line.status === 'changed' ? colour('changed')
         : colour(`line-${line.tone}`)
-      g.lineWidth = lineWidth(line) / Math.max(0.7, Math.min(1, zoom * 1.4))
+      g.lineWidth = (line.via.length > 0 ? 4.2 : lineWidth(line)) / Math.max(0.7, Math.min(1, zoom * 1.4))
       g.globalAlpha = crowded && line.tone === 'plain' ? 0.3 : 1
       g.setLineDash(dashes(line))
-      g.stroke(path)
-      if (back) drawArrow(g, end)
+      g.stroke(shape)
+      if (line.via.length > 0) { // a double line
+        g.strokeStyle = colour('ground')
+        g.lineWidth /= 2.5
+        g.stroke(shape)
+      }
+      g.fill(new Path2D(arrow))
     }
-  }, [drawn, paths, x, y, zoom, width, height, theme])
+  }, [drawn, x, y, zoom, width, height, theme])
 
   return <canvas ref={canvas} className="lines" aria-hidden="true" />
-}
-
-export const dashes = (l: Line) => l.coarse || l.status === 'gone' ? [6, 5] : l.provisional ? [1, 4] : []
-
-/** Marks the end of a line that leads to the left, where nobody expects it. */
-function drawArrow(g: CanvasRenderingContext2D, {x, y}: Point) {
-  g.setLineDash([])
-  g.beginPath()
-  g.moveTo(x + 8, y - 4)
-  g.lineTo(x + 1, y)
-  g.lineTo(x + 8, y + 4)
-  g.stroke()
-}
-
-export function linePoints(l: Line, layout: Layout, cards: Map<string, Card>, i: number): Point[] {
-  const from = layout.nodes[l.from]!, to = layout.nodes[l.to]!, back = layout.back[i]!
-  return [
-    {x: from.x + (back ? 0 : cards.get(l.from)!.width), y: from.y + port(cards.get(l.from)!, l.fromRow)}, ...layout.waypoints[i]!,
-    {x: to.x + (back ? cards.get(l.to)!.width : 0), y: to.y + port(cards.get(l.to)!, l.toRow)},
-  ]
-}
-
-/** Returns the path of a line in the syntax of SVG: curves between layers, and straight through each. */
-export function svgPath(points: Point[]): string {
-  let d = `M${points[0]!.x} ${points[0]!.y}`
-  for (let i = 1; i < points.length; i++) {
-    const a = points[i - 1]!, b = points[i]!
-    if (a.y === b.y || i % 2 === 0) d += `L${b.x} ${b.y}`
-    else {
-      const bend = (b.x - a.x) / 2
-      d += `C${a.x + bend} ${a.y} ${b.x - bend} ${b.y} ${b.x} ${b.y}`
-    }
-  }
-  return d
 }

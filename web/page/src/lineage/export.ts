@@ -1,8 +1,9 @@
+import {t} from '../messages'
 import type {Note} from '../state'
-import {dashes, linePoints, svgPath} from './canvas'
+import {arrange, dashes, headHeight, lineHeight, rowHeight, toLayout} from './arrange'
 import {fitText, textWidth} from './fittext'
 import {layout} from './layout'
-import {cardHeight, headHeight, rowHeight, toLayout, type Picture} from './picture'
+import type {Picture} from './picture'
 
 export function save(name: string, content: Blob) {
   const link = document.createElement('a')
@@ -36,19 +37,26 @@ export async function savePng(picture: Picture, notes: Note[]) {
 
 /** Draws a picture with its notes below it, so that the file, too, says what is missing. */
 function toSvg(picture: Picture, notes: Note[]): string {
-  const {nodes, edges} = toLayout(picture)
-  const l = layout(nodes, edges)
-  const cards = new Map(picture.cards.map(c => [c.id, c]))
+  const {nodes, edges, options} = toLayout(picture)
+  const l = layout(nodes, edges, options), arranged = arrange(picture, l)
   const colours = {selected: '#0f766e', up: '#15803d', down: '#c2410c', plain: '#94a3b8', dim: '#e2e8f0',
     added: '#1d6fd1', gone: '#8d6bb8', changed: '#b0509a', gap: '#925400', cut: '#925400', info: '#64748b'}
-  const lines = picture.lines.map((line, i) =>
-    `<path d="${svgPath(linePoints(line, l, cards, i))}" stroke="${colours[line.status || line.tone]}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>`)
+  const lines = arranged.routes.map(({line, path, arrow}) => {
+    const colour = colours[line.status || line.tone], double = line.via.length > 0
+    return `<path d="${path}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
+      `${double ? `<path d="${path}" stroke="#fff"/>` : ''}<path d="${arrow}" fill="${colour}"/>`
+  })
   const boxes = picture.cards.map(c => {
-    const {x, y} = l.nodes[c.id]!
-    const rows = c.rows.map((r, i) => `<text x="${x + 12}" y="${y + headHeight + 6 + (i + 0.5) * rowHeight}" font-size="11">${escape(fitText(r.name, c.width - 24, 11))}</text>`)
-    return `<rect x="${x}" y="${y}" width="${c.width}" height="${cardHeight(c)}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || c.tone]}"/>` +
-      `<text x="${x + 12}" y="${y + 19}" font-size="13" font-weight="600">${escape(fitText(c.path + c.name + (c.count ? ` (${c.count})` : ''), c.width - 24, 13, 600))}</text>` +
-      `<text x="${x + 12}" y="${y + 36}" font-size="11" fill="#64748b">${escape([c.system, c.owners[0]].filter(Boolean).join(' · '))}</text>${rows.join('')}`
+    const {x, y, width, height} = arranged.boxes.get(c.id)!, {prefix, lines, qualifier} = c.label
+    const text = (top: number, style: string, text: string) => `<text x="${x + 12}" y="${y + top}" ${style}>${escape(text)}</text>`
+    const small = [...qualifier.slice(0, -1), fitText([qualifier.at(-1), c.summary].filter(Boolean).join(' · '), width - 24, 11)]
+    const rows = [...c.rows.map(r => r.name), ...c.moreRows > 0 ? [t('moreColumns', c.moreRows)] : [], ...c.copies.length > 0 ? [t('copies', c.copies.length)] : []]
+    return [
+      `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || c.tone]}"/>`,
+      ...lines.map((line, i) => text(19 + i * lineHeight, 'font-size="13" font-weight="600"', prefix + line)),
+      ...small.map((line, i) => text(19 + (lines.length + i) * lineHeight, 'font-size="11" fill="#64748b"', line)),
+      ...rows.map((row, i) => text(headHeight(c) + 6 + (i + 0.5) * rowHeight, 'font-size="11"', fitText(row, width - 24, 11))),
+    ].join('')
   })
   const below = notes.map((n, i) => `<text y="${l.height + (i + 1.5) * rowHeight}" font-size="12" fill="${colours[n.kind]}">${escape(n.text)}</text>`)
   const width = Math.ceil(Math.max(l.width, ...notes.map(n => textWidth(n.text, 12)))) + 40, height = l.height + notes.length * rowHeight + 40

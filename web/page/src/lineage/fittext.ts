@@ -1,28 +1,22 @@
+import {elide} from './label'
+
 const context = document.createElement('canvas').getContext('2d')!
 const family = getComputedStyle(document.documentElement).fontFamily // reading it again would make the browser compute styles
-const fitted = new Map<string, string>()
+const widths = new Map<string, number>()
 
 /** Returns the width of a text in pixels. */
 export function textWidth(text: string, size: number, weight = 400): number {
   if (text === '') return 0
+  const key = `${size} ${weight} ${text}`
+  let width = widths.get(key)
+  if (width !== undefined) return width
   context.font = `${weight} ${size}px ${family}`
-  return context.measureText(text).width
+  width = context.measureText(text).width
+  if (widths.size > 50_000) widths.clear()
+  widths.set(key, width)
+  return width
 }
 
 /** Shortens a text in the middle until it fits into a width. */
-export function fitText(text: string, width: number, size: number, weight = 400): string {
-  const key = `${width} ${size} ${weight} ${text}`
-  let short = fitted.get(key)
-  if (short !== undefined) return short
-  short = text
-  const full = textWidth(text, size, weight)
-  if (full > width) {
-    for (let keep = Math.floor(text.length * width / full); keep > 0; keep--) {
-      short = text.slice(0, Math.ceil(keep / 2)) + '…' + text.slice(text.length - Math.floor(keep / 2))
-      if (textWidth(short, size, weight) <= width) break
-    }
-  }
-  if (fitted.size > 20_000) fitted.clear()
-  fitted.set(key, short)
-  return short
-}
+export const fitText = (text: string, width: number, size: number, weight = 400): string =>
+  elide(text, short => textWidth(short, size, weight) <= width)

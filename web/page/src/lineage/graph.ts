@@ -8,6 +8,10 @@ export const allHops = 100
 /** The dependencies by which values flow. */
 export const valueKinds: DependencyKind[] = ['IDENTITY', 'TRANSFORMATION', 'AGGREGATION', 'CONDITIONAL']
 
+/** Reports whether the values of a column arrive unchanged by an edge. */
+export const isCopy = ({kinds}: {kinds: readonly DependencyKind[]}): boolean =>
+  kinds.filter(kind => valueKinds.includes(kind)).join() === 'IDENTITY'
+
 /** All that the answers for a picture have brought. */
 export interface Graph {
   nodes: Map<string, LineageNode>
@@ -83,6 +87,12 @@ export function splitName(name: string): [path: string, last: string] {
   if (/[ {]/.test(name) || name.startsWith('/') && name.split('/').length < 3) return ['', name]
   const at = name.includes('/') ? name.lastIndexOf('/') : name.lastIndexOf('.')
   return at > 0 && at < name.length - 1 ? [name.slice(0, at + 1), name.slice(at + 1)] : ['', name]
+}
+
+/** Returns a name without its path, if that is long. */
+export function briefName(name: string): string {
+  const [path, last] = splitName(name)
+  return path.length > 20 ? last : path + last
 }
 
 type Named = NodeSummaryFragment | PathNodeFragment

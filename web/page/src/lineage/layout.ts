@@ -23,10 +23,19 @@ export interface LayoutEdge {
 }
 
 export interface Point {x: number; y: number}
+export interface Size {width: number; height: number}
 export interface Lane {name: string; top: number; bottom: number}
 
+export interface LayoutOptions {
+  /** The size that the gaps are stretched or squeezed towards. */
+  room?: Size
+  /** The least gap between two layers. */
+  leastGap?: number
+}
+
 export interface Layout {
-  nodes: Record<string, Point>
+  /** Each node has the width of its layer. */
+  nodes: Record<string, Point & {width: number}>
   /** For each edge, pairs of points at the left and the right side of each layer that it passes. */
   waypoints: Point[][]
   /** The edges that lead back, from the left side of a card to the right side of another. */
@@ -55,12 +64,14 @@ interface Link {slot: Slot; own: number; other: number}
 
 const nodeGap = 18
 const waypointGap = 7
-export const laneGap = 44
+const laneGap = 36
+/** The factors for the vertical gaps. The first with which the layout fits its room is used. */
+const spacings = [2.4, 1.8, 1.4, 1, 0.7]
 const sweeps = 16
 const timeLimit = 200 // milliseconds
 
-/** Lays nodes and edges out. The vertical gaps are multiplied by spacing. */
-export function layout(nodes: LayoutNode[], edges: LayoutEdge[], spacing = 1): Layout {
+/** Lays nodes and edges out. */
+export function layout(nodes: LayoutNode[], edges: LayoutEdge[], {room, leastGap = 40}: LayoutOptions = {}): Layout {
   const deadline = performance.now() + timeLimit
   const numbers = new Map(nodes.map((n, i) => [n.id, i]))
   const links: {edge: number; from: number; to: number; reversed: boolean}[] = []
@@ -73,7 +84,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], spacing = 1): L
   const laneNames = [...new Set(nodes.map(n => n.lane))].sort()
 
   const slots: Slot[] = nodes.map((n, i) => ({
-    node: i, layer: layerOf[i]!, lane: laneNames.indexOf(n.lane), width: n.width, height: n.height, gap: nodeGap * spacing, y: n.y ?? 0, order: 0, left: [], right: [],
+    node: i, layer: layerOf[i]!, lane: laneNames.indexOf(n.lane), width: n.width, height: n.height, gap: nodeGap, y: n.y ?? 0, order: 0, left: [], right: [],
   }))
   const layers: Slot[][] = Array.from({length: Math.max(0, ...layerOf) + 1}, () => [])
   const routes: Slot[][] = edges.map(() => [])
@@ -84,7 +95,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], spacing = 1): L
     for (let layer = before.layer + 1; layer < end.layer; layer++) {
       // A waypoint stands in the lane of the nearer end.
       const near = layer - slots[l.from]!.layer <= end.layer - layer ? slots[l.from]! : end
-      const waypoint: Slot = {node: -1, layer, lane: near.lane, width: 0, height: 0, gap: waypointGap * spacing, y: (before.y + end.y) / 2, order: 0, left: [], right: []}
+      const waypoint: Slot = {node: -1, layer, lane: near.lane, width: 0, height: 0, gap: waypointGap, y: (before.y + end.y) / 2, order: 0, left: [], right: []}
       slots.push(waypoint)
       routes[l.edge]!.push(waypoint)
       connect(before, waypoint, own, 0)
@@ -97,20 +108,25 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], spacing = 1): L
   for (const s of slots) layers[s.layer]!.push(s)
 
   orderLayers(layers, nodes.some(n => n.y !== undefined), deadline)
-  const lanes = assignHeights(layers, laneNames, spacing, deadline)
+  let lanes: Lane[] = []
+  for (const spacing of !room ? [1] : nodes.length > 60 ? spacings.slice(-1) : spacings) {
+    for (const s of slots) s.gap = spacing * (s.node < 0 ? waypointGap : nodeGap)
+    lanes = assignHeights(layers, laneNames, spacing, deadline)
+    if (room && (lanes.at(-1)?.bottom ?? 0) <= room.height) break
+  }
 
   const placed: Layout = {nodes: {}, waypoints: edges.map(() => []), back: edges.map(() => false), lanes, width: 0, height: lanes.at(-1)?.bottom ?? 0}
-  const lefts: number[] = [], widths: number[] = []
-  let x = 0
-  layers.forEach((layer, i) => {
-    lefts[i] = x
-    widths[i] = Math.max(0, ...layer.map(s => s.width))
-    const crossing = layer.reduce((n, s) => n + s.right.length, 0)
-    x += widths[i]! + 40 + Math.min(90, 2 * crossing)
-  })
+  const widths = layers.map(layer => Math.max(0, ...layer.map(s => s.width)))
+  // A gap that many edges cross is wider. Where the room is short, that extra shrinks, unless even that would not help.
+  const extras = layers.slice(0, -1).map(layer => 24 + Math.min(70, 3 * layer.reduce((n, s) => n + s.right.length, 0)))
+  const sum = (list: number[]) => list.reduce((a, b) => a + b, 0)
+  const spare = room ? room.width - sum(widths) - extras.length * leastGap : Infinity
+  const share = room && spare < -room.width / 4 ? 0.5 : Math.max(0, Math.min(1, spare / Math.max(1, sum(extras))))
+  const lefts = [0]
+  extras.forEach((extra, i) => lefts.push(lefts[i]! + widths[i]! + leastGap + Math.floor(extra * share)))
   placed.width = layers.length > 0 ? lefts.at(-1)! + widths.at(-1)! : 0
   for (const s of slots) {
-    if (s.node >= 0) placed.nodes[nodes[s.node]!.id] = {x: lefts[s.layer]!, y: s.y}
+    if (s.node >= 0) placed.nodes[nodes[s.node]!.id] = {x: lefts[s.layer]!, y: s.y, width: widths[s.layer]!}
   }
   for (const l of links) {
     placed.back[l.edge] = l.reversed

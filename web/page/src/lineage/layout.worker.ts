@@ -1,8 +1,9 @@
-import {layout, type LayoutEdge, type LayoutNode} from './layout'
+import type {LayoutInput} from './arrange'
+import {layout} from './layout'
 
-export interface Request {number: number; nodes: LayoutNode[]; edges: LayoutEdge[]; spacing: number}
+export interface Request extends LayoutInput {number: number}
 
 onmessage = (m: MessageEvent<Request>) => {
-  const {number, nodes, edges, spacing} = m.data
-  postMessage({number, layout: layout(nodes, edges, spacing)})
+  const {number, nodes, edges, options} = m.data
+  postMessage({number, layout: layout(nodes, edges, options)})
 }

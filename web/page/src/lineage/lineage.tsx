@@ -1,8 +1,7 @@
 import {useQueries} from '@tanstack/react-query'
-import {useEffect, useMemo, useRef} from 'react'
+import {useEffect, useMemo, useRef, useState} from 'react'
 import {request, useApi} from '../api/client'
 import {FindDocument, LineageDocument, PathsDocument, type Direction, type LineageQuery} from '../api/generated'
-import {useProblems} from '../health/problems'
 import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {addRecent} from '../search'
@@ -10,11 +9,13 @@ import {Failure, Loading, Notes, type Note} from '../state'
 import {show, showLineage, useView, type View} from '../view'
 import {Canvas} from './canvas'
 import type {CardActions} from './card'
+import {useColumnLineage} from './columnlineage'
 import {unimportantNotes} from './curation'
 import {graphOfPaths, isColumn, mergeAnswers, reach, type Graph} from './graph'
-import {Pane, useColumnLineage} from './pane'
-import {drawLineage, isGroup, isOnTrail, nearColumns, readableHops} from './picture'
-import {Toolbar} from './toolbar'
+import {Pane} from './pane'
+import {isGroup} from './picture'
+import {showDepth, Toolbar} from './toolbar'
+import {omissionNotes, unfold, usePicture, useRoom} from './usepicture'
 
 const nodeLimit = 1000
 
@@ -75,37 +76,46 @@ export function Lineage() {
   const graph = useMemo(() => paths ? graphOfPaths([...paths], view.of) : mergeAnswers(now.answers, view.of), [now.answers, view.of, paths?.[0], paths?.[1]])
   const earlier = useMemo(() => view.compare && !view.path && then.answers.length > 0 ? mergeAnswers(then.answers, view.of) : undefined, [then.answers, view.compare, view.path, view.of])
   const onTrail = view.trail.length > 0
-  const columnOnTrail = onTrail && !!path.data && isOnTrail(path.data.lineage, column, view.trail) // any other shows its own path
-  const hops = useMemo(() => path.data && !view.whole && !columnOnTrail ? readableHops(path.data.lineage) : Infinity, [path.data, view.whole, columnOnTrail])
-  const drawn = useMemo(() => {
+  const shown = useMemo(() => {
     const shown = view.path ? new Set(graph.nodes.keys()) : shownNodes(view, graph)
     if (earlier) for (const id of shownNodes(view, earlier)) shown.add(id)
-    const trail = columnOnTrail ? view.trail : []
-    return drawLineage({graph, earlier, shown, view, columns: column && path.data ? nearColumns(path.data.lineage, hops, trail) : undefined,
-      earlierColumns: earlierPath.data && nearColumns(earlierPath.data.lineage, hops, trail)})
-  }, [graph, earlier, view, path.data, earlierPath.data, hops, column, columnOnTrail])
-  const [picture, health] = useProblems(drawn, view)
+    return shown
+  }, [graph, earlier, view])
+  const [room, drawing] = useRoom()
+  const {picture, depth, health} = usePicture({graph, earlier, shown, view}, column ? path.data?.lineage : undefined, earlierPath.data?.lineage, room)
+
+  // The card at which the path of a column was last extended stays in sight.
+  const [extended, setExtended] = useState({column: '', card: ''})
+  const anchor = picture.cards.find(c => extended.column === column && c.id === extended.card) ?? picture.cards.find(c => c.tone === 'selected')
 
   const actions = useMemo((): CardActions => ({
     select: (card, row) => {
       if (card.kind === 'GROUP') show({open: [...view.open, card.id]})
       else show({selected: row ?? card.id, process: ''})
     },
-    grow: (card, side) => show({grown: [...view.grown, card.id + side], selected: card.id}),
+    grow: (card, side) => {
+      if (!depth) return show({grown: [...view.grown, card.id + side], selected: card.id})
+      setExtended({column: view.selected, card: card.id})
+      showDepth({up: depth.shown.up + Number(side === '<'), down: depth.shown.down + Number(side === '>')})
+    },
+    unfold: card => {
+      setExtended({column: view.selected, card: card.id})
+      unfold(card.copies.map(c => c.id), view, depth)
+    },
     selectLine: (line, ends) => {
       const groups = ends.filter(c => c.kind === 'GROUP').map(c => c.id)
       show(groups.length > 0 ? {open: [...view.open, ...groups]} : {process: line.process})
     },
     showProcess: process => show({process}),
     showRows: card => show({open: [...view.open, card.id]}),
-  }), [view])
+  }), [view, depth])
 
   const results = [...now.results, ...then.results, path, earlierPath, there, back]
   const missing = missingFrom(...results, health), openGroups = view.open.filter(isGroup)
   const notes: Note[] = [
     ...missing,
     ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
-    ...(column && hops < Infinity ? [{kind: 'cut' as const, text: t('nearOnly', hops), action: () => show({whole: true})}] : []),
+    ...omissionNotes(picture, view, depth),
     ...(view.path || onTrail ? [] : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant)),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
     ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
@@ -125,13 +135,13 @@ export function Lineage() {
   const selected = view.process || view.selected || view.of
   return (
     <main className="lineage">
-      <div className="drawing">
-        <Toolbar picture={picture} notes={notes} />
+      <div className="drawing" ref={drawing}>
+        <Toolbar picture={picture} notes={notes} path={depth} />
         {now.answers.length === 0 ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : (
           <Canvas
-            picture={picture} actions={actions} readableZoom={0.42} label={t('picture')}
-            anchor={picture.cards.some(c => c.id === view.selected) ? view.selected : graph.starts.values().next().value ?? ''}
-            fitKey={[view.of, view.path, onTrail, !!paths, now.loading, column && !!path.data].join()}
+            picture={picture} actions={actions} label={t('picture')}
+            anchor={anchor?.id ?? graph.starts.values().next().value ?? ''}
+            fitKey={[view.of, view.path, view.up, view.down, room.width, onTrail, view.allLines, !!paths, now.loading, column && path.data && [column, picture.cards.length]].join()}
           />
         )}
         <Notes notes={notes} busy={now.answers.length > 0 && results.some(r => r.isLoading)} />

@@ -1,7 +1,7 @@
-import {ArrowLeft, ExternalLink, GitFork} from 'lucide-react'
+import {ArrowLeft, ExternalLink, GitFork, ListOrdered} from 'lucide-react'
 import {lazy, Suspense, useDeferredValue, type ReactNode} from 'react'
 import {isWithheld, useApi} from '../api/client'
-import {ColumnLineageDocument, DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
+import {DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
 import {Core, Runs} from '../health/runs'
 import {Watch} from '../health/watch'
 import {Why} from '../health/why'
@@ -11,14 +11,18 @@ import {Failure, Loading, Notes, Paged} from '../state'
 import {useTagSettings} from '../tagsettings'
 import {show, showLineage, useView, type View} from '../view'
 import {KindIcon, ShortName} from './card'
+import {useColumnLineage} from './columnlineage'
 import {Curation} from './curation'
 import {Dashboards} from './dashboards'
 import {Declarations} from './declarations'
 import {NewFlag, OpenFlags} from './flags'
-import {iconOf, kindOf, nameOf, splitName, valueKinds} from './graph'
+import {briefName, iconOf, kindOf, nameOf, splitName} from './graph'
 import {LockMark, SensitiveDot} from './marks'
 import {expressionOf} from './picture'
+import {Plan} from './plan'
+import {ResizablePane} from './resizable'
 import {sensitivityOf} from './sensitivity'
+import {productOf} from './systems'
 import {Tags} from './tags'
 import {Task} from './task'
 import {isWebUrl} from './text'
@@ -44,12 +48,12 @@ export function Pane({id, back, showProcess}: Props) {
   const {data, error, refetch} = details
   const node = useDeferredValue(data?.node, null) // long lists are drawn in steps, so that the page does not freeze
   return (
-    <aside className="pane" aria-label={t('details')}>
+    <ResizablePane label={t('details')}>
       {back && <button className="link" onClick={back}><ArrowLeft size={14} aria-hidden="true" /> {t('back')}</button>}
       {!error && <Notes notes={missingFrom(details)} />}
       {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <p className="empty">{t('notFound')}</p>
         : !node ? <Loading /> : <Node key={node.id} node={node} showProcess={showProcess} />}
-    </aside>
+    </ResizablePane>
   )
 }
 
@@ -73,7 +77,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         <span>{column ? <><small>{node.name}</small>{column.path}</> : <><small>{path}</small>{last}</>}</span>
       </h1>
       <p className="quiet">
-        {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? node.platform : null, node.region].filter(Boolean).join(' · ')}
+        {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? productOf(node.platform) : null, node.region].filter(Boolean).join(' · ')}
       </p>
       <Curation node={node} />
       {node.restricted && <p>{t('restrictedHint')}</p>}
@@ -91,6 +95,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
           {node.id !== view.of && <button className="link" onClick={() => show({hidden: [...view.hidden, node.id], selected: ''})}>{t('hide')}</button>}
         </div>
       )}
+      {column && <button className="action" onClick={() => show({table: 'up'})}><ListOrdered size={14} aria-hidden="true" /> {t('howComputed')}</button>}
       {!node.deletedAt && <Why id={node.id} />}
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}
       <dl>
@@ -137,9 +142,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         <Stores title={t('reads')} list={node.reads} />
         <Stores title={t('writes')} list={node.writes} />
         <ProcessSql id={node.id} sql={node.sql} dialect={node.dialect} />
-        {node.plan.length > 0 && (
-          <section><h2>{t('operators')}</h2><ol className="plan">{node.plan.map((p, i) => <li key={i}><b>{p.operator.toLowerCase()}</b> <code>{p.snippet}</code></li>)}</ol></section>
-        )}
+        {node.plan.length > 0 && <Plan process={node.id} plan={node.plan} />}
       </>}
     </>
   )
@@ -188,19 +191,13 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
   )
 }
 
-/** Reads the lineage of a column, as it was at a time unless that is empty. */
-export function useColumnLineage(id: string, at: string) {
-  const view = useView()
-  return useApi(ColumnLineageDocument, {of: {id}, asOf: at || null, dependencies: view.direct ? valueKinds : null, unimportant: view.unimportant}, {enabled: id !== ''})
-}
-
 /** Shows how a column is made: expressions, and the SQL reduced to what the column needs. */
 function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) => void}) {
   const view = useView()
   const lineage = useColumnLineage(id, view.compare ? '' : view.at)
   const before = useColumnLineage(view.compare && view.at ? id : '', view.at).data?.lineage.edges
-  const chain = useApi(SqlOfColumnDocument, {of: nodeAt(id, view)})
-  const names = new Map(lineage.data?.lineage.nodes.map(({node}) => [node.id, nameOf(node)]))
+  const chain = useApi(SqlOfColumnDocument, {of: nodeAt(id, view), depth: 1, limit: 200})
+  const names = new Map(lineage.data?.lineage.nodes.map(({node}) => [node.id, nameOf({...node, name: briefName(node.name)})]))
   const into = lineage.data?.lineage.edges.filter(e => e.to === id) ?? []
   return (
     <>

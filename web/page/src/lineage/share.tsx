@@ -1,8 +1,8 @@
 import {Share2} from 'lucide-react'
 import {DropdownMenu} from 'radix-ui'
-import {useState} from 'react'
 import {useApi} from '../api/client'
 import {FindDocument, type NodeSummaryFragment} from '../api/generated'
+import {serverUrl, shellWord, useCopy} from '../copy'
 import {t} from '../messages'
 import type {Note} from '../state'
 import {address, useView, type View} from '../view'
@@ -33,28 +33,18 @@ function asQuery(view: View): string {
 function asCommand(view: View, node: NodeSummaryFragment): string {
   const {depth, kinds} = lineageOf(view)
   const words = [
-    'headwater', 'lineage', `--server=${new URL('.', location.href).href.slice(0, -1)}`, `--depth=${depth}`, view.table && (view.table === 'up' ? '--up' : '--down'),
+    'headwater', 'lineage', `--server=${serverUrl()}`, `--depth=${depth}`, view.table && (view.table === 'up' ? '--up' : '--down'),
     view.unimportant && '--show-hidden',
     kinds && `--dependencies=${kinds}`, view.at && `--as-of=${view.at}`, node.region && `--region=${node.region}`, '--', node.namespace, nameOf(node),
   ]
-  return words.flatMap(w => !w ? [] : /^[\w:/.,=-]+$/.test(w) ? w : `'${w.replaceAll("'", "'\\''")}'`).join(' ')
+  return words.flatMap(w => w ? shellWord(w) : []).join(' ')
 }
 
 /** The menu that copies the view or saves the picture, with its notes. */
 export function Share({picture, notes}: {picture: Picture | undefined; notes: Note[]}) {
   const view = useView()
   const node = useApi(FindDocument, {of: {id: lineageOf(view).id}}).data?.node
-  const [copied, setCopied] = useState(false)
-  const copy = async (text: string) => {
-    try {
-      await navigator.clipboard.writeText(text)
-    } catch { // pages without TLS have no clipboard
-      prompt(t('copyByHand'), text)
-      return
-    }
-    setCopied(true)
-    setTimeout(() => setCopied(false), 1500)
-  }
+  const [copied, copy] = useCopy()
   return (
     <DropdownMenu.Root>
       <DropdownMenu.Trigger title={t('share')} aria-label={t('share')}>{copied ? t('copied') : <Share2 size={15} aria-hidden="true" />}</DropdownMenu.Trigger>

@@ -1,19 +1,20 @@
 import {Download} from 'lucide-react'
-import {useMemo} from 'react'
+import {Fragment, useMemo, type ReactNode} from 'react'
 import {useApi} from '../api/client'
-import {UpstreamDocument} from '../api/generated'
+import {DetailsDocument, UpstreamDocument} from '../api/generated'
 import {t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged} from '../state'
-import {showLineage, useView} from '../view'
+import {show, showLineage, useView} from '../view'
 import {KindIcon} from './card'
+import {Computation} from './computation'
 import {NoticeMark, unimportantNotes} from './curation'
 import {save} from './export'
 import {isColumn, kindOf, nameOf} from './graph'
 import {toCsv} from './text'
 import {Toolbar} from './toolbar'
 
-/** Lists where the data of a node come from, by owner. */
+/** Tells how a column is computed, and lists all that a node comes from, by owner. */
 export function LineageTable() {
   const view = useView()
   const of = view.selected || view.of
@@ -22,6 +23,7 @@ export function LineageTable() {
     unimportant: view.unimportant,
   })
   const {data, error, refetch} = result
+  const details = useApi(DetailsDocument, {of: {id: view.at ? `${of}@${view.at}` : of}}, {enabled: !isColumn(of)}).data?.node
   const owners = useMemo(() => {
     const groups = new Map<string, typeof rows>()
     const rows = (data?.lineage.nodes ?? []).filter(n => n.node.id !== of)
@@ -43,28 +45,41 @@ export function LineageTable() {
     const text = toCsv([['owner', 'kind', 'region', 'namespace', 'name', 'hops'], ...missing, ...lines])
     save('lineage.csv', new Blob([text], {type: 'text/csv'}))
   }
+  const columns = details?.__typename === 'DataStore' ? details.columns.nodes : []
+  const Inputs = isColumn(of) ? AllInputs : Fragment
   return (
     <main className="list">
       <Toolbar notes={notes} />
       <h1>{t('sources')} {lineage && <span className="quiet">{nameOf(lineage.root)}</span>}</h1>
-      <Notes notes={[...notes, ...filterNotes]} />
-      {!lineage ? <Loading /> : owners.length === 0 ? <p className="empty">{t('noFlows')}</p> : <>
-        <button className="action" onClick={csv}><Download size={14} aria-hidden="true" /> {t('download')}</button>
-        {owners.map(([owner, rows]) => <Paged key={owner} list={rows}>{shown => (
-          <table>
-            <caption>{owner || t('noOwner')} <small>{rows.length}</small></caption>
-            <thead><tr><th>{t('name')}</th><th>{t('kind')}</th><th>{t('namespace')}</th><th className="number">{t('distance')}</th></tr></thead>
-            <tbody>
-              {shown.map(r => (
-                <tr key={r.node.id}>
-                  <td><button onClick={() => showLineage(r.node.id)}><KindIcon kind={r.node.restricted ? 'RESTRICTED' : r.kind} size={13} /> {nameOf(r.node)} <NoticeMark notices={r.node.notices} /></button></td>
-                  <td>{term(r.kind)}</td><td>{r.node.namespace}</td><td className="number">{r.distance}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}</Paged>)}
-      </>}
+      {isColumn(of) && <Computation key={of} column={of} />}
+      {columns.length > 0 && (
+        <nav className="column-choice" aria-label={t('columns')}>
+          <span className="quiet">{t('chooseColumn')}</span>
+          <Paged list={columns}>{shown => shown.map(c => <button key={c.id} onClick={() => show({selected: c.id})}>{c.path}</button>)}</Paged>
+        </nav>
+      )}
+      <Inputs>
+        <Notes notes={[...notes, ...filterNotes]} />
+        {!lineage ? <Loading /> : owners.length === 0 ? <p className="empty">{t('noFlows')}</p> : <>
+          <button className="action" onClick={csv}><Download size={14} aria-hidden="true" /> {t('download')}</button>
+          {owners.map(([owner, rows]) => <Paged key={owner} list={rows}>{shown => (
+            <table>
+              <caption>{owner || t('noOwner')} <small>{rows.length}</small></caption>
+              <thead><tr><th>{t('name')}</th><th>{t('kind')}</th><th>{t('namespace')}</th><th className="number">{t('distance')}</th></tr></thead>
+              <tbody>
+                {shown.map(r => (
+                  <tr key={r.node.id}>
+                    <td><button onClick={() => showLineage(r.node.id)}><KindIcon kind={r.node.restricted ? 'RESTRICTED' : r.kind} size={13} /> {nameOf(r.node)} <NoticeMark notices={r.node.notices} /></button></td>
+                    <td>{term(r.kind)}</td><td>{r.node.namespace}</td><td className="number">{r.distance}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          )}</Paged>)}
+        </>}
+      </Inputs>
     </main>
   )
 }
+
+const AllInputs = ({children}: {children: ReactNode}) => <details className="all-inputs"><summary>{t('allInputs')}</summary>{children}</details>

@@ -4,19 +4,25 @@ import {useState} from 'react'
 import {formatShortTime, t} from '../messages'
 import type {Note} from '../state'
 import {show, useView} from '../view'
+import type {Depth} from './fit'
 import {allHops} from './graph'
 import type {Picture} from './picture'
 import {Share} from './share'
 
+/** How many hops of a column's path are shown, and how many it has. */
+export interface PathDepth {shown: Depth; whole: Depth}
+
+/** Shows the path of the selected column to a depth. */
+export const showDepth = ({up, down}: Depth): void => show({columnUp: up, columnDown: down, whole: false})
+
 /** The controls above the picture: hops on each side, time, table, sharing. */
-export function Toolbar({picture, notes}: {picture?: Picture; notes: Note[]}) {
+export function Toolbar({picture, notes, path}: {picture?: Picture; notes: Note[]; path?: PathDepth | undefined}) {
   const view = useView()
   return (
     <div className="toolbar" role="toolbar" aria-label={t('picture')}>
-      {!view.table && view.trail.length === 0 && <>
-        <Hops side="up" hops={view.up} />
-        <Hops side="down" hops={view.down} />
-      </>}
+      {!view.table && view.trail.length === 0 && (path || !view.path) && (['up', 'down'] as const).map(side => path
+        ? <Hops key={side} side={side} hops={path.shown[side]} most={path.whole[side]} change={hops => showDepth({...path.shown, [side]: hops})} />
+        : <Hops key={side} side={side} hops={view[side]} most={allHops} change={hops => show({[side]: hops})} />)}
       {view.at && <button className="chip" title={t('now')} onClick={() => show({at: '', compare: false})}>{formatShortTime(view.at)} <X size={13} aria-hidden="true" /></button>}
       {(view.path || view.trail.length > 0) && <button className="chip" onClick={() => show({path: '', trail: []})}>{t('wholePicture')} <X size={13} aria-hidden="true" /></button>}
       <span className="space" />
@@ -31,14 +37,14 @@ export function Toolbar({picture, notes}: {picture?: Picture; notes: Note[]}) {
   )
 }
 
-function Hops({side, hops}: {side: 'up' | 'down'; hops: number}) {
+function Hops({side, hops, most, change}: {side: 'up' | 'down'; hops: number; most: number; change: (hops: number) => void}) {
   return (
     <span className={`hops ${side}`} role="group" aria-label={t(side)}>
       <span>{t(side)}</span>
-      <button onClick={() => show({[side]: hops >= allHops ? 1 : Math.max(0, hops - 1)})} aria-label={t('oneLess')} title={t('oneLess')} disabled={hops === 0}><Minus size={13} /></button>
-      <b>{hops >= allHops ? t('all') : hops}</b>
-      <button onClick={() => show({[side]: hops + 1})} aria-label={t('oneMore')} title={t('oneMore')} disabled={hops >= allHops}><Plus size={13} /></button>
-      <button className="all" onClick={() => show({[side]: allHops})} disabled={hops >= allHops}>{t('all')}</button>
+      <button onClick={() => change(hops >= allHops ? 1 : hops - 1)} aria-label={t('oneLess')} title={t('oneLess')} disabled={hops === 0}><Minus size={13} /></button>
+      <b>{hops >= allHops ? t('all') : hops < most && most < allHops ? t('hopsOf', hops, most) : hops}</b>
+      <button onClick={() => change(hops + 1)} aria-label={t('oneMore')} title={t('oneMore')} disabled={hops >= most}><Plus size={13} /></button>
+      <button className="all" onClick={() => change(most)} disabled={hops >= most}>{t('all')}</button>
     </span>
   )
 }
