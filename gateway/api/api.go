@@ -20,7 +20,8 @@
 //	flags.go                                        flows that readers flag as wrong or missing
 //	tag*.go                                         propagated tags, and what the catalog says about them
 //	curation.go                                     the filters and notices that apply to a request
-//	noderef.go                                      finds the node that a NodeRef names
+//	search.go                                       searches by name, then by words
+//	noderef.go, shortname.go                        find the node that a NodeRef names
 //	connection.go, page.go                          lists with pages
 //	nodelist.go, node.go, datastore.go, process.go  nodes, which are loaded in lists
 //	edgelist.go, contentdetails.go                  edges, and the contributions that report them
@@ -52,6 +53,7 @@ import (
 	"headwater/gateway/notify"
 	"headwater/gateway/policy"
 	"headwater/gateway/reports"
+	"headwater/gateway/search"
 	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -86,6 +88,8 @@ type Options struct {
 	Runs health.Source
 	// Reports computes the reports on the whole graph, and heat. If it is nil, there are none, and searches rank by name.
 	Reports *reports.Service
+	// Words has the index for searches by words. If it is nil, searches only find names that contain their text.
+	Words *search.Tracker
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.
 	Catalog Catalog
 	// Notifier has the receivers of notifications and their messages. If it is nil, no rules for them can be set.

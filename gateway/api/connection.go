@@ -5,6 +5,9 @@ package api
 type connection[T any] struct {
 	Nodes      []T
 	TotalCount *int // nil if it is not known
+	// Only searches have these.
+	Similar  []T
+	Indexing bool
 
 	cursor               func(i int) string // of an element of Nodes
 	hasPrevious, hasNext bool

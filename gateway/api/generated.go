@@ -606,8 +606,10 @@ type ComplexityRoot struct {
 
 	NodeConnection struct {
 		Edges      func(childComplexity int) int
+		Indexing   func(childComplexity int) int
 		Nodes      func(childComplexity int) int
 		PageInfo   func(childComplexity int) int
+		Similar    func(childComplexity int) int
 		TotalCount func(childComplexity int) int
 	}
 
@@ -3851,6 +3853,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.NodeConnection.Edges(childComplexity), true
+	case "NodeConnection.indexing":
+		if e.ComplexityRoot.NodeConnection.Indexing == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NodeConnection.Indexing(childComplexity), true
 	case "NodeConnection.nodes":
 		if e.ComplexityRoot.NodeConnection.Nodes == nil {
 			break
@@ -3863,6 +3871,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.NodeConnection.PageInfo(childComplexity), true
+	case "NodeConnection.similar":
+		if e.ComplexityRoot.NodeConnection.Similar == nil {
+			break
+		}
+
+		return e.ComplexityRoot.NodeConnection.Similar(childComplexity), true
 	case "NodeConnection.totalCount":
 		if e.ComplexityRoot.NodeConnection.TotalCount == nil {
 			break
@@ -6853,6 +6867,11 @@ enum NodeKind {
 Identifies a node, either by ` + "`" + `id` + "`" + ` alone, or by ` + "`" + `namespace` + "`" + ` and ` + "`" + `name` + "`" + `. Set ` + "`" + `column` + "`" + `, ` + "`" + `region` + "`" + ` or ` + "`" + `kind` + "`" + ` if the name
 would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
 column, the NOT_FOUND error suggests similar column names.
+
+In a query, ` + "`" + `name` + "`" + ` without ` + "`" + `namespace` + "`" + ` is a short name: the last parts of a name (` + "`" + `users` + "`" + `), with a column
+(` + "`" + `crm.users.email` + "`" + `, ` + "`" + `users#email` + "`" + `), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
+nodes that exist today. The extension ` + "`" + `candidates` + "`" + ` of the error lists the choices if there are several, and similar names
+if there is none. Mutations take no short names.
 """
 input NodeRef {
   """
@@ -6864,7 +6883,7 @@ input NodeRef {
   region: String
   "The namespace, for example ` + "`" + `postgres://orders:5432` + "`" + `."
   namespace: String
-  "The name within the namespace."
+  "The name within the namespace, or a short name."
   name: String
   "The path of a column within the data store, for example ` + "`" + `address.city` + "`" + `. Case is ignored."
   column: String
@@ -8414,8 +8433,21 @@ type NodeConnection {
   edges: [NodeEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
-  "The number of nodes on all pages. It is null if there are more than 10,000, or if counting them took too long."
+  """
+  The number of nodes on all pages. It is null if there are more than 10,000, if counting them took too long, or if
+  ` + "`" + `indexing` + "`" + ` is true.
+  """
   totalCount: Int
+  """
+  If the search found nothing: up to five nodes that it would find but for a typing error, or for a third of its words.
+  Otherwise the list is empty.
+  """
+  similar: [Node!]!
+  """
+  True if matches by words may be missing, because their index is being built or is behind. Names that contain the text
+  as it is are always found.
+  """
+  indexing: Boolean!
 }
 
 "An element of a page."
@@ -8677,12 +8709,15 @@ type Query {
     of: NodeRef!
   ): Node
   """
-  Searches names of data stores and processes, and paths of columns, for a text. Exact matches come first, then names
-  that begin with the text, then names with a word that begins with it, then all others that contain it. Deleted nodes
-  are not found.
+  Searches data stores, columns and processes. Deleted nodes are not found.
 
-  Within each of these classes the hottest data stores come first (see the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the
-  other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+  Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
+  with a word that begins with it, then the others. Within each of these classes the hottest data stores come first (see
+  the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the other nodes follow by name. A search does not wait for heat: the first one
+  after the server's start has it computed.
+
+  Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
+  in their description, or in their namespace, kind and platform. This applies to texts of up to 16 words.
   """
   search(
     "The text to search for. Case is ignored. An empty text matches all nodes."
@@ -11392,6 +11427,10 @@ func (ec *executionContext) childFields_NodeConnection(ctx context.Context, fiel
 		return ec.fieldContext_NodeConnection_pageInfo(ctx, field)
 	case "totalCount":
 		return ec.fieldContext_NodeConnection_totalCount(ctx, field)
+	case "similar":
+		return ec.fieldContext_NodeConnection_similar(ctx, field)
+	case "indexing":
+		return ec.fieldContext_NodeConnection_indexing(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type NodeConnection", field.Name)
 }
@@ -25962,6 +26001,61 @@ func (ec *executionContext) _NodeConnection_totalCount(ctx context.Context, fiel
 }
 func (ec *executionContext) fieldContext_NodeConnection_totalCount(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("NodeConnection", field, false, false, "Int")
+}
+
+func (ec *executionContext) _NodeConnection_similar(ctx context.Context, field graphql.CollectedField, obj *connection[node]) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeConnection_similar(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Similar, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []node) graphql.Marshaler {
+			return ec.marshalNNode2ᚕheadwaterᚋgatewayᚋapiᚐnodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeConnection_similar(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NodeConnection",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NodeConnection_indexing(ctx context.Context, field graphql.CollectedField, obj *connection[node]) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeConnection_indexing(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Indexing, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeConnection_indexing(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeConnection", field, false, false, "Boolean")
 }
 
 func (ec *executionContext) _NodeEdge_cursor(ctx context.Context, field graphql.CollectedField, obj *edge[node]) (ret graphql.Marshaler) {
@@ -43146,6 +43240,16 @@ func (ec *executionContext) _NodeConnection(ctx context.Context, sel ast.Selecti
 		case "totalCount":
 			out.Values[i] = ec._NodeConnection_totalCount(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "similar":
+			out.Values[i] = ec._NodeConnection_similar(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "indexing":
+			out.Values[i] = ec._NodeConnection_indexing(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:

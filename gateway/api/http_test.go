@@ -119,7 +119,7 @@ func TestSplicedResponseEqualsExecutorOutput(t *testing.T) {
 	if r.Data != nil || len(r.Errors) != 1 || !strings.HasSuffix(r.body, `],"data":null}`) {
 		t.Errorf("a failed field that must not be null: %s", r.body)
 	}
-	bad := s.post(strings.Replace(query, `namespace: "x", name: "y"`, `name: "y"`, 1))
+	bad := s.post(strings.Replace(query, `namespace: "x", name: "y"`, `namespace: "x"`, 1))
 	if len(bad.Errors) != 1 || !strings.Contains(bad.body, `],"data":`+want+`}`) {
 		t.Errorf("a failed field that may be null: %s", bad.body)
 	}

@@ -470,6 +470,11 @@ type NodeHealth struct {
 // Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
 // would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
 // column, the NOT_FOUND error suggests similar column names.
+//
+// In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
+// (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
+// nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
+// if there is none. Mutations take no short names.
 type NodeRef struct {
 	// The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
 	// it was then, unless `asOf` is set.
@@ -478,7 +483,7 @@ type NodeRef struct {
 	Region *string `json:"region"`
 	// The namespace, for example `postgres://orders:5432`.
 	Namespace *string `json:"namespace"`
-	// The name within the namespace.
+	// The name within the namespace, or a short name.
 	Name *string `json:"name"`
 	// The path of a column within the data store, for example `address.city`. Case is ignored.
 	Column *string `json:"column"`

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/gateway/search"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
@@ -82,6 +83,9 @@ func deref(s *string) string {
 // regions that did not respond, because the name might belong to another node there.
 func (s *session) findNode(ctx context.Context, v view.View, arg string, ref NodeRef,
 	want view.Want) (*view.Node, []view.Gap, error) {
+	if isShortName(ctx, ref) {
+		return s.findShortName(ctx, v, arg, ref, want)
+	}
 	r, err := parseRef(arg, ref, slices.Sorted(maps.Keys(v.Marks())))
 	if err != nil {
 		return nil, nil, err
@@ -189,10 +193,7 @@ func (r parsedRef) ambiguous(found []view.Node) error {
 	var candidates []map[string]any
 	var list []string
 	for _, n := range found {
-		candidates = append(candidates, map[string]any{
-			"id": n.ID.String(), "kind": kindOf(n.ID), "region": n.Name.Region, "namespace": n.Name.Namespace,
-			"name": n.Name.Name,
-		})
+		candidates = append(candidates, candidateOf(&n))
 		list = append(list, fmt.Sprintf("%s %s in region %q", kindOf(n.ID), n.ID, n.Name.Region))
 	}
 	return &clientError{
@@ -201,6 +202,15 @@ func (r parsedRef) ambiguous(found []view.Node) error {
 			strings.Join(list, ", ")),
 		extensions: map[string]any{"candidates": candidates},
 	}
+}
+
+// candidateOf describes a node in the extensions of an error.
+func candidateOf(n *view.Node) map[string]any {
+	c := map[string]any{"id": n.ID.String(), "kind": kindOf(n.ID), "region": n.Name.Region, "namespace": n.Name.Namespace, "name": n.Name.Name}
+	if n.ID.IsColumn() {
+		c["column"] = n.Name.Column
+	}
+	return c
 }
 
 func kindOf(id graph.ID) NodeKind {
@@ -264,7 +274,7 @@ func closestColumns(path string, tables []view.Node) []string {
 	for _, t := range tables {
 		for _, c := range t.Facts.Columns {
 			have := strings.ToLower(c.Path)
-			distance := editDistance(want, have)
+			distance := search.Distance(want, have)
 			if strings.Contains(have, want) || strings.Contains(want, have) {
 				distance = min(distance, 1)
 			}
@@ -282,28 +292,4 @@ func closestColumns(path string, tables []view.Node) []string {
 		closest = append(closest, c.path)
 	}
 	return closest
-}
-
-// editDistance returns the Levenshtein distance between two texts, in bytes. For long texts it returns an upper bound.
-func editDistance(a, b string) int {
-	if len(a) > 100 || len(b) > 100 {
-		return max(len(a), len(b))
-	}
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			replace := diagonal
-			if a[i] != b[j] {
-				replace++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(replace, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

@@ -86,14 +86,6 @@ func TestClosestColumns(t *testing.T) {
 		{Path: "costumer"}, {Path: "total"}, {Path: "Customer_Name"}, {Path: strings.Repeat("x", 200)}}}}}
 	wantText(t, strings.Join(closestColumns("custumer", tables), " "), "costumer customer customer_id")
 	wantText(t, strings.Join(closestColumns("name", tables), " "), "Customer_Name")
-	for _, c := range []struct {
-		a, b string
-		want int
-	}{{"", "", 0}, {"", "abc", 3}, {"abc", "", 3}, {"kitten", "sitting", 3}, {"flaw", "lawn", 2}} {
-		if got := editDistance(c.a, c.b); got != c.want {
-			t.Errorf("editDistance(%q, %q) = %d, want %d", c.a, c.b, got, c.want)
-		}
-	}
 }
 
 // A markedView has marks of more regions than its store.
@@ -156,7 +148,7 @@ func TestAmbiguousNameListsCandidates(t *testing.T) {
 func TestInvalidNodeRef(t *testing.T) {
 	s := serve(t, Options{}, samplePlatform()...)
 	for message, of := range map[string]map[string]any{
-		`of: set id, or namespace and name`: {"name": "x"},
+		`of: set id, or namespace and name`: {"namespace": "x"},
 		`of: set either id alone, or namespace and name`: {"id": sales.ID().String(),
 			"name": "x"},
 		`of.id: invalid id "zzz": an id has 22 or 32 characters of base64url`: {"id": "zzz"},

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,7 +9,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/ingest/naming"
 )
 
 // A query has the resolvers of the fields of Query.
@@ -59,86 +57,6 @@ func (s *session) loadNodes(ctx context.Context, v *sharedView, sel selection, i
 	}
 	reportGaps(ctx, append(gaps, more...))
 	return list, nil
-}
-
-// Search implements the GraphQL field Query.search.
-func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, namespace, tag, owner, typ, region *string, first *int,
-	after *string) (*NodeConnection, error) {
-	n, err := checkFirst(first, 20)
-	if err != nil {
-		return nil, err
-	}
-	if kinds != nil && len(kinds) == 0 {
-		return nil, badInput("kinds: the list is empty; omit it to search all kinds")
-	}
-	s := sessionOf(ctx)
-	v, err := s.view(ctx, view.At{})
-	if err != nil {
-		return nil, err
-	}
-	readCtx, cancel := s.readContext(ctx)
-	defer cancel()
-	search := view.SearchQuery{
-		Text: text, Namespace: deref(namespace), Tag: deref(tag), Owner: deref(owner), Type: deref(typ), Region: deref(region), Limit: n, After: deref(after),
-		DataStores: slices.Contains(kinds, NodeKindDatastore), Columns: slices.Contains(kinds, NodeKindColumn),
-		Processes: slices.Contains(kinds, NodeKindProcess),
-	}
-	hot, err := newHotSearch(readCtx, v, q.options.Reports.HeatIndex(), &search)
-	if err != nil {
-		return nil, err
-	}
-	searched := s.withPropagatedTags(ctx, v, search.Tag)
-	found, err := searched.Search(readCtx, search)
-	// Processes keep the spelling of their namespace, so that is tried first.
-	canonical, database := naming.Prefix(search.Namespace, "")
-	if err == nil && len(found.IDs) == 0 && canonical != search.Namespace {
-		if database != "" {
-			searched = databaseView{searched, database}
-		}
-		search.Namespace = canonical
-		found, err = searched.Search(readCtx, search)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
-	}
-	found, cursor := hot.merge(found, n)
-	list, err := s.loadNodes(ctx, v, selected(ctx).elements(), found.IDs, found.Gaps)
-	if err != nil {
-		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
-	}
-	page := &NodeConnection{
-		Nodes: list.allTyped(found.IDs), cursor: cursor,
-		hasPrevious: after != nil, hasNext: found.Next != "",
-	}
-	switch {
-	case !selected(ctx).has("totalCount") || len(found.Gaps) > 0:
-	case after == nil && found.Next == "":
-		total := len(found.IDs)
-		page.TotalCount = &total
-	default:
-		if page.TotalCount, err = countMatches(readCtx, searched, search); err != nil {
-			return nil, fmt.Errorf("count the matches for %q: %w", truncate(text), err)
-		}
-	}
-	return page, nil
-}
-
-// maxCounted is how many matches of a search are counted.
-const maxCounted = 10_000
-
-// countMatches returns how many nodes a search finds on all pages, or nil if there are too many, some regions do not
-// respond, or the time runs out.
-func countMatches(ctx context.Context, v view.View, q view.SearchQuery) (*int, error) {
-	q.After, q.Limit = "", maxCounted+1
-	found, err := v.Search(ctx, q)
-	n := len(found.IDs)
-	switch {
-	case errors.Is(err, context.DeadlineExceeded), err == nil && (n > maxCounted || len(found.Gaps) > 0):
-		return nil, nil
-	case err != nil:
-		return nil, err
-	}
-	return &n, nil
 }
 
 // A paths implements the GraphQL type Paths.

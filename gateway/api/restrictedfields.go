@@ -52,7 +52,7 @@ var filteredFields = map[string]string{
 	"LineageEdge":          "from to kinds coarse sources crossRegion viaGlobal",
 	"LineageNode":          "node distance upstream downstream",
 	"Node":                 nodeFields,
-	"NodeConnection":       "nodes edges pageInfo totalCount",
+	"NodeConnection":       "nodes edges pageInfo totalCount similar indexing",
 	"NodeEdge":             "cursor node",
 	"NodeGroup":            "id name region platform namespace path count open",
 	"NodeHealth":           "id problems",

@@ -49,7 +49,7 @@ func TestSchemaIsDescribed(t *testing.T) {
 // queryOfEveryField selects every field of the schema.
 const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, $from: NodeRef!) {
 	node(of: $ds) { ...all }
-	search(query: "", kinds: [DATASTORE, COLUMN, PROCESS], first: 3) { nodes { ...all } edges { cursor node { ...all } } pageInfo { hasNextPage hasPreviousPage startCursor endCursor } totalCount }
+	search(query: "", kinds: [DATASTORE, COLUMN, PROCESS], first: 3) { nodes { ...all } edges { cursor node { ...all } } pageInfo { hasNextPage hasPreviousPage startCursor endCursor } totalCount similar { id } indexing }
 	lineage(of: $col, direction: BOTH, granularity: COLUMN, depth: 3, limit: 5, filter: {passThrough: true}) {
 		root { ...all }
 		nodes { node { ...all } distance upstream downstream }

@@ -68,6 +68,20 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 	return page, err
 }
 
+// hasTag returns a function that reports whether a node, or one of its columns, has a tag. It returns nil unless the tag is defined.
+func (v taggedView) hasTag(tag string) func(graph.ID) bool {
+	if tag = view.FoldText(tag); v.tags == nil {
+		return nil
+	}
+	if _, defined := v.tags.Config.Definition(tag); !defined {
+		return nil
+	}
+	has := func(id graph.ID) bool { return v.tags.Find(id, tag) != nil }
+	return func(id graph.ID) bool {
+		return has(id) || !id.IsColumn() && slices.ContainsFunc(v.tags.Columns(id), has)
+	}
+}
+
 // markedTags returns the tags that an index has for a node and its columns, for the filter of a walk. It returns nil for a nil
 // index, and if the filter has no tags.
 func (v *sharedView) markedTags(filter *walk.NodeFilter, x *tags.Index) func(graph.ID) []graph.Tag {

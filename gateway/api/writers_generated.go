@@ -901,6 +901,10 @@ func nodeConnectionField(ctx context.Context, f graphql.CollectedField) fieldWri
 		return writeField(f, (*connection[node]).PageInfo, newPageInfoWriter(ctx, f.Selections).write)
 	case "totalCount":
 		return func(w *jsonWriter, v *connection[node]) { w.optionalInt(v.TotalCount) }
+	case "similar":
+		return writeField(f, func(v *connection[node]) []node { return v.Similar }, each(newNodeWriter(ctx, f.Selections).write))
+	case "indexing":
+		return func(w *jsonWriter, v *connection[node]) { w.bool(v.Indexing) }
 	}
 	panic("no field NodeConnection." + f.Name) // unreachable: such a query is invalid
 }

@@ -196,6 +196,30 @@ func newNode(n *view.Node, columns bool) *Node {
 	return node
 }
 
+// View returns the names and facts of the node as a view has them.
+func (n *Node) View() *view.Node {
+	id := graph.ID(n.ID)
+	name := func(of Name) graph.Name {
+		return graph.Name{Kind: id.Kind(), Region: of.Region, Namespace: of.Namespace, Name: of.Name}
+	}
+	node := &view.Node{ID: id, Name: name(n.Name), Facts: graph.Facts{
+		Kind: n.Kind, Platform: n.Platform, URL: n.URL, Description: n.Description, Owners: n.Owners, Columns: make([]graph.Field, len(n.Columns)),
+	}}
+	for _, a := range n.Aliases {
+		node.Aliases = append(node.Aliases, name(a))
+	}
+	for _, t := range n.Tags {
+		node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value})
+	}
+	for i, c := range n.Columns {
+		node.Facts.Columns[i] = graph.Field{Path: c.Path, Type: c.Type, Description: c.Description, Ordinal: c.Position}
+		for _, t := range c.Tags {
+			node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})
+		}
+	}
+	return node
+}
+
 // newColumns converts fields. Of those that differ only in case, and so are one column, it keeps the first.
 func newColumns(fields []graph.Field, tags map[string][]Tag) (columns []Column) {
 	seen := make(map[string]bool, len(fields))

@@ -6,9 +6,7 @@ import (
 
 	"headwater/analysis/tags"
 	"headwater/gateway/catalog"
-	"headwater/gateway/feed"
 	"headwater/graph"
-	"headwater/graph/view"
 )
 
 // settings are what a catalog says about tags.
@@ -55,24 +53,6 @@ func compile(rules []catalog.TagRule) (compiled []tags.Rule) {
 		compiled = append(compiled, rule)
 	}
 	return compiled
-}
-
-// nodeOf returns what rules and tags need of a node of the feed.
-func nodeOf(n *feed.Node) *view.Node {
-	id := graph.ID(n.ID)
-	node := &view.Node{ID: id, Name: graph.Name{Kind: id.Kind(), Region: n.Region, Namespace: n.Namespace, Name: n.Name.Name}}
-	node.Facts.Description = n.Description
-	for _, t := range n.Tags {
-		node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value})
-	}
-	node.Facts.Columns = make([]graph.Field, len(n.Columns))
-	for i, c := range n.Columns {
-		node.Facts.Columns[i] = graph.Field{Path: c.Path, Type: c.Type, Description: c.Description}
-		for _, t := range c.Tags {
-			node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})
-		}
-	}
-	return node
 }
 
 // StarterRules returns rules that find personal data by the usual names of its columns. They set the tag pii, with their own

@@ -23,7 +23,7 @@ func TestStarterRules(t *testing.T) {
 		"contenttype_full_name": "", "user_full_name": "name",
 	} {
 		got := ""
-		for _, m := range matcher.Matches(nodeOf(&feed.Node{ID: table, Columns: []feed.Column{{Path: column}}})) {
+		for _, m := range matcher.Matches((&feed.Node{ID: table, Columns: []feed.Column{{Path: column}}}).View()) {
 			got += m.Rule.Value
 		}
 		if got != want {

@@ -40,7 +40,7 @@ func (t *Tracker) DryRun(ctx context.Context, rules []catalog.TagRule, limit int
 				continue
 			}
 			run.Examined++
-			n := nodeOf(e.Node)
+			n := e.Node.View()
 			for _, m := range matcher.Matches(n) {
 				if run.Total++; len(run.Matches) == limit {
 					continue

@@ -81,7 +81,7 @@ func (r *roots) apply(e *feed.Event) {
 	case feed.Checkpoint, feed.End:
 		r.cursor = e.Cursor
 	case feed.NodeSet, feed.NodeRemoved:
-		n := nodeOf(e.Node)
+		n := e.Node.View()
 		list := n.Facts.Tags
 		for _, m := range r.matcher.Matches(n) {
 			list = append(list, graph.Tag{Name: m.Rule.Tag})

@@ -64,6 +64,7 @@ var benchmarks = []benchmark{
 	{"cause", "root causes, compared with the lineage of the same reach", (*suite).cause},
 	{"reports", "time and memory of all reports, and the latency of queries meanwhile", (*suite).reports},
 	{"tags", "time until a tag has reached 10,000 columns, and queries under a policy", (*suite).tags},
+	{"search", "searches by name, by words and with typing errors", (*suite).search},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},

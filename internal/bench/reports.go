@@ -97,24 +97,31 @@ func liveHeap() uint64 {
 
 // awaitReports asks for each report until it is ready.
 func (r *suite) awaitReports(ctx context.Context, c *client) error {
-	var answer struct {
-		Reports []struct{ Name string }
-		Report  struct {
-			Ready      bool
-			TotalCount int
-		}
-	}
+	var answer struct{ Reports []struct{ Name string } }
 	if err := c.ask(ctx, `{ reports { name } }`, nil, &answer); err != nil {
 		return err
 	}
 	for _, info := range answer.Reports {
 		began := time.Now()
-		for answer.Report.Ready = false; !answer.Report.Ready; {
-			if err := c.ask(ctx, reportQuery, map[string]any{"name": info.Name}, &answer); err != nil {
-				return err
-			}
+		rows, err := awaitReport(ctx, c, info.Name)
+		if err != nil {
+			return err
 		}
-		r.report("%s: %d rows in %.1f s", info.Name, answer.Report.TotalCount, time.Since(began).Seconds())
+		r.report("%s: %d rows in %.1f s", info.Name, rows, time.Since(began).Seconds())
 	}
 	return nil
+}
+
+// awaitReport asks for a report until it is ready, and returns the number of its rows.
+func awaitReport(ctx context.Context, c *client, name string) (rows int, err error) {
+	var answer struct {
+		Report struct {
+			Ready      bool
+			TotalCount int
+		}
+	}
+	for err == nil && !answer.Report.Ready {
+		err = c.ask(ctx, reportQuery, map[string]any{"name": name}, &answer)
+	}
+	return answer.Report.TotalCount, err
 }

@@ -1,0 +1,207 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"headwater/analysis/heat"
+	"headwater/gateway/search"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/naming"
+)
+
+// Search implements the GraphQL field Query.search.
+func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, namespace, tag, owner, typ, region *string, first *int,
+	after *string) (*NodeConnection, error) {
+	n, err := checkFirst(first, 20)
+	if err != nil {
+		return nil, err
+	}
+	if kinds != nil && len(kinds) == 0 {
+		return nil, badInput("kinds: the list is empty; omit it to search all kinds")
+	}
+	s := sessionOf(ctx)
+	v, err := s.view(ctx, view.At{})
+	if err != nil {
+		return nil, err
+	}
+	f := &searcher{session: s, view: v, query: view.SearchQuery{
+		Text: text, Namespace: deref(namespace), Tag: deref(tag), Owner: deref(owner), Type: deref(typ), Region: deref(region), Limit: n, After: deref(after),
+		DataStores: slices.Contains(kinds, NodeKindDatastore), Columns: slices.Contains(kinds, NodeKindColumn),
+		Processes: slices.Contains(kinds, NodeKindProcess),
+	}}
+	page, err := f.page(ctx, v, after != nil)
+	if _, forClient := errors.AsType[*clientError](err); err != nil && !forClient {
+		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
+	}
+	return page, err
+}
+
+// A searcher runs one search: first for names that contain the text, in the stores, and then for its words, in the index.
+type searcher struct {
+	session *session
+	view    view.View
+	query   view.SearchQuery
+
+	// named and namedQuery are where and how names were searched.
+	named      view.View
+	namedQuery view.SearchQuery
+	// hasTag is nil unless the query has a tag that propagates.
+	hasTag func(graph.ID) bool
+	// index is valid once awaited is set. indexing is set if it is not current.
+	index             *search.Index
+	awaited, indexing bool
+	gaps              []view.Gap
+}
+
+// maxSimilar is how many similar names are offered.
+const maxSimilar = 5
+
+// page returns the page that the query asks for, with what the request selects of it.
+func (f *searcher) page(ctx context.Context, v *sharedView, hasPrevious bool) (*NodeConnection, error) {
+	s, sel := f.session, selected(ctx)
+	s.preventCaching()
+	readCtx, cancel := s.readContext(ctx)
+	defer cancel()
+	f.named, f.namedQuery = s.withPropagatedTags(ctx, v, f.query.Tag), f.query
+	if tagged, ok := f.named.(taggedView); ok {
+		f.hasTag = tagged.hasTag(f.query.Tag)
+	}
+	var found view.SearchPage
+	var byName func(int) string
+	var err error
+	after, pastNames := search.ParseRank(f.query.After)
+	if !pastNames {
+		if found, byName, err = f.byName(readCtx, s.options.Reports.HeatIndex()); err != nil {
+			return nil, err
+		}
+	}
+	ids, byWords := found.IDs, search.Page{More: true}
+	if found.Next == "" {
+		if byWords, err = f.byWords(readCtx, search.NewQuery(f.query.Text), after, f.query.Limit-len(ids)); err != nil {
+			return nil, err
+		}
+		ids = append(ids, byWords.IDs()...)
+	}
+	page := &NodeConnection{hasPrevious: hasPrevious, hasNext: byWords.More, cursor: func(i int) string {
+		if i < len(found.IDs) {
+			return byName(i)
+		}
+		return byWords.Ranks[i-len(found.IDs)].String()
+	}}
+
+	var similar []graph.ID
+	if len(ids) == 0 && !hasPrevious && sel.has("similar") {
+		if similar, err = f.similar(readCtx); err != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case !sel.has("totalCount") || len(f.gaps) > 0 || f.indexing:
+	case !hasPrevious && !page.hasNext:
+		page.TotalCount = new(len(ids))
+	default:
+		if page.TotalCount, err = f.count(readCtx); err != nil {
+			return nil, fmt.Errorf("count the matches: %w", err)
+		}
+	}
+	list, err := s.loadNodes(ctx, v, sel.elements().union(sel.at("similar")), slices.Concat(ids, similar), f.gaps)
+	if err != nil {
+		return nil, err
+	}
+	page.Nodes, page.Similar, page.Indexing = list.allTyped(ids), list.allTyped(similar), f.indexing
+	return page, nil
+}
+
+// byName returns a page of the names that contain the text, and a function for the cursor of each.
+func (f *searcher) byName(ctx context.Context, hottest *heat.Index) (view.SearchPage, func(int) string, error) {
+	hot, err := newHotSearch(ctx, f.view, hottest, &f.namedQuery)
+	if err != nil {
+		return view.SearchPage{}, nil, err
+	}
+	found, err := f.searchNames(ctx)
+	if err != nil {
+		return found, nil, err
+	}
+	found, cursor := hot.merge(found, f.query.Limit)
+	f.gaps = append(f.gaps, found.Gaps...)
+	return found, cursor, nil
+}
+
+// searchNames runs namedQuery. If that finds nothing, it changes it to the canonical spelling of its namespace. Processes keep
+// the spelling of theirs, so the given one is tried first.
+func (f *searcher) searchNames(ctx context.Context) (view.SearchPage, error) {
+	found, err := f.named.Search(ctx, f.namedQuery)
+	canonical, database := naming.Prefix(f.namedQuery.Namespace, "")
+	if err != nil || len(found.IDs) > 0 || canonical == f.namedQuery.Namespace {
+		return found, err
+	}
+	if f.namedQuery.Namespace = canonical; database != "" {
+		f.named = databaseView{f.named, database}
+	}
+	return f.named.Search(ctx, f.namedQuery)
+}
+
+// byWords returns a page of the nodes that match some words, without those that byName finds. words may be nil.
+func (f *searcher) byWords(ctx context.Context, words *search.Query, after search.Rank, limit int) (search.Page, error) {
+	if words == nil {
+		return search.Page{}, nil
+	}
+	if !f.awaited {
+		// A region that is missing would only let the update wait, too.
+		share := 0.5
+		if len(f.gaps) > 0 {
+			share = 0.05
+		}
+		waitCtx, cancel := f.session.readContextFor(ctx, share)
+		defer cancel()
+		var current bool
+		f.index, current = f.session.options.Words.Await(waitCtx)
+		f.awaited, f.indexing = true, !current
+	}
+	text := view.FoldText(f.query.Text)
+	hasText := func(n graph.Name) bool { return text != "" && strings.Contains(view.SearchText(n), text) }
+	canonical, database := naming.Prefix(f.query.Namespace, "")
+	r := search.Request{Query: words, Filter: f.query, OtherNamespace: canonical, After: after, Selects: func(n *view.Node) bool {
+		return !hasText(n.Name) && !slices.ContainsFunc(n.Aliases, hasText) && (f.hasTag == nil || f.hasTag(n.ID)) &&
+			(n.Name.Namespace == f.query.Namespace || strings.HasPrefix(n.Name.Name, database))
+	}}
+	if r.Filter.Limit = limit; f.hasTag != nil {
+		r.Filter.Tag = ""
+	}
+	page, err := search.Find(ctx, f.index, f.view, r)
+	f.gaps = append(f.gaps, page.Gaps...)
+	return page, err
+}
+
+// similar returns the nodes that nearly match, the best first.
+func (f *searcher) similar(ctx context.Context) ([]graph.ID, error) {
+	page, err := f.byWords(ctx, search.NewSimilarQuery(f.query.Text), search.Rank{}, maxSimilar)
+	return page.IDs(), err
+}
+
+// maxCounted is how many matches of a search are counted.
+const maxCounted = 10_000
+
+// count returns how many nodes the search finds on all pages, or nil if there are too many, some regions do not respond, the index
+// is behind, or the time runs out.
+func (f *searcher) count(ctx context.Context) (*int, error) {
+	f.namedQuery.After, f.namedQuery.Limit = "", maxCounted+1
+	found, err := f.searchNames(ctx)
+	var byWords search.Page
+	if err == nil && len(found.IDs) <= maxCounted {
+		byWords, err = f.byWords(ctx, search.NewQuery(f.query.Text), search.Rank{}, maxCounted+1-len(found.IDs))
+	}
+	n := len(found.IDs) + len(byWords.Ranks)
+	switch {
+	case errors.Is(err, context.DeadlineExceeded), err == nil && (n > maxCounted || len(found.Gaps)+len(f.gaps) > 0 || f.indexing):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	}
+	return &n, nil
+}

@@ -1,0 +1,268 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/99designs/gqlgen/graphql"
+	"github.com/vektah/gqlparser/v2/ast"
+
+	"headwater/gateway/search"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// isShortName reports whether a NodeRef has a name without a namespace. That of a mutation is never read as one: what a short
+// name refers to changes with the graph.
+func isShortName(ctx context.Context, ref NodeRef) bool {
+	return ref.ID == nil && ref.Namespace == nil && ref.Name != nil && graphql.HasOperationContext(ctx) &&
+		graphql.GetOperationContext(ctx).Operation.Operation != ast.Mutation
+}
+
+const (
+	// maxShortName is the length of the longest short name, in bytes.
+	maxShortName = 2000
+	// maxSplits is at how many places a short name is tried as a namespace and a name, or as a name and a column.
+	maxSplits = 4
+	// maxEndings is how many names are read that contain a short name, and maxChoices how many an error lists.
+	maxEndings = 1000
+	maxChoices = 20
+)
+
+// A shortName finds the nodes that a name without a namespace can refer to.
+type shortName struct {
+	view    view.View
+	regions []string
+	// ref has the region and the kind, if any.
+	ref  NodeRef
+	gaps []view.Gap
+	// cut is set if not all names were read that end in the text.
+	cut bool
+}
+
+// findShortName is findNode for a short name.
+func (s *session) findShortName(ctx context.Context, v view.View, arg string, ref NodeRef, want view.Want) (*view.Node, []view.Gap, error) {
+	text := strings.TrimSpace(*ref.Name)
+	if text == "" || len(text) > maxShortName {
+		return nil, nil, badInput("%s.name: must have 1 to %d bytes", arg, maxShortName)
+	}
+	if ref.Column != nil {
+		text += "#" + *ref.Column
+	}
+	s.preventCaching() // any new node may have the name, too
+	readCtx, cancel := s.readContext(ctx)
+	defer cancel()
+	n := shortName{view: v, regions: slices.Sorted(maps.Keys(v.Marks())), ref: ref}
+	found, err := n.find(readCtx, text)
+	switch {
+	case err != nil:
+		return nil, nil, fmt.Errorf("find %q: %w", truncate(text), err)
+	case len(found) == 1 && !n.cut:
+		node, gaps, err := s.findNode(ctx, v, arg, NodeRef{ID: new(found[0].ID.String())}, want)
+		return node, append(gaps, n.gaps...), err
+	case len(found) > 0:
+		count := fmt.Sprint(len(found))
+		if n.cut {
+			count += " or more"
+		}
+		return nil, nil, withChoices(codeAmbiguous, arg, fmt.Sprintf("%q matches %s nodes", truncate(text), count), found)
+	case len(n.gaps) > 0:
+		return nil, nil, gapError(fmt.Sprintf("%s: nothing is named %q, but not all regions responded", arg, truncate(text)), n.gaps)
+	}
+	if found, err = s.nearNames(readCtx, v, text); err != nil {
+		return nil, nil, fmt.Errorf("find names near %q: %w", truncate(text), err)
+	}
+	problem := fmt.Sprintf("nothing is named %q", truncate(text))
+	if len(found) > 0 {
+		problem += "; these are similar"
+	}
+	return nil, nil, withChoices(codeNotFound, arg, problem, found)
+}
+
+// withChoices returns an error that lists nodes: in its message, and in its extensions for clients that list them their own way.
+func withChoices(code, arg, problem string, nodes []view.Node) error {
+	candidates, names := []map[string]any{}, []string{}
+	for i := range nodes[:min(len(nodes), maxChoices)] {
+		n := &nodes[i]
+		name := n.Name.Namespace + " " + n.Name.Name
+		if n.ID.IsColumn() {
+			name += "#" + n.Name.Column
+		}
+		candidates, names = append(candidates, candidateOf(n)), append(names, fmt.Sprintf("%q", name))
+	}
+	e := &clientError{code: code, message: arg + ": " + problem}
+	e.extensions = map[string]any{"problem": problem, "candidates": candidates, "candidateCount": len(nodes)}
+	if len(names) > 0 {
+		e.message += ": " + strings.Join(names, ", ")
+	}
+	return e
+}
+
+// nearNames returns the nodes that a search offers for a text, the best first.
+func (s *session) nearNames(ctx context.Context, v view.View, text string) ([]view.Node, error) {
+	f := searcher{session: s, view: v}
+	page, err := f.byWords(ctx, search.NewSimilarQuery(text), search.Rank{}, maxSimilar)
+	if err != nil {
+		return nil, err
+	}
+	ids := page.IDs()
+	nodes, _, err := resolveNodes(ctx, v, ids, 0)
+	slices.SortFunc(nodes, func(a, b view.Node) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
+	return nodes, err
+}
+
+// find returns the nodes of the first of these readings that has any:
+//
+//  1. A namespace and a name.
+//  2. A data store or one of its columns, by the whole name or its last parts, or a process by its whole name.
+//  3. A process by the last parts of its name. Many are named after the table that they write.
+//  4. A column of any data store.
+func (n *shortName) find(ctx context.Context, text string) (found []view.Node, err error) {
+	if found, err = n.withNamespace(ctx, text); err != nil || len(found) > 0 {
+		return found, err
+	}
+	named, err := n.endingIn(ctx, text, view.SearchQuery{DataStores: n.wants(NodeKindDatastore), Processes: n.wants(NodeKindProcess)})
+	if err != nil {
+		return nil, err
+	}
+	var processes []view.Node
+	for _, node := range named {
+		if node.ID.Kind() == graph.ProcessKind && !isNamed(&node, text) {
+			processes = append(processes, node)
+		} else {
+			found = append(found, node)
+		}
+	}
+	if len(found) == 0 || !isNamed(&found[0], text) {
+		columns, err := n.columns(ctx, text)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, columns...)
+	}
+	if len(found) == 0 {
+		found = processes
+	}
+	if len(found) == 0 {
+		return n.endingIn(ctx, text, view.SearchQuery{Columns: n.wants(NodeKindColumn)})
+	}
+	return found, nil
+}
+
+func (n *shortName) wants(kind NodeKind) bool { return n.ref.Kind == nil || *n.ref.Kind == kind }
+
+// withNamespace reads a text as "NAMESPACE NAME[#COLUMN]", or as a URL whose path is the name.
+func (n *shortName) withNamespace(ctx context.Context, text string) ([]view.Node, error) {
+	var pairs [][2]string
+	for i := range len(text) {
+		if text[i] == ' ' && len(pairs) < maxSplits {
+			pairs = append(pairs, [2]string{text[:i], text[i+1:]})
+		}
+	}
+	if scheme, rest, ok := strings.Cut(text, "://"); ok {
+		if host, path, ok := strings.Cut(rest, "/"); ok {
+			pairs = append(pairs, [2]string{scheme + "://" + host, "/" + path}, [2]string{scheme + "://" + host, path})
+		}
+	}
+	for _, pair := range pairs {
+		refs := []NodeRef{{Name: &pair[1]}}
+		if name, column, ok := strings.Cut(pair[1], "#"); ok {
+			refs = append(refs, NodeRef{Name: &name, Column: &column})
+		}
+		for _, ref := range refs {
+			ref.Namespace, ref.Region, ref.Kind = &pair[0], n.ref.Region, n.ref.Kind
+			r, err := parseRef("", ref, n.regions)
+			if err != nil {
+				continue // it is no name when it is divided here
+			}
+			found, gaps, err := r.resolve(ctx, n.view, 0)
+			if n.gaps = append(n.gaps, gaps...); err != nil || len(found) > 0 {
+				return found, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// columns reads a text as a data store and a column, divided by # or by a dot.
+func (n *shortName) columns(ctx context.Context, text string) ([]view.Node, error) {
+	divider := "."
+	if strings.Contains(text, "#") {
+		divider = "#"
+	}
+	var ids []graph.ID
+	at := len(text)
+	for range maxSplits {
+		if at = strings.LastIndex(text[:at], divider); at <= 0 || !n.wants(NodeKindColumn) {
+			break
+		}
+		stores, err := n.endingIn(ctx, text[:at], view.SearchQuery{DataStores: true})
+		if err != nil {
+			return nil, err
+		}
+		for i := 0; i < len(stores) && at+1 < len(text); i++ {
+			ids = append(ids, stores[i].ID.Column(text[at+1:]))
+		}
+	}
+	found, gaps, err := resolveNodes(ctx, n.view, ids, 0)
+	n.gaps = append(n.gaps, gaps...)
+	return found, err
+}
+
+// endingIn returns the nodes of some kinds that have a text as their name, or as its last parts. A text of several parts that is
+// a whole name means only that. The nodes whose whole name it is come first.
+func (n *shortName) endingIn(ctx context.Context, text string, q view.SearchQuery) ([]view.Node, error) {
+	if !q.DataStores && !q.Processes && !q.Columns {
+		return nil, nil
+	}
+	q.Text, q.Region, q.Limit = view.FoldText(text), deref(n.ref.Region), maxEndings
+	var ids []graph.ID
+	for {
+		page, err := n.view.Search(ctx, q)
+		if err != nil {
+			return nil, err
+		}
+		n.gaps = append(n.gaps, page.Gaps...)
+		for i, r := range page.Ranks {
+			if strings.HasSuffix(r.Text, q.Text) {
+				ids = append(ids, page.IDs[i])
+			}
+		}
+		if page.Next == "" {
+			break
+		}
+		// In each class the names that end in the text come first, so the rest of one can be left out.
+		last := page.Ranks[len(page.Ranks)-1]
+		if n.cut = n.cut || last.Text == q.Text; last.Class >= view.MatchWord {
+			break
+		}
+		q.After = view.Rank{Class: view.MatchWord}.String()
+	}
+	nodes, gaps, err := resolveNodes(ctx, n.view, ids, 0)
+	n.gaps = append(n.gaps, gaps...)
+	var whole, partly []view.Node
+	for _, node := range nodes {
+		if isNamed(&node, text) {
+			whole = append(whole, node)
+		} else if isNamed(&node, text, ".", "/") {
+			partly = append(partly, node)
+		}
+	}
+	if len(whole) > 0 && (q.Columns || strings.ContainsAny(text, "./")) {
+		return whole, err
+	}
+	return append(whole, partly...), err
+}
+
+// isNamed reports whether a text is the name of a node or one of its aliases, or the end of one after any of some dividers.
+func isNamed(n *view.Node, text string, dividers ...string) bool {
+	text = view.FoldText(text)
+	return slices.ContainsFunc(append([]graph.Name{n.Name}, n.Aliases...), func(name graph.Name) bool {
+		rest, ok := strings.CutSuffix(view.SearchText(name), text)
+		return ok && (rest == "" || slices.ContainsFunc(dividers, func(d string) bool { return strings.HasSuffix(rest, d) || strings.HasPrefix(text, d) }))
+	})
+}

@@ -1,0 +1,211 @@
+package search
+
+import (
+	"math/bits"
+	"strings"
+	"unicode/utf8"
+
+	"headwater/graph/view"
+)
+
+// maxTerms is how many terms a query may have: one for each bit of a termSet.
+const maxTerms = 16
+
+// A termSet has a bit for each term of a query.
+type termSet = uint16
+
+// hits says which terms of a query a text has, and how well. It consists of four termSets, so that one OR combines two texts.
+type hits uint64
+
+// The positions of the sets in hits. A term that is a whole word is also at its start, and one at its start also inside.
+const (
+	inside = iota * maxTerms
+	atStart
+	whole
+	misspelt
+)
+
+func (h hits) terms(how int) termSet { return termSet(h >> how) }
+
+// inName returns the terms that count if the text is a name.
+func (h hits) inName() termSet { return h.terms(inside) | h.terms(misspelt) }
+
+// A term is a word of a query, or two neighbouring Chinese characters.
+type term struct {
+	// stem is text without the s of a plural.
+	text, stem string
+	letters    uint64 // of stem
+	// unspaced is set for Chinese and Japanese, where a word can begin at any character.
+	unspaced bool
+	// typos is by how many edits a word may differ.
+	typos int
+}
+
+// A Query is a text to search for. A node matches if it has each word, in any order: in its name, in its description, or in its
+// namespace, kind and platform. A column also has the words of its data store's name, but must contribute one of its own.
+//
+// Chinese is not divided into words. Each character must instead be found together with one of its neighbours.
+type Query struct {
+	terms []term
+	// all has every term, and optional those pairs of characters that their neighbours can replace.
+	all, optional termSet
+	// mayLack is how many terms a node may lack in a search for similar names.
+	mayLack int
+}
+
+// NewQuery returns the query for a text. It returns nil if that has no words, or too many.
+func NewQuery(text string) *Query { return newQuery(text, false) }
+
+// NewSimilarQuery is like NewQuery, but also matches words with typing errors, and nodes that lack a third of the words.
+func NewSimilarQuery(text string) *Query { return newQuery(text, true) }
+
+func newQuery(text string, similar bool) *Query {
+	q := &Query{}
+	var particles []term
+	pairs := 0
+	for word, s := range words(text) {
+		switch length := utf8.RuneCountInString(word); {
+		case len(q.terms) > maxTerms:
+			return nil
+		case s == hiragana && length <= 2: // a particle or an ending, such as the の of 注文の金額
+			particles = append(particles, newTerm(word, s, false))
+		case s == han && length > 2:
+			characters := []rune(word)
+			for i := range min(length-1, maxTerms+1) {
+				if i > 0 && i < length-2 {
+					q.optional |= 1 << len(q.terms)
+				}
+				q.terms, pairs = append(q.terms, newTerm(string(characters[i:i+2]), s, false)), pairs+1
+			}
+		default:
+			q.terms = append(q.terms, newTerm(word, s, similar))
+		}
+	}
+	if len(q.terms) == 0 {
+		q.terms = particles
+	}
+	if len(q.terms) == 0 || len(q.terms) > maxTerms {
+		return nil
+	}
+	if q.all = 1<<len(q.terms) - 1; similar {
+		q.mayLack = (len(q.terms)-pairs)/3 + (pairs+1)/2 // a wrong character spoils two pairs
+	}
+	return q
+}
+
+// The lengths in bytes from which a word is also found inside others, and may have one or two typing errors.
+const (
+	minInside   = 3
+	minOneTypo  = 4
+	minTwoTypos = 8
+)
+
+func newTerm(word string, s script, similar bool) term {
+	t := term{text: word, stem: word, unspaced: s != alphabet}
+	if len(word) > minInside && !strings.HasSuffix(word, "ss") {
+		t.stem = strings.TrimSuffix(word, "s")
+	}
+	t.letters = lettersOf(t.stem)
+	switch {
+	case !similar || s == han || len(word) < minOneTypo || isDigit(word[0]):
+	case len(word) < minTwoTypos:
+		t.typos = 1
+	default:
+		t.typos = 2
+	}
+	return t
+}
+
+func isDigit(b byte) bool { return b >= '0' && b <= '9' }
+
+// match compares a word with the term, as if that were the first of its query.
+func (t *term) match(word string) hits {
+	switch at := strings.Index(word, t.stem); {
+	case at == 0 && (word == t.stem || word[len(t.stem):] == "s"):
+		return 1<<inside | 1<<atStart | 1<<whole
+	case at == 0, at > 0 && t.unspaced:
+		return 1<<inside | 1<<atStart
+	case at > 0 && len(t.text) >= minInside && !isDigit(t.text[0]) && strings.Contains(word, t.text):
+		return 1 << inside
+	case t.typos == 0 || len(word) < len(t.text)-t.typos:
+		return 0
+	}
+	// The user may not have finished the word, so its beginnings are compared, too.
+	for n := len(t.text); n <= len(t.text)+t.typos; n++ {
+		if Distance(t.text, word[:min(n, len(word))]) <= t.typos {
+			return 1 << misspelt
+		}
+	}
+	return 0
+}
+
+// matchWord compares a word, which has some letters, with all terms.
+func (q *Query) matchWord(word string, letters uint64) (h hits) {
+	for i := range q.terms {
+		if t := &q.terms[i]; bits.OnesCount64(t.letters&^letters) <= t.typos {
+			h |= t.match(word) << i
+		}
+	}
+	return h
+}
+
+func (q *Query) matchText(text string) (h hits) {
+	for word := range words(text) {
+		h |= q.matchWord(word, lettersOf(word))
+	}
+	return h
+}
+
+// A candidate has the hits of the texts of a node.
+type candidate struct {
+	// name is that of the node, and dataStore that of a column's data store.
+	name, dataStore hits
+	// description and context, which is the namespace, kind and platform, count only with the beginnings of words.
+	description, context termSet
+}
+
+// covers reports whether a node with some terms has enough of them.
+func (q *Query) covers(have termSet) bool {
+	lacks := q.all &^ have
+	return lacks&^q.optional == 0 && lacks&(lacks>>1) == 0 || bits.OnesCount16(lacks) <= q.mayLack
+}
+
+// score returns how well a node matches, or 0 if it does not. A term scores 8 if it is misspelt or only in a description, and 10,
+// 12 or 14 if it is inside a word of the name, at its start, or all of it. The name of a column's data store scores one less.
+func (q *Query) score(c candidate) int {
+	own, around := c.name.inName()|c.description, c.dataStore.inName()|c.context
+	if own == 0 || !q.covers(own|around) || own&^around == 0 && c.dataStore != 0 && !q.covers(own) {
+		return 0
+	}
+	count, names := bits.OnesCount16, c.name|c.dataStore
+	return 8*count(own|around) + 2*(count(names.terms(inside))+count(names.terms(atStart))+count(names.terms(whole))) -
+		count(c.dataStore.terms(inside)&^c.name.terms(inside))
+}
+
+// Matches reports whether a node matches. It does not use an index.
+func (q *Query) Matches(n *view.Node) bool {
+	c := candidate{name: q.matchText(namesOf(n)), context: q.matchText(contextOf(n)).terms(atStart)}
+	if n.ID.IsColumn() {
+		c.name, c.dataStore = q.matchText(n.Name.Column), c.name
+	}
+	c.description = q.matchText(clipDescription(n.Facts.Description)).terms(atStart)
+	return q.score(c) > 0
+}
+
+// namesOf returns the name of a data store or process with its aliases.
+func namesOf(n *view.Node) string {
+	names := n.Name.Name
+	for _, alias := range n.Aliases {
+		names += " " + alias.Name
+	}
+	return names
+}
+
+func contextOf(n *view.Node) string {
+	return n.Name.Namespace + " " + n.Facts.Kind + " " + n.Facts.Platform
+}
+
+// maxDescription is how many bytes of a description are searched.
+const maxDescription = 2000
+
+func clipDescription(text string) string { return text[:min(len(text), maxDescription)] }

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"time"
+)
+
+// searchQuery asks for what the page's search box shows.
+const searchQuery = `query ($text: String!) { search(query: $text, first: 20) {
+	nodes { id namespace name description ... on Column { path } } similar { id namespace name } indexing } }`
+
+// searchesPerKind is how many searches of each kind are measured.
+const searchesPerKind = 100
+
+// search measures searches of several kinds, each for other tables of the platform.
+func (r *suite) search(ctx context.Context) error {
+	dir, err := r.copyPlatform(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	s, err := startServer(dir, false)
+	if err != nil {
+		return err
+	}
+	return s.use(func(s *benchServer, c *client) error {
+		var answer struct {
+			Search struct {
+				Nodes, Similar []struct{ Name string }
+				Indexing       bool
+			}
+		}
+		ask := func(text string) error { return c.ask(ctx, searchQuery, map[string]any{"text": text}, &answer) }
+		// The first search also has heat computed, which would take a core from the others.
+		if _, err := awaitReport(ctx, c, "heat"); err != nil {
+			return err
+		}
+		before, began := heapInUse(), time.Now()
+		for answer.Search.Indexing = true; answer.Search.Indexing; time.Sleep(time.Second) {
+			if err := ask("nothing has these words"); err != nil {
+				return err
+			}
+		}
+		r.report("%d tasks: the index of words takes %.0f s to build, and %d MiB", r.Tasks, time.Since(began).Seconds(), (heapInUse()-before)>>20)
+
+		random, platform := rand.New(rand.NewPCG(1, 2)), r.platform(r.Tasks)
+		var all []time.Duration
+		for _, kind := range searchKinds {
+			var took []time.Duration
+			for range searchesPerKind {
+				table := platform.Table(random.IntN(r.Tasks))
+				// A name is layer.subject_measure_number.
+				words := strings.FieldsFunc(table.Name, func(r rune) bool { return r == '.' || r == '_' })
+				text := kind.text(words, table.Name, table.Columns[random.IntN(len(table.Columns))], random)
+				began := time.Now()
+				if err := ask(text); err != nil {
+					return err
+				}
+				if took = append(took, time.Since(began)); len(answer.Search.Nodes)+len(answer.Search.Similar) == 0 {
+					return fmt.Errorf("%q finds nothing", text)
+				}
+			}
+			r.report("%s: p50 %.1f ms, p95 %.1f ms", kind.name, ms(percentile(took, 0.5)), ms(percentile(took, 0.95)))
+			all = append(all, took...)
+		}
+		p95 := ms(percentile(all, 0.95))
+		r.check(p95 < 100, "under 100 ms", "all %d searches: p50 %.1f ms, p95 %.1f ms", len(all), ms(percentile(all, 0.5)), p95)
+		return nil
+	})
+}
+
+// searchKinds make the text of a search from the words and the name of a table, and one of its columns.
+var searchKinds = []struct {
+	name string
+	text func(words []string, table, column string, random *rand.Rand) string
+}{
+	{"a name as it is typed", func(_ []string, table, _ string, random *rand.Rand) string { return table[:1+random.IntN(len(table))] }},
+	{"two words as they are typed", func(words []string, _, _ string, random *rand.Rand) string {
+		return words[2] + " " + words[1][:1+random.IntN(len(words[1]))]
+	}},
+	{"all words, in another order", func(words []string, _, _ string, random *rand.Rand) string {
+		random.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
+		return strings.Join(words, " ")
+	}},
+	{"a qualified column", func(_ []string, table, column string, _ *rand.Rand) string { return table + "." + column }},
+	{"a typing error", func(words []string, _, _ string, _ *rand.Rand) string {
+		subject := words[1]
+		return subject[:1] + subject[2:3] + subject[1:2] + subject[3:] + " " + words[2]
+	}},
+}
