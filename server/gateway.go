@@ -19,9 +19,11 @@ import (
 	"headwater/gateway/cache"
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
+	"headwater/gateway/mcp"
 	"headwater/gateway/notify"
 	"headwater/gateway/policy"
 	"headwater/gateway/reports"
+	"headwater/gateway/search"
 	"headwater/gateway/tagging"
 	"headwater/ingest/derive"
 	"headwater/member"
@@ -47,6 +49,7 @@ type Gateway struct {
 	notifier  *notify.Notifier
 	reports   *reports.Service
 	tags      *tagging.Tracker
+	words     *search.Tracker
 	// serving ends when the gateway stops, and subscriptions with it.
 	serving     context.Context
 	stopServing context.CancelFunc
@@ -138,10 +141,11 @@ func (s *Gateway) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.openReports()
+	s.words = newWords(s.Gateway.FeedGraph, s.metrics, s.Logger)
 	guard := &policy.Guard{Catalog: s.Gateway.Catalog, Tags: s.tags.Await, Border: s.Gateway.BorderIndex}
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Notifier: s.notifier, Reports: s.reports, Tags: s.tags, Policy: guard,
+		Notifier: s.notifier, Reports: s.reports, Words: s.words, Tags: s.tags, Policy: guard,
 		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
@@ -152,6 +156,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.router.handle("/graphql", access.Read, withUser(graphql))
+	s.router.handle("/mcp", access.Read, mcp.Handler(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handleFunc("POST "+gateway.CatalogPath, access.Members, s.Gateway.ServeCatalog)
@@ -185,6 +190,10 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error { return s.Gateway.Run(gctx) })
 	g.Go(func() error { return s.publishFeed(gctx) })
 	g.Go(func() error { return s.sendNotifications(gctx) })
+	g.Go(func() error {
+		s.words.Run(gctx)
+		return nil
+	})
 	g.Go(func() error {
 		s.tags.Run(gctx)
 		return nil

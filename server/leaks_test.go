@@ -210,7 +210,7 @@ func (c *policyCluster) generator(placeholders []string) *queryGenerator {
 	return newQueryGenerator(c.t, refs, map[string][]string{
 		"report.name": reports,
 		"first":       {"12"}, "limit": {"40"}, "depth": {"9"}, "asOf": {"", past}, "open": {"", "[" + strings.Join(groups, ", ") + "]"},
-		"query": {`""`, `"z"`, `"mail"`}, "search.first": {"30", "1"}, "tag": {`"pii"`, `"secret"`}, "search.tag": {"", `"pii"`, `"secret"`},
+		"query": {`""`, `"z"`, `"mail"`, `"users z"`, `"zqxemial"`, `"their users"`}, "search.first": {"30", "1"}, "tag": {`"pii"`, `"secret"`}, "search.tag": {"", `"pii"`, `"secret"`},
 		"lineage.direction": {"BOTH"}, "lineage.limit": {"40", "2"}, "backfill.first": {""}, "backfill.last": {""},
 		"lineage.filter": {"", `{tags: ["pii", "secret"]}`}, "tagged.tag": {"", `"pii"`}, "changes.direction": {"BOTH"}, "changes.granularity": {"COLUMN"},
 		"paths.to": {dbRef("mart.totals")}, "paths.first": {"2"}, "health.of": {`["` + strings.Join(ids, `", "`) + `"]`},
@@ -296,6 +296,10 @@ func (c *policyCluster) searchRoutes(s *leakSearch, placeholders []string) (seen
 			if !ok {
 				method, path = http.MethodGet, pattern
 			}
+			if pattern == "/mcp" && url == c.url {
+				c.searchTools(s)
+				continue
+			}
 			list := paths[pattern]
 			if list == nil {
 				list = []string{wildcards.Replace(path)}
@@ -321,6 +325,43 @@ func (c *policyCluster) searchRoutes(s *leakSearch, placeholders []string) (seen
 		}
 	}
 	return seen
+}
+
+// searchTools calls each tool of MCP as an admin and as a restricted reader, about visible and hidden names.
+func (c *policyCluster) searchTools(s *leakSearch) {
+	rpc := func(who, method, params string) string {
+		response := c.open(who, http.MethodPost, c.url+"/mcp", "application/json, text/event-stream",
+			fmt.Sprintf(`{"jsonrpc": "2.0", "id": 1, "method": %q, "params": %s}`, method, params))
+		defer response.Body.Close()
+		b, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode != http.StatusOK {
+			s.t.Fatalf("%s %s: status %d, %v: %s", method, params, response.StatusCode, err, b)
+		}
+		return string(b)
+	}
+	arguments := map[string][]string{
+		"find":   {`"query": "z"`, `"query": "users mail"`, `"query": "zqxvalt"`, `"tag": "pii"`},
+		"report": {`"report": "heat"`, `"report": "security"`, `"report": "unused"`},
+	}
+	for _, tool := range submatches(regexp.MustCompile(`"name":"(\w+)"`), rpc("reader", "tools/list", "{}")) {
+		list := arguments[tool]
+		if list == nil {
+			for _, name := range []string{"", "crm.users", "totals#n", "copy", "count", "users.zqxemail", "zqxvalt", "users.zqxemial"} {
+				list = append(list, fmt.Sprintf(`"name": %q`, name))
+			}
+		}
+		seen, answered := "", false
+		for _, a := range list {
+			params := fmt.Sprintf(`{"name": %q, "arguments": {%s}}`, tool, a)
+			seen += rpc("admin", "tools/call", params)
+			answer := rpc("reader", "tools/call", params)
+			s.check(params, answer)
+			answered = answered || strings.Contains(answer, "As of ")
+		}
+		if !answered || !strings.Contains(seen, "zqxvault") {
+			s.t.Errorf("the tool %s has no answer to search, or shows no secret to an admin either", tool)
+		}
+	}
 }
 
 // request sends a request without a body.

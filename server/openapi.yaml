@@ -63,6 +63,28 @@ paths:
         "200": {$ref: "#/components/responses/GraphQL"}
         default: {$ref: "#/components/responses/GraphQL"}
 
+  /mcp:
+    post:
+      operationId: mcp
+      summary: Send a message of the Model Context Protocol
+      description: "Streamable HTTP without sessions, so other methods get 405. See docs/mcp.md."
+      tags: [Queries]
+      x-role: reader
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, description: A message of JSON-RPC 2.0.}
+            example: {jsonrpc: "2.0", id: 1, method: tools/list}
+      responses:
+        "200":
+          description: The response to a request.
+          content:
+            application/json:
+              schema: {type: object, required: [jsonrpc, id]}
+        "202": {description: A notification was accepted.}
+        default: {description: The message was refused.}
+
   /api/v1/lineage:
     post:
       operationId: sendEvent

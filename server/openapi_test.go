@@ -249,6 +249,7 @@ func TestOpenAPI(t *testing.T) {
 		region.call(200, request, "")
 	}
 	region.call(200, "POST /api/v1/temporary/check", `[{"name": "orders"}]`)
+	region.call(200, "POST /mcp", `{"jsonrpc": "2.0", "id": 1, "method": "tools/list"}`)
 	region.call(404, "GET /api/v1/dead/9.9", "")
 	region.call(400, "GET /api/v1/export?cursor=x", "")
 	region.call(401, "GET /metrics", "")

@@ -9,6 +9,7 @@ import (
 	"headwater/access"
 	"headwater/gateway"
 	"headwater/gateway/api"
+	"headwater/gateway/mcp"
 	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/ingest/source"
@@ -39,7 +40,7 @@ func (s *Region) routes() (http.Handler, error) {
 		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
 	}
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports, Tags: s.tags, Policy: guard,
+		Notifier: notifier, Reports: s.reports, Words: s.openWords(), Tags: s.tags, Policy: guard,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
@@ -56,6 +57,7 @@ func (s *Region) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.router.handle("/graphql", access.Read, withUser(graphql))
+	s.router.handle("/mcp", access.Read, mcp.Handler(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handle("POST /api/v1/lineage", access.Produce, s.intake)

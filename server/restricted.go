@@ -36,6 +36,7 @@ const (
 // restrictedRoutes has the decision for each route, except for those that are public, or for members or admins.
 var restrictedRoutes = map[string]restrictedUse{
 	"/graphql":      filteredUse,
+	"/mcp":          filteredUse,
 	atlasapi.Prefix: filteredUse,
 	"/metrics":      openUse,
 

@@ -41,13 +41,20 @@ func (c client) graphql(ctx context.Context, query string, variables map[string]
 		Data   json.RawMessage
 		Errors []struct {
 			Message    string
-			Extensions struct{ Code string }
+			Extensions struct {
+				Code, Problem  string
+				Candidates     []choice
+				CandidateCount int
+			}
 		}
 	}
 	if err := c.do(ctx, http.MethodPost, "/graphql", body, &answer); err != nil {
 		return err
 	}
 	for _, e := range answer.Errors {
+		if x := e.Extensions; x.Problem != "" {
+			e.Message = listChoices(x.Problem, x.Candidates, x.CandidateCount)
+		}
 		switch {
 		case e.Extensions.Code == "UNAVAILABLE" && len(answer.Data) > 0 && string(answer.Data) != "null":
 			// A region did not respond. The rest of the answer is there, with the region among its gaps.

@@ -37,14 +37,22 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 		timeFlag(f, v, "at", "predict as of this `time` (RFC 3339, or a duration ago)")
 		first := f.Int("first", 100, "maximum number of `deadlines`, the worst first")
 		limit := f.Int("limit", 20000, "maximum number of `nodes` upstream of them")
-		through := f.Bool("through", false, "only those that need the node in the arguments NAMESPACE NAME")
+		through := f.Bool("through", false, "only those that need the node in the arguments [NAMESPACE] NAME")
 		by := f.String("by", "", "for set: the deadline, as a `time` of day like 06:00 or a cron expression")
 		zone := f.String("time-zone", "UTC", "for set: the time `zone` of --by")
 		priority := f.String("priority", "P2", "for set: P0, the highest `priority`, to P9")
 		why := f.String("why", "", "for set: the `reason` why the node matters")
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
 		asJSON := f.Bool("json", false, "print JSON")
-		return func(ctx context.Context, args []string) error {
+		return func(ctx context.Context, args []string) (err error) {
+			if *through {
+				args, err = connect().expand(ctx, args, nodePlace{count: 2, region: *region})
+			} else if len(args) > 0 && args[0] == "set" {
+				args, err = connect().expand(ctx, args, nodePlace{at: 2, count: 4, region: *region})
+			}
+			if err != nil {
+				return err
+			}
 			query, into := deadlinesQuery, report(&deadlinesReport{detailed: len(args) == 1})
 			v["first"], v["limit"], v["details"] = *first, *limit, len(args) == 1
 			switch verb := append(args, "")[0]; {
@@ -67,7 +75,7 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 			case len(args) == 1 && verb != "list":
 				v["name"] = args[0]
 			}
-			err := printAnswer(ctx, connect(), out, *asJSON, query, v, into)
+			err = printAnswer(ctx, connect(), out, *asJSON, query, v, into)
 			switch {
 			case err != nil && query == setDeadlineMutation && strings.HasPrefix(err.Error(), "at: "):
 				return errors.New("--by" + strings.TrimPrefix(err.Error(), "at"))

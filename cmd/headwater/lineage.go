@@ -74,6 +74,10 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		atLeast := f.String("at-least", "", "wait until the event with this `receipt` can be queried")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
+			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})
+			if err != nil {
+				return err
+			}
 			if len(args) != 2 || *up && *down || *columns && *processes {
 				return errUsage
 			}

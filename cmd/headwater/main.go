@@ -35,22 +35,23 @@ func jobs(out, log io.Writer) []job {
 		{"scan", "SOURCE ...", "read the lineage of a folder of scripts or of a database, and serve it or send it to a server", scanCommand(out, log)},
 	}
 	ask := []command{
-		{"lineage", "NAMESPACE NAME[#COLUMN]", "query where data comes from and what depends on it", lineageCommand(plain)},
-		{"why", "NAMESPACE NAME[#COLUMN]", "why something is late or wrong: the suspects upstream, with their evidence", whyCommand(plain)},
-		{"runs", "NAMESPACE NAME", "the runs of a task or the writes of a table, its tests, and when it is due", runsCommand(plain)},
-		{"deadlines", "[NAME] | set NAME NAMESPACE NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
-		{"usage", "NAMESPACE NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
-		{"reads", "[NAMESPACE NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
+		{"lineage", "[NAMESPACE] NAME[#COLUMN]", "query where data comes from and what depends on it", lineageCommand(plain)},
+		{"why", "[NAMESPACE] NAME[#COLUMN]", "why something is late or wrong: the suspects upstream, with their evidence", whyCommand(plain)},
+		{"runs", "[NAMESPACE] NAME", "the runs of a task or the writes of a table, its tests, and when it is due", runsCommand(plain)},
+		{"deadlines", "[NAME] | set NAME [NAMESPACE] NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
+		{"usage", "[NAMESPACE] NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
+		{"reads", "[[NAMESPACE] NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
 		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused, layers, security or quality; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
-		{"sql", "FILE|- | diff OLD NEW | chain NAMESPACE NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
+		{"sql", "FILE|- | diff OLD NEW | chain [NAMESPACE] NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
+		{"mcp", "", "answer an agent's questions about a server's lineage, by MCP over standard input and output", mcpCommand(os.Stdin, out)},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
 	}
 	change := []command{
-		{"affected", "NAMESPACE NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
+		{"affected", "[NAMESPACE] NAME[#COLUMN]", "what a change of a column, table or task breaks or changes, and whom to tell", affectedCommand(plain)},
 		{"impact", "[PATH ...]", "what a change of the SQL in a git repository affects", impactCommand(plain)},
-		{"backfill", "NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
-		{"shadow", "NAMESPACE TASK", "write the SQL of a task and all downstream of it with their outputs renamed, to try a change", shadowCommand(plain)},
-		{"switch", "NAMESPACE OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
+		{"backfill", "NAME[#COLUMN] | NAMESPACE NAME[#COLUMN] ...", "which tasks must run again after a correction, for which days, in waves", backfillCommand(plain)},
+		{"shadow", "[NAMESPACE] TASK", "write the SQL of a task and all downstream of it with their outputs renamed, to try a change", shadowCommand(plain)},
+		{"switch", "[NAMESPACE] OLD-TABLE NEW-TABLE", "write the SQL of all readers of a table as readers of another one", switchCommand(plain)},
 	}
 	curate := []command{
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},

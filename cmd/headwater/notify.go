@@ -26,6 +26,8 @@ Verbs:
   receivers                         list the receivers in the server's configuration
   messages                          list the last messages
 
+A short name can take the place of NAMESPACE NAME, except after dry-run.
+
 Example:
   headwater notify set revenue postgres://db shop.mart.revenue --upstream --to on-call
 `
@@ -91,13 +93,22 @@ func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return errUsage
 			}
 			verb := notifyVerbs[args[0]]
-			if !slices.Contains(verb.arguments, len(args)-1) {
+			short := !slices.Contains(verb.arguments, len(args)-1) // the node may have a short name
+			if short && (len(args) < 2 || !slices.Contains(verb.arguments, len(args))) {
 				return errUsage
 			}
 			if c.given, err = givenFlags(f, args[0], append(strings.Fields(verb.flags), common...)); err != nil {
 				return err
 			}
-			c.client = connect()
+			if c.client = connect(); short {
+				place := nodePlace{at: 1, count: len(args) + 1, region: c.region, kind: strings.ToUpper(c.kind)}
+				if args[0] == "set" {
+					place.at++
+				}
+				if args, err = c.expand(ctx, args, place); err != nil {
+					return err
+				}
+			}
 			return verb.run(c, ctx, args[1:])
 		}
 	}

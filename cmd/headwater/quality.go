@@ -20,6 +20,7 @@ Verbs:
   reject NUMBER                                             close a flag, and leave the lineage as it is
   track, untrack                                            start or stop the daily history of the score
 
+Short names do as well: wrong FROM TO, missing TO, flags NAME.
 The score itself is in: headwater report quality
 `
 
@@ -42,6 +43,15 @@ func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			c := connect()
 			change := func(parameters, field string, variables map[string]any, done string) error {
 				return printChange(ctx, c, out, *asJSON, parameters, field, variables, done)
+			}
+			// These verbs take short names, if all their nodes have one.
+			if nodes := map[string]int{"wrong": 2, "missing": 1, "flags": 1}[args[0]]; len(args) == 1+nodes {
+				for at := nodes; at > 0; at-- {
+					var err error
+					if args, err = c.expand(ctx, args, nodePlace{at: at, count: len(args) + 1, region: *region}); err != nil {
+						return err
+					}
+				}
 			}
 			switch verb, n := args[0], len(args)-1; {
 			case verb == "wrong" && n == 4, verb == "missing" && (n == 2 || n == 4):

@@ -31,6 +31,10 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 		region := f.String("region", "", "`region` of the table, if several have one with this name")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
+			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, kind: "DATASTORE"})
+			if err != nil {
+				return err
+			}
 			v := map[string]any{"user": *user, "tag": *tag, "from": *from, "to": *to, "first": *limit, "after": *after, "each": *each}
 			switch {
 			case len(args) == 2:

@@ -48,6 +48,10 @@ func shadowCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		f.BoolVar(&o.Empty, "empty", false, "create the shadows of tables that tasks insert into without the rows of the originals")
 		file := f.String("sql", "", "`file` with the new SQL of the task")
 		return func(ctx context.Context, args []string) error {
+			args, err := flags.connect().expand(ctx, args, nodePlace{count: 2, region: *flags.region, kind: "PROCESS"})
+			if err != nil {
+				return err
+			}
 			if len(args) != 2 || *flags.limit < 1 || *flags.folder == "" {
 				return errUsage
 			}
@@ -124,6 +128,10 @@ func switchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		})
 		file := f.String("map", "", "CSV `file` with the columns old and new")
 		return func(ctx context.Context, args []string) error {
+			args, err := flags.connect().expand(ctx, args, nodePlace{count: 3, region: *flags.region, kind: "DATASTORE"})
+			if err != nil {
+				return err
+			}
 			if len(args) != 3 || *flags.limit < 1 || *flags.folder == "" {
 				return errUsage
 			}

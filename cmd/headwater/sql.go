@@ -48,10 +48,14 @@ func sqlCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.Co
 			fmt.Fprintln(f.Output(), "\nheadwater sql FILE prints the lineage of a script, without a server; - reads standard input."+
 				"\nheadwater sql diff OLD NEW prints how the tables and columns of two scripts differ."+
 				"\nheadwater sql score FILE measures the analysis on labelled cases. Deprecated: use go run ./internal/sqlscore."+
-				"\nheadwater sql chain NAMESPACE NAME#COLUMN queries a server for the SQL behind a column, task by task, each reduced to what the column needs.")
+				"\nheadwater sql chain [NAMESPACE] NAME#COLUMN queries a server for the SQL behind a column, task by task, each reduced to what the column needs.")
 		}
 		return func(ctx context.Context, args []string) error {
-			if len(args) == 3 && args[0] == "chain" {
+			if (len(args) == 2 || len(args) == 3) && args[0] == "chain" {
+				args, err := connect().expand(ctx, args, nodePlace{at: 1, count: 3})
+				if err != nil {
+					return err
+				}
 				return sqlChain(ctx, connect(), out, args[1], args[2], *depth, o.asJSON)
 			}
 			if len(args) == 3 && args[0] == "diff" {

@@ -15,10 +15,10 @@ import (
 
 const tagHelp = `
 Verbs:
-  show TAG | NAMESPACE NAME[#COLUMN]        where a tag ends up, or the tags of a node, each with its path
-  set TAG[=VALUE] NAMESPACE NAME[#COLUMN]   tag a node; the tag follows its values downstream
-  stop TAG NAMESPACE NAME[#COLUMN]          make an exception: the node neither has the tag nor passes it on
-  unset TAG NAMESPACE NAME[#COLUMN]         take back either
+  show TAG | [NAMESPACE] NAME[#COLUMN]      where a tag ends up, or the tags of a node, each with its path
+  set TAG[=VALUE] [NAMESPACE] NAME[#COLUMN] tag a node; the tag follows its values downstream
+  stop TAG [NAMESPACE] NAME[#COLUMN]        make an exception: the node neither has the tag nor passes it on
+  unset TAG [NAMESPACE] NAME[#COLUMN]       take back either
   list                                      list the levels, the defined tags and the rules
   define TAG                                make a tag of producers propagate, or give a tag a level
   undefine TAG                              remove that definition
@@ -53,9 +53,9 @@ var tagVerbs = map[string]struct {
 	run         func(*tagCall, context.Context, []string) error
 }{
 	"show":        {1, 2, "region process limit", (*tagCall).show},
-	"set":         {3, 3, "region process why", declareTag("DECLARE", "tagged")},
-	"stop":        {3, 3, "region process why", declareTag("REMOVE", "made an exception for")},
-	"unset":       {3, 3, "region process", declareTag("WITHDRAW", "took back what editors declared of the tag for")},
+	"set":         {2, 3, "region process why", declareTag("DECLARE", "tagged")},
+	"stop":        {2, 3, "region process why", declareTag("REMOVE", "made an exception for")},
+	"unset":       {2, 3, "region process", declareTag("WITHDRAW", "took back what editors declared of the tag for")},
 	"list":        {0, 0, "", (*tagCall).list},
 	"define":      {1, 1, "level stays why", (*tagCall).define},
 	"undefine":    {1, 1, "", (*tagCall).undefine},
@@ -118,12 +118,25 @@ func (c *tagCall) node(namespace, name string) map[string]any {
 	return of
 }
 
+// place returns where arguments end with a node, after some others.
+func (c *tagCall) place(others int) nodePlace {
+	p := nodePlace{at: others, count: others + 2, region: c.region}
+	if c.process {
+		p.kind = "PROCESS"
+	}
+	return p
+}
+
 func (c *tagCall) change(ctx context.Context, parameters, field string, variables map[string]any, done string) error {
 	return printChange(ctx, c.client, c.out, c.asJSON, parameters, field, variables, done)
 }
 
 func declareTag(action, done string) func(*tagCall, context.Context, []string) error {
 	return func(c *tagCall, ctx context.Context, args []string) error {
+		args, err := c.expand(ctx, args, c.place(1))
+		if err != nil {
+			return err
+		}
 		done := done + " " + args[2]
 		name, _, _ := strings.Cut(args[0], "=")
 		if s, err := c.settings(ctx); err == nil && action != "DECLARE" && s.definition(name) == nil && !slices.Contains(s.Levels, strings.ToLower(name)) {
@@ -216,6 +229,14 @@ func (c *tagCall) list(ctx context.Context, _ []string) error {
 }
 
 func (c *tagCall) show(ctx context.Context, args []string) error {
+	// One argument is a tag, unless it looks like the name of a node and no tag has it.
+	if len(args) == 1 && strings.ContainsAny(args[0], ".#") {
+		if s, err := c.settings(ctx); err == nil && s.definition(args[0]) == nil {
+			if args, err = c.expand(ctx, args, c.place(0)); err != nil {
+				return err
+			}
+		}
+	}
 	variables := map[string]any{"first": c.limit, "tag": args[0]}
 	if len(args) == 2 {
 		variables = map[string]any{"first": c.limit, "of": c.node(args[0], args[1])}

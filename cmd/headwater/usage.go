@@ -84,8 +84,13 @@ func usageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 		days := f.Int("days", 30, "`number` of days up to today")
 		region := f.String("region", "", "`region` of the table, if several have one with this name")
 		asJSON := f.Bool("json", false, "print JSON")
-		return func(ctx context.Context, args []string) error {
+		return func(ctx context.Context, args []string) (err error) {
 			v := map[string]any{"days": *days}
+			if len(args) == 1 && args[0] != "views" && args[0] != "check" {
+				if args, err = connect().expand(ctx, args, nodePlace{count: 2, region: *region, kind: "DATASTORE"}); err != nil {
+					return err
+				}
+			}
 			switch {
 			case len(args) == 2:
 				v["of"] = map[string]any{"namespace": args[0], "name": args[1], "region": *region, "kind": "DATASTORE"}

@@ -91,6 +91,10 @@ func whyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
+			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})
+			if err != nil {
+				return err
+			}
 			if len(args) != 2 {
 				return errUsage
 			}

@@ -1,0 +1,166 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+type changesArguments struct {
+	OptionallyNamed
+	Since string `json:"since,omitempty" jsonschema:"2026-03-01, or 12h or 7d ago; default 48h"`
+	Paging
+}
+
+func changes(ctx context.Context, c *call, in changesArguments) error {
+	since, err := parseTime("since", cmp.Or(in.Since, defaultSince), c.time)
+	if err != nil {
+		return err
+	}
+	if in.Name == "" {
+		return recentChanges(ctx, c, since)
+	}
+	root, of, err := c.resolve(ctx, Named(in.OptionallyNamed))
+	if err != nil {
+		return err
+	}
+	found, err := c.readCauses(ctx, of, "wrong", since)
+	if err != nil {
+		return err
+	}
+	whole := len(found.Suspects) == found.SuspectCount
+	for _, s := range found.Suspects {
+		whole = whole && len(s.Consequences) == s.ConsequenceCount
+		for _, f := range append([]finding{s.Cause}, s.Consequences...) {
+			if strings.HasPrefix(f.Kind, "CHANGED_") {
+				c.add("SQL and schemas, here and upstream", sentences(f.Node.typed()+": "+f.String(), labelled("owner", enumerate(f.Node.Owners))))
+			}
+		}
+	}
+	if !whole {
+		c.lacks("there are more findings upstream than were read")
+	}
+	edits := len(c.items)
+	if err := addOwnChanges(ctx, c, root, of, since); err != nil {
+		return err
+	}
+	c.result = fmt.Sprintf("Since %s: %s of SQL or schemas that can alter the data of %s, and %s in its own columns, owners, flows and texts.",
+		formatTime(since), plural(edits, "change"), root.typed(), plural(len(c.items)-edits, "difference"))
+	c.note("This compares that time with now. It lacks what was undone since, and the changes of tables upstream that did not exist then.")
+	return nil
+}
+
+const (
+	neighboursQuery = lineageCall + `nodes { up: upstream down: downstream node { ` + nodeFields + ` } } } }`
+	rootQuery       = lineageCall + `root { description owners ... on Process { sql } ... on Column { type }
+    ... on DataStore { columns(first: 10000) { nodes { path type } } } } } }`
+)
+
+// readState returns the neighbours of a node, with its details in the root. One query for both would be too complex for the server.
+func (c *call) readState(ctx context.Context, v variables) (*graph, error) {
+	details, err := c.readGraph(ctx, rootQuery, v, 1, "")
+	if err != nil {
+		return &graph{}, err
+	}
+	g, err := c.readGraph(ctx, neighboursQuery, v, maxLimit, "")
+	g.Root = details.Root
+	return g, err
+}
+
+// addOwnChanges adds what a node has gained or lost since some time.
+func addOwnChanges(ctx context.Context, c *call, root node, of variables, since time.Time) error {
+	v := variables{"of": of, "direction": "BOTH", "granularity": strings.ToUpper(root.Type), "depth": 1}
+	now, err := c.readState(ctx, v)
+	if err != nil {
+		return err
+	}
+	v["asOf"] = since
+	then, err := c.readState(ctx, v)
+	if e, ok := errors.AsType[*queryError](err); ok && e.Extensions.Code == "NOT_FOUND" {
+		then.Complete = true
+	} else if err != nil {
+		return err
+	}
+	c.cover(now.coverage)
+	if c.cover(then.coverage); !now.Complete || !then.Complete {
+		return nil // what is missing would look like a change
+	}
+	has, had := now.features(), then.features()
+	if len(had) == 0 {
+		c.note("Nothing was known about it at that time.")
+	} else if now.Root.SQL != then.Root.SQL {
+		c.add("Changed", "the text of its SQL; describe has the new one")
+	}
+	for _, d := range []struct {
+		section  string
+		in, lack map[string]bool
+	}{{"Gone", had, has}, {"New", has, had}} {
+		for _, feature := range slices.Sorted(maps.Keys(d.in)) {
+			if !d.lack[feature] {
+				c.add(d.section, feature)
+			}
+		}
+	}
+	return nil
+}
+
+// features returns what a result of readState says about its root, as texts.
+func (g *graph) features() map[string]bool {
+	set := map[string]bool{labelled("description", g.Root.Description): true, labelled("type", g.Root.ColumnType): true}
+	for _, owner := range g.Root.Owners {
+		set["owner "+owner] = true
+	}
+	for _, column := range g.Root.Columns.Nodes {
+		set[strings.TrimSpace("column "+column.Path+" "+column.Type)] = true
+	}
+	for _, n := range g.Nodes {
+		for direction, flow := range [...]string{up: "flow from ", down: "flow into "} {
+			if n.hops(direction) > 0 {
+				set[flow+n.Node.typed()] = true
+			}
+		}
+	}
+	delete(set, "")
+	return set
+}
+
+const recentQuery = `query ($first: Int!) { recentChanges(first: $first) { changes { node { ` + nodeFields + ` region } time kind } ` + gapFields + ` } }`
+
+// recentChanges answers what has changed anywhere.
+func recentChanges(ctx context.Context, c *call, since time.Time) error {
+	var data struct {
+		RecentChanges struct {
+			coverage
+			Changes []struct {
+				Node struct {
+					node
+					Region string
+				}
+				Time time.Time
+				Kind string
+			}
+		}
+	}
+	if err := c.query(ctx, recentQuery, variables{"first": maxPage}, &data); err != nil {
+		return err
+	}
+	recent := &data.RecentChanges
+	if c.cover(recent.coverage); len(recent.Changes) == maxPage && !recent.Changes[maxPage-1].Time.Before(since) {
+		c.lacks("only the last %s changes were read", number(maxPage))
+	}
+	var kinds counts
+	for _, change := range recent.Changes {
+		if kind := strings.ToLower(change.Kind); !change.Time.Before(since) {
+			kinds.add(kind, 1)
+			c.add("Changes, the latest first", sentences(change.Node.typed(), kind+" "+formatTime(change.Time), labelled("region", change.Node.Region)))
+		}
+	}
+	c.result = fmt.Sprintf("Since %s: %s. Runs that change no lineage, schema, owner or tag do not count.", formatTime(since),
+		cmp.Or(kinds.join(", ", func(c count) string { return plural(c.n, "node") + " " + c.key }), "no change"))
+	return nil
+}

@@ -1,0 +1,114 @@
+package mcp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+type findArguments struct {
+	Query     string `json:"query,omitempty" jsonschema:"words of a name or description, in any order"`
+	Kind      string `json:"kind,omitempty" jsonschema:"only nodes of this kind"`
+	Type      string `json:"type,omitempty" jsonschema:"only this type: table, view, topic, file, page, endpoint, dashboard, chart, metric …"`
+	Owner     string `json:"owner,omitempty" jsonschema:"only nodes with this owner, as answers spell it"`
+	Tag       string `json:"tag,omitempty" jsonschema:"only nodes with this tag, also where it arrives by lineage"`
+	Namespace string `json:"namespace,omitempty" jsonschema:"only this namespace"`
+	Paging
+}
+
+// A tag is the GraphQL type Tag.
+type tag struct {
+	Name, Value string
+	Possible    bool
+}
+
+func tagList(tags []tag) string {
+	var names []string
+	for _, t := range tags {
+		name := strings.TrimSuffix(t.Name+"="+t.Value, "=")
+		if t.Possible {
+			name += " (possibly)"
+		}
+		names = append(names, name)
+	}
+	return enumerate(names)
+}
+
+// A describedNode is a node with describedFields.
+type describedNode struct {
+	node
+	Description string
+	Owners      []string
+	Tags        []tag
+}
+
+const describedFields = nodeFields + " description owners tags { name value possible }"
+
+const findQuery = `query ($query: String!, $kinds: [NodeKind!], $type: String, $owner: String, $tag: String, $namespace: String, $first: Int!) {
+  search(query: $query, kinds: $kinds, type: $type, owner: $owner, tag: $tag, namespace: $namespace, first: $first) {
+    nodes { ` + describedFields + ` } similar { ` + describedFields + ` } totalCount indexing pageInfo { hasNextPage }
+  }
+}`
+
+const (
+	// maxPage is the length of the longest page that searches and most lists of GraphQL return.
+	maxPage = 10_000
+	// descriptionTokens is how much of a description a list shows.
+	descriptionTokens = 40
+)
+
+func find(ctx context.Context, c *call, in findArguments) error {
+	if in.Query+in.Type+in.Owner+in.Tag+in.Namespace == "" {
+		return errors.New("give a query, or a type, owner, tag or namespace")
+	}
+	v := variables{"query": &in.Query, "type": in.Type, "owner": in.Owner, "tag": in.Tag, "namespace": in.Namespace, "first": min(c.reach(), maxPage)}
+	switch {
+	case in.Kind != "":
+		v["kinds"] = []string{strings.ToUpper(in.Kind)}
+	case in.Query == "" && in.Tag == "": // a column has the type, owners and namespace of its data store
+		v["kinds"] = []string{"DATASTORE", "PROCESS"}
+	}
+	var data struct {
+		Search struct {
+			Nodes, Similar []describedNode
+			TotalCount     *int
+			Indexing       bool
+			PageInfo       struct{ HasNextPage bool }
+		}
+	}
+	if err := c.query(ctx, findQuery, v, &data); err != nil {
+		return err
+	}
+	s := &data.Search
+	list := func(section string, nodes []describedNode) {
+		for _, n := range nodes {
+			c.add(section, sentences(n.typed(), labelled("owner", enumerate(n.Owners)), labelled("tags", tagList(n.Tags))),
+				clip(n.Description, descriptionTokens))
+		}
+	}
+	list("Matches", s.Nodes)
+	list("Similar names", s.Similar)
+	if s.Indexing {
+		c.lacks("the index of words is being updated; names that contain the query as it is are all found")
+	}
+	switch found := len(s.Nodes); {
+	case found == 0:
+		c.result = "Nothing matches."
+	case s.TotalCount != nil:
+		c.result = fmt.Sprintf("Found %s, the best first.", plural(*s.TotalCount, "node"))
+		c.unlisted.add("Matches", *s.TotalCount-found)
+	case s.PageInfo.HasNextPage:
+		c.result = fmt.Sprintf("Found more than %s, the best first.", plural(found, "node"))
+		c.lacks("the matches were not all counted; narrow the search")
+	default:
+		c.result = fmt.Sprintf("Found %s, the best first.", plural(found, "node"))
+	}
+	return nil
+}
+
+// sentences joins those of some parts that are not empty.
+func sentences(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "; ")
+}

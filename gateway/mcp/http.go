@@ -1,0 +1,41 @@
+package mcp
+
+import (
+	"bytes"
+	"context"
+	"net/http"
+
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+)
+
+// maxRequest is the size of the largest request, in bytes.
+const maxRequest = 1 << 20
+
+// Handler serves the tools over streamable HTTP. It passes their queries to the handler of GraphQL, with the context of the client's
+// request and so with its identity. It keeps no sessions: any gateway can answer any request.
+//
+// The server must refuse requests from web pages of other origins, and under foreign host names.
+func Handler(graphql http.Handler) http.Handler {
+	return sdk.NewStreamableHTTPHandler(func(r *http.Request) *sdk.Server {
+		return NewServer(func(_ context.Context, body []byte) ([]byte, error) {
+			query, err := http.NewRequestWithContext(r.Context(), http.MethodPost, "/graphql", bytes.NewReader(body))
+			if err != nil {
+				return nil, err
+			}
+			query.RemoteAddr = r.RemoteAddr
+			query.Header.Set("Content-Type", "application/json")
+			w := &responseBuffer{header: http.Header{}}
+			graphql.ServeHTTP(w, query)
+			return w.Bytes(), nil
+		})
+	}, &sdk.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true, MaxRequestBodyBytes: maxRequest})
+}
+
+// A responseBuffer keeps the body of a response. The errors of GraphQL are in the body, whatever the status.
+type responseBuffer struct {
+	bytes.Buffer
+	header http.Header
+}
+
+func (w *responseBuffer) Header() http.Header { return w.header }
+func (w *responseBuffer) WriteHeader(int)     {}

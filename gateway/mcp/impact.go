@@ -1,0 +1,102 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+)
+
+type impactArguments struct {
+	Named
+	Change string `json:"change,omitempty" jsonschema:"what is done to it; default drop. data means that its values or rows change"`
+	To     string `json:"to,omitempty" jsonschema:"the new name or type of a column"`
+	Paging
+}
+
+const (
+	impactCall = `query ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
+  impact(of: $of, change: $change, to: $to, limit: $limit) { ` + coverageFields + ` owners { owner breaks changes } `
+	impactQuery = impactCall + `affected { node { ` + nodeFields + ` } effect reason doubt distance owners priority
+    process { name } columns { path } } } }`
+	impactCountQuery = impactCall + `affected { effect doubt } } }`
+)
+
+type impactAnswer struct {
+	coverage
+	Owners []struct {
+		Owner           string
+		Breaks, Changes int
+	}
+	Affected []struct {
+		Node                            node
+		Effect, Reason, Doubt, Priority string
+		Distance                        int
+		Owners                          []string
+		Process                         *node
+		Columns                         []node
+	}
+}
+
+var effectSections = map[string]string{"BREAKS": "Breaks", "CHANGES": "Changes"}
+
+func impact(ctx context.Context, c *call, in impactArguments) error {
+	root, of, err := c.resolve(ctx, in.Named)
+	if err != nil {
+		return err
+	}
+	change := cmp.Or(in.Change, "drop")
+	if change == "retype" && in.To == "" {
+		return errors.New("to: give the new type")
+	}
+	read := func(query string, limit int) (*impactAnswer, error) {
+		var data struct{ Impact impactAnswer }
+		return &data.Impact, c.query(ctx, query, variables{"of": of, "change": strings.ToUpper(change), "to": in.To, "limit": limit}, &data)
+	}
+	// The order depends on the limit, so all pages of a cursor need the same.
+	listed, err := read(impactQuery, maxPage)
+	all := listed
+	if err == nil && listed.Truncated != nil && listed.Truncated.Reason == "LIMIT" {
+		all, err = read(impactCountQuery, maxLimit)
+	}
+	if err != nil {
+		return err
+	}
+	c.cover(all.coverage)
+	effects, doubts := map[string]int{}, 0
+	for _, a := range all.Affected {
+		if effects[a.Effect]++; a.Doubt != "" {
+			doubts++
+		}
+	}
+	verb := map[string]string{"drop": "is dropped", "rename": "is renamed", "retype": "gets another type", "data": "gets other data"}[change]
+	c.result = fmt.Sprintf("If %s %s: %s break, and %s more change.", root.typed(), verb, plural(effects["BREAKS"], "node"), number(effects["CHANGES"]))
+	if doubts > 0 {
+		c.result += fmt.Sprintf(" Of these, %s are in doubt.", number(doubts))
+	}
+	var owners []string
+	for _, o := range all.Owners {
+		owners = append(owners, fmt.Sprintf("%s (%s break, %s change)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
+	}
+	if len(owners) > 0 {
+		c.note("Owners to tell: %s.", strings.Join(owners, ", "))
+	}
+	for _, a := range listed.Affected {
+		var columns []string
+		for _, column := range a.Columns {
+			columns = append(columns, column.Path)
+		}
+		job := ""
+		if a.Process != nil && a.Node.Type != "Process" {
+			job = a.Process.short()
+		}
+		c.add(effectSections[a.Effect], sentences(a.Node.typed(), plural(a.Distance, "hop"), labelled("owner", enumerate(a.Owners)), labelled("priority", a.Priority)),
+			sentences(a.Reason, labelled("columns", enumerate(columns)), labelled("job", job), labelled("in doubt", a.Doubt)))
+		effects[a.Effect]--
+	}
+	for _, effect := range []string{"BREAKS", "CHANGES"} {
+		c.unlisted.add(effectSections[effect], max(effects[effect], 0))
+	}
+	return nil
+}

@@ -1,0 +1,205 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+type lineageArguments struct {
+	Named
+	Direction  string   `json:"direction,omitempty" jsonschema:"default both"`
+	Depth      int      `json:"depth,omitempty" jsonschema:"the most hops; default: all of them"`
+	By         string   `json:"by,omitempty" jsonschema:"what to list; default: nodes of the same kind as the named one"`
+	Only       []string `json:"only,omitempty" jsonschema:"list only data stores of these types: page, dashboard, table, topic, file, endpoint …"`
+	ValuesOnly bool     `json:"values_only,omitempty" jsonschema:"leave out what only joins, filters, groups or sorts"`
+	AsOf       string   `json:"as_of,omitempty" jsonschema:"the lineage as it was: 2026-03-01, or 12h or 7d for that long ago"`
+	Paging
+}
+
+// A tally counts the nodes of a lineage: by direction and noun, and by the section that lists them.
+type tally struct {
+	nouns    [2]counts
+	sections counts
+}
+
+// section returns where a node is listed, or "" for the root.
+func (n reached) section() string {
+	direction := down
+	if n.Upstream > 0 && (n.Downstream == 0 || n.Upstream < n.Downstream) {
+		direction = up
+	}
+	if n.hops(direction) == 0 {
+		return ""
+	}
+	return directions[direction] + ", " + plural(n.hops(direction), "hop")
+}
+
+func (t *tally) add(nodes []reached) {
+	for _, n := range nodes {
+		for direction := range directions {
+			if n.hops(direction) > 0 {
+				t.nouns[direction].add(n.Node.noun(), 1)
+			}
+		}
+		if section := n.section(); section != "" {
+			t.sections.add(section, 1)
+		}
+	}
+}
+
+// countLineage counts all nodes of a large lineage.
+func (c *call) countLineage(ctx context.Context, v variables) (t tally, _ error) {
+	for page, after := 1, ""; ; page++ {
+		g, err := c.readGraph(ctx, countQuery, v, maxLimit, after)
+		if err != nil {
+			return t, err
+		}
+		if t.add(g.Nodes); g.Changed {
+			c.lacks("the lineage changed while it was counted")
+		}
+		if !g.cut() || g.Truncated.After == "" || page == maxCountedPages {
+			c.cover(g.coverage)
+			return t, nil
+		}
+		after = g.Truncated.After
+	}
+}
+
+func (in *lineageArguments) variables(c *call, root node, of variables) (variables, error) {
+	if in.Depth < 0 {
+		return nil, errors.New("depth: must be 1 or more")
+	}
+	v := variables{
+		"of": of, "direction": strings.ToUpper(cmp.Or(in.Direction, "both")), "granularity": strings.ToUpper(cmp.Or(in.By, root.Type)),
+		"depth": min(cmp.Or(in.Depth, allHops), allHops),
+	}
+	if len(in.Only) > 0 {
+		if in.By == "" && root.Type == "Process" {
+			v["granularity"] = "DATASTORE"
+		}
+		v["filter"] = variables{"dataStoreKinds": in.Only}
+	}
+	if in.ValuesOnly {
+		v["dependencies"] = valueKinds
+	}
+	if in.AsOf != "" {
+		var err error
+		if c.time, err = parseTime("as_of", in.AsOf, c.time); err != nil {
+			return nil, err
+		}
+		v["asOf"] = c.time
+	}
+	return v, nil
+}
+
+func lineage(ctx context.Context, c *call, in lineageArguments) error {
+	root, of, err := c.resolve(ctx, in.Named)
+	if err != nil {
+		return err
+	}
+	v, err := in.variables(c, root, of)
+	if err != nil {
+		return err
+	}
+	g, err := c.readGraph(ctx, lineageQuery, v, smallLineage, "")
+	if err != nil {
+		return err
+	}
+	var all tally
+	if g.cut() {
+		// The server's order is the same for any limit, so a cursor stays valid.
+		if all, err = c.countLineage(ctx, v); err == nil && c.reach() >= smallLineage {
+			g, err = c.readGraph(ctx, lineageQuery, v, min(c.reach()+smallLineage, maxLimit), "")
+		}
+		if err != nil {
+			return err
+		}
+	} else {
+		c.cover(g.coverage)
+		slices.SortStableFunc(g.Nodes, nearestFirst)
+		all.add(g.Nodes)
+	}
+	g.warn(c)
+	doubts := g.list(c, root, root.Type == "Column" && v["granularity"] == "COLUMN")
+	c.unlisted = all.sections
+	for _, it := range c.items {
+		c.unlisted.add(it.section, -1)
+	}
+	c.unlisted = slices.DeleteFunc(c.unlisted, func(c count) bool { return c.n <= 0 })
+
+	var parts []string
+	for direction, word := range directions {
+		if v["direction"] == "BOTH" || v["direction"] == strings.ToUpper(word) {
+			parts = append(parts, word+": "+all.nouns[direction].nouns()+".")
+		}
+	}
+	within := ""
+	if in.Depth > 0 {
+		within = " within " + plural(in.Depth, "hop")
+	}
+	c.result = fmt.Sprintf("Lineage of %s%s. %s", root.typed(), within, strings.Join(parts, " "))
+	switch {
+	case doubts > 0 && g.cut():
+		c.result += " Some are only perhaps connected, and marked so."
+	case doubts > 0:
+		c.result += fmt.Sprintf(" Of these, %s only perhaps; they are marked.", number(doubts))
+	}
+	return nil
+}
+
+func nearestFirst(a, b reached) int {
+	distance := func(n reached) int { return min(cmp.Or(n.Upstream, n.Downstream), cmp.Or(n.Downstream, n.Upstream)) }
+	return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(b.section(), a.section()), cmp.Compare(a.Node.String(), b.Node.String()))
+}
+
+// list adds an item for each node but the root, with its neighbours on the way to that. It returns how many of them only may be
+// connected with a column.
+func (g *graph) list(c *call, root node, byColumn bool) (doubts int) {
+	nodes := g.byID()
+	// towards has the edges of a node that lead to the root.
+	var towards [2]map[string][]edge
+	var certain [2]map[string]bool
+	for direction := range towards {
+		towards[direction], certain[direction] = map[string][]edge{}, g.certain(root, direction)
+	}
+	for _, e := range g.Edges {
+		if nodes[e.From].Upstream > nodes[e.To].Upstream {
+			towards[up][e.From] = append(towards[up][e.From], e)
+		}
+		if nodes[e.To].Downstream > nodes[e.From].Downstream {
+			towards[down][e.To] = append(towards[down][e.To], e)
+		}
+	}
+	for _, n := range g.Nodes {
+		section := n.section()
+		if section == "" {
+			continue
+		}
+		direction, preposition := down, "from"
+		if strings.HasPrefix(section, directions[up]) {
+			direction, preposition = up, "into"
+		}
+		edges := towards[direction][n.Node.ID]
+		var neighbours []string
+		for _, e := range edges {
+			if near := nodes[[...]string{up: e.To, down: e.From}[direction]].Node; near.ID != root.ID {
+				neighbours = append(neighbours, near.short())
+			}
+		}
+		slices.Sort(neighbours)
+		doubt := ""
+		if byColumn && !certain[direction][n.Node.ID] {
+			doubt, doubts = "only perhaps: not known by column", doubts+1
+		}
+		by := ""
+		if n.Node.Type != "Process" {
+			by = labelled("by", enumerate(jobs(edges)))
+		}
+		c.add(section, sentences(n.Node.typed(), labelled(preposition, enumerate(slices.Compact(neighbours))), by, doubt))
+	}
+	return doubts
+}
