@@ -62,7 +62,7 @@ export function Platform() {
             </ToggleGroup.Root>
             {view.open.length > 0 && <button onClick={() => show({open: view.open.slice(0, -1)})}>{t('close')} {decodeURIComponent(view.open.at(-1)!.split('/').at(-1)!)}</button>}
             <span className="space" />
-            <span className="quiet hint">{t('platformHint')}</span>
+            {picture.cards.length > 0 && <span className="quiet hint">{t('platformHint')}</span>}
             <ul className="regions" aria-label={t('regions')}>
               {data.regions.map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
             </ul>

@@ -72,9 +72,8 @@ export function usePicture(
   const picture = useMemo(() => {
     if (depth || view.path || view.trail.length > 0) return compact(marked, room, view.unfolded)
     const neighboursOnly = Math.max(view.up, view.down) === 1 && view.grown.length + view.pinned.length === 0
-    return neighboursOnly && !view.allLines && !earlier
-      ? compactNeighbours(marked, room, graph.starts)
-      : narrowed(marked, room)
+    const mayOmit = neighboursOnly && !view.allLines && !earlier && room.width > leastRoom.width
+    return mayOmit ? compactNeighbours(marked, room, graph.starts) : narrowed(marked, room)
   }, [marked, room, depth, view, earlier, graph])
   return {picture, depth, health}
 }
