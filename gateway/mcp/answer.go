@@ -140,7 +140,11 @@ func (a *answer) String() string {
 	}
 	if len(rest) > 0 {
 		sections := rest.join("; ", func(c count) string { return c.key + ": " + number(c.n) })
-		fmt.Fprintf(&list, "\n\nNot listed: %s more (%s).", number(rest.total()), clip(sections, restTokens/2))
+		more := number(rest.total())
+		if len(a.gaps) > 0 {
+			more = "at least " + more
+		}
+		fmt.Fprintf(&list, "\n\nNot listed: %s more (%s).", more, clip(sections, restTokens/2))
 		if next > from && next <= maxSkip {
 			fmt.Fprintf(&list, " To go on, call again with cursor=%q.", strconv.Itoa(next))
 		}

@@ -45,7 +45,7 @@ func TestPagesFitAndLoseNothing(t *testing.T) {
 			if cursor == nil {
 				break
 			}
-			if !strings.Contains(got, fmt.Sprintf("Not listed: %d more", items-listed)) {
+			if !strings.Contains(got, fmt.Sprintf("Not listed: at least %d more", items-listed)) {
 				t.Fatalf("after %d of %d items:\n%s", listed, items, got)
 			}
 			page.Cursor = cursor[1]

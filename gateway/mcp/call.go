@@ -57,6 +57,12 @@ func (e *queryError) Error() string {
 	return strings.Join(lines, "\n")
 }
 
+// hasCode reports whether an error is one of GraphQL with a code.
+func hasCode(err error, code string) bool {
+	e, ok := errors.AsType[*queryError](err)
+	return ok && e.Extensions.Code == code
+}
+
 // query sends a query and decodes its data. If only a region is missing, it marks the answer as incomplete.
 func (c *call) query(ctx context.Context, query string, v variables, into any) error {
 	set := variables{}
@@ -104,6 +110,8 @@ const (
 	coverageFields = gapFields + " truncated { reason after }"
 )
 
+const timeLimit = "the time limit was reached, so counts are lower bounds"
+
 // cover marks the answer as incomplete if a part of it is.
 func (c *call) cover(part coverage) {
 	for _, g := range part.Gaps {
@@ -111,7 +119,7 @@ func (c *call) cover(part coverage) {
 	}
 	switch {
 	case part.Truncated != nil && part.Truncated.Reason == "DEADLINE":
-		c.lacks("the time limit was reached, so counts are lower bounds")
+		c.lacks(timeLimit)
 	case part.Truncated != nil, !part.Complete && len(part.Gaps) == 0:
 		c.lacks("a limit of size was reached, so counts are lower bounds")
 	}

@@ -3,7 +3,6 @@ package mcp
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -67,7 +66,7 @@ func (c *call) readState(ctx context.Context, v variables) (*graph, error) {
 	if err != nil {
 		return &graph{}, err
 	}
-	g, err := c.readGraph(ctx, neighboursQuery, v, maxLimit, "")
+	g, err := c.readGraph(ctx, neighboursQuery, v, maxPage, "")
 	g.Root = details.Root
 	return g, err
 }
@@ -81,17 +80,23 @@ func addOwnChanges(ctx context.Context, c *call, root node, of variables, since 
 	}
 	v["asOf"] = since
 	then, err := c.readState(ctx, v)
-	if e, ok := errors.AsType[*queryError](err); ok && e.Extensions.Code == "NOT_FOUND" {
+	if hasCode(err, "NOT_FOUND") {
 		then.Complete = true
 	} else if err != nil {
 		return err
 	}
-	c.cover(now.coverage)
-	if c.cover(then.coverage); !now.Complete || !then.Complete {
-		return nil // what is missing would look like a change
+	// What is missing would look like a change.
+	if len(now.Gaps)+len(then.Gaps) > 0 {
+		c.cover(coverage{Gaps: append(now.Gaps, then.Gaps...)})
+		c.lacks("its own columns and flows were not compared")
+		return nil
+	}
+	if !now.Complete || !then.Complete {
+		now.Nodes, then.Nodes = nil, nil
+		c.lacks("it has too many flows to compare them")
 	}
 	has, had := now.features(), then.features()
-	if len(had) == 0 {
+	if len(had) == 0 && then.Complete {
 		c.note("Nothing was known about it at that time.")
 	} else if now.Root.SQL != then.Root.SQL {
 		c.add("Changed", "the text of its SQL; describe has the new one")

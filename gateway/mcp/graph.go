@@ -12,9 +12,11 @@ var valueKinds = []string{"IDENTITY", "TRANSFORMATION", "AGGREGATION", "CONDITIO
 const (
 	// allHops is a depth that no lineage reaches.
 	allHops = 1_000_000
-	// maxLimit is the most nodes that a server returns at a time, and maxCountedPages how many such pages are counted.
-	maxLimit        = 100_000
-	maxCountedPages = 5
+	// maxLimit is the most nodes that a server returns at a time.
+	maxLimit = 100_000
+	// A large lineage is counted in pages, each of which is well within the time limit of a busy server.
+	countedPage     = 25_000
+	maxCountedPages = 20
 	// smallLineage is up to how many nodes a lineage is read as a whole, and sorted by name within a hop.
 	smallLineage = 1000
 )

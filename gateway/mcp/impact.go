@@ -59,6 +59,9 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	all := listed
 	if err == nil && listed.Truncated != nil && listed.Truncated.Reason == "LIMIT" {
 		all, err = read(impactCountQuery, maxLimit)
+		if hasCode(err, "TIMEOUT") || err == nil && len(all.Affected) < len(listed.Affected) {
+			all, err = listed, nil
+		}
 	}
 	if err != nil {
 		return err

@@ -54,7 +54,11 @@ func (t *tally) add(nodes []reached) {
 // countLineage counts all nodes of a large lineage.
 func (c *call) countLineage(ctx context.Context, v variables) (t tally, _ error) {
 	for page, after := 1, ""; ; page++ {
-		g, err := c.readGraph(ctx, countQuery, v, maxLimit, after)
+		g, err := c.readGraph(ctx, countQuery, v, countedPage, after)
+		if hasCode(err, "TIMEOUT") && page > 1 {
+			c.lacks(timeLimit)
+			return t, nil
+		}
 		if err != nil {
 			return t, err
 		}
