@@ -5,6 +5,8 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -98,13 +100,23 @@ func TestAgentAsksTheDemo(t *testing.T) {
 		{`lineage "name": "orders_daily.dws_order_revenue", "by": "datastore", "direction": "downstream"`,
 			[]string{"Downstream, 1 hop:\n- hive://metastore.shop.example:9083 dws.order_revenue (table)\n"}},
 		{`lineage "name": "catalog.products.list_price", "direction": "downstream", "only": ["page"]`,
-			[]string{"/products/{id}#Price (page column); by: catalog, storefront, web\n", "/checkout (page); only perhaps"}},
+			[]string{"/products/{id}#Price (page column); by: catalog, storefront, web\n", "Perhaps downstream", "/checkout (page); only perhaps"}},
 		{`explain_column "name": "Net revenue"`, []string{"daily_revenue#net_revenue = sum(r.net_amount)", "where r.channel <> 'TEST'", "fx/rates.csv#rate"}},
 		{`explain_column "name": "dws.order_revenue"`, []string{"error: ", "is no column"}},
 		{`impact "name": "crm.users.email"`, []string{"#email (table column) is dropped", "team:support (1 break", "/customers/{id} (page)"}},
 		{`root_cause "name": "cash_position", "symptom": "late"`, []string{"Likeliest cause: finance_nightly.dwd_settlements failed", "team:payments"}},
 		{`root_cause "name": "/revenue", "symptom": "wrong", "since": "7d"`, []string{"Likeliest cause: orders_daily.dws_order_revenue has new SQL"}},
-		{`root_cause`, []string{"1 deadline: ", "cash-position: "}},
+		{`root_cause`, []string{"1 deadline: ", "cash-position: ", "Problem: failed run:\n- shop-airflow finance_nightly.dwd_settlements"}},
+		{`find "query": "revenue of orders", "type": "tables"`, []string{"Matches:\n- hive://metastore.shop.example:9083 dws.order_revenue"}},
+		{`find "query": "kafka topics"`, []string{"cdc.orders (topic)"}},
+		{`find "query": "cash", "type": "job"`, []string{"finance_nightly.dws_cash (job)"}},
+		{`find "owner": "finance"`, []string{`error: owner: no node has "finance"; try team:finance`}},
+		{`find "namespace": "hive"`, []string{"error: ", "hive://metastore.shop.example:9083"}},
+		{`find "tag": "personal"`, []string{"error: ", "pii"}},
+		{`lineage "name": "crm.users", "only": ["screen"]`, []string{"error: only: ", "page"}},
+		{`lineage "name": "crm.users", "as_of": "2999-01-01"`, []string{"error: as_of: ", "future"}},
+		{`describe "name": "crm.users", "region": "mars"`, []string{`error: region: there is no region "mars"`}},
+		{`describe "name": "customer email"`, []string{"error: ", "crm.users#email"}},
 		{`changes "name": "daily_revenue", "since": "7d"`, []string{"dws_order_revenue (job): has new SQL", "flow into superset://bi.shop.example revenue (dashboard)"}},
 		{`changes "since": "7d"`, []string{"orders_daily.dws_order_revenue (job); modified"}},
 		{`changes "since": "yesterday"`, []string{"error: since: "}},
@@ -172,6 +184,7 @@ func TestAgentLearnsWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	regions, url, stop := twoRegionsForTest(t, map[string]string{"hive://m": "eu"})
 	post(t, regions[0], copyEvent("a", "raw", "clean"))
+	post(t, regions[0], copyEvent("c", "a.copy", "b.copy"))
 	post(t, regions[1], copyEvent("b", "clean", "mart"))
 	a := agentOverHTTP(t, url)
 	eventually(t, "both regions answer", func() bool { return strings.Contains(a.ask(`lineage "name": "raw"`), "Downstream: 2 tables") })
@@ -181,5 +194,29 @@ func TestAgentLearnsWhatIsMissing(t *testing.T) {
 	wantParts(t, a.ask(`lineage "name": "raw"`), `INCOMPLETE: region "us"`)
 	wantParts(t, a.ask(`find "query": "clean table"`), `INCOMPLETE: region "us"`, "hive://m clean")
 	wantParts(t, a.ask(`describe "name": "other"`), "error: ", "not all regions responded")
+	wantParts(t, a.ask(`describe "name": "copy"`), `matches 2 nodes; region "us" is missing`)
 	wantParts(t, agentOverCommand(t, regions[1]).ask(`find "query": "raw"`), "error: ", "is a server running there?")
+}
+
+func TestAgentLearnsWhatWasNotUnderstood(t *testing.T) {
+	t.Parallel()
+	url, folder := serveForTest(t), t.TempDir()
+	script := "create table clean as select id from raw;\nfrobnicate the rest;\ncreate table mart as select id from clean;"
+	if err := os.WriteFile(filepath.Join(folder, "load.sql"), []byte(script), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	runCommand("scan", "--server", url, folder)
+	a := agentOverHTTP(t, url)
+	wantParts(t, a.ask(`lineage "name": "mart", "direction": "upstream"`), "INCOMPLETE: inputs may be missing", "load")
+	wantParts(t, a.ask(`explain_column "name": "mart.id"`), "INCOMPLETE: inputs may be missing")
+	wantParts(t, a.ask(`impact "name": "raw"`), "INCOMPLETE: readers may be missing")
+}
+
+func TestAgentCanRepeatOddNames(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	post(t, url, copyEvent("job", "raw", "two\nlines"))
+	a := agentOverHTTP(t, url)
+	wantParts(t, a.ask(`lineage "name": "raw"`), `- hive://m two\u000alines (table)`)
+	wantParts(t, a.ask(`describe "name": "hive://m two\\u000alines"`), "is written by 1 job")
 }

@@ -8717,7 +8717,7 @@ type Query {
   after the server's start has it computed.
 
   Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-  in their description, or in their namespace, kind and platform. This applies to texts of up to 16 words.
+  in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words.
   """
   search(
     "The text to search for. Case is ignored. An empty text matches all nodes."
@@ -8822,7 +8822,8 @@ type Query {
   ): Overview!
   """
   Returns what changed last: jobs that now read or write something else, and tables with other columns, owners or tags. Runs
-  that change nothing do not count. A node is listed once, with its latest change.
+  that change nothing do not count. A node is listed once, with its latest change. What a job reports about a
+  table, such as its schema, counts as a change of the job.
   """
   recentChanges(
     "The maximum number of changes, 1 to 10000. They are those that were received last, whenever they happened."

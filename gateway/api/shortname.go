@@ -31,6 +31,8 @@ const (
 	// maxEndings is how many names are read that contain a short name, and maxChoices how many an error lists.
 	maxEndings = 1000
 	maxChoices = 20
+	// maxNear is how many similar names it lists.
+	maxNear = 10
 )
 
 // A shortName finds the nodes that a name without a namespace can refer to.
@@ -57,7 +59,11 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
 	n := shortName{view: v, regions: slices.Sorted(maps.Keys(v.Marks())), ref: ref}
+	if ref.Region != nil && !slices.Contains(n.regions, *ref.Region) {
+		return nil, nil, badInput("%s.region: there is no region %q, only %s", arg, truncate(*ref.Region), strings.Join(n.regions, ", "))
+	}
 	found, err := n.find(readCtx, text)
+	n.gaps = mergeGaps(n.gaps)
 	switch {
 	case err != nil:
 		return nil, nil, fmt.Errorf("find %q: %w", truncate(text), err)
@@ -65,11 +71,14 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 		node, gaps, err := s.findNode(ctx, v, arg, NodeRef{ID: new(found[0].ID.String())}, want)
 		return node, append(gaps, n.gaps...), err
 	case len(found) > 0:
-		count := fmt.Sprint(len(found))
+		problem := fmt.Sprintf("%q matches %d nodes", truncate(text), len(found))
 		if n.cut {
-			count += " or more"
+			problem += " or more"
 		}
-		return nil, nil, withChoices(codeAmbiguous, arg, fmt.Sprintf("%q matches %s nodes", truncate(text), count), found)
+		for _, g := range n.gaps {
+			problem += fmt.Sprintf("; region %q is missing, and may have others", g.Region)
+		}
+		return nil, nil, withChoices(codeAmbiguous, arg, problem, found)
 	case len(n.gaps) > 0:
 		return nil, nil, gapError(fmt.Sprintf("%s: nothing is named %q, but not all regions responded", arg, truncate(text)), n.gaps)
 	}
@@ -105,7 +114,7 @@ func withChoices(code, arg, problem string, nodes []view.Node) error {
 // nearNames returns the nodes that a search offers for a text, the best first.
 func (s *session) nearNames(ctx context.Context, v view.View, text string) ([]view.Node, error) {
 	f := searcher{session: s, view: v}
-	page, err := f.byWords(ctx, search.NewSimilarQuery(text), search.Rank{}, maxSimilar)
+	page, err := f.byWords(ctx, search.NewSimilarQuery(text), search.Rank{}, maxNear)
 	if err != nil {
 		return nil, err
 	}

@@ -236,11 +236,15 @@ func labelled(label, text string) string {
 // oneLine replaces the characters with which a reported text could imitate the lines of an answer, or hide a part of itself.
 func oneLine(text string) string {
 	return strings.Map(func(r rune) rune {
-		if unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {
+		if isControl(r) {
 			return ' '
 		}
 		return r
 	}, text)
+}
+
+func isControl(r rune) bool {
+	return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control)
 }
 
 // A tokenCounter estimates the tokens of a text for the tokenizers of common language models, and rather too many than too few.

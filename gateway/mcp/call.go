@@ -1,12 +1,10 @@
 package mcp
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -38,7 +36,7 @@ type queryError struct {
 func (e *queryError) Error() string {
 	x := &e.Extensions
 	if x.Problem == "" {
-		return oneLine(strings.TrimPrefix(e.Message, "of: "))
+		return oneLine(strings.TrimPrefix(strings.TrimPrefix(e.Message, "of: "), "of."))
 	}
 	lines := []string{oneLine(x.Problem)}
 	for i, c := range x.Candidates {
@@ -125,82 +123,12 @@ func (c *call) cover(part coverage) {
 	}
 }
 
-// A node is a data store, column or process with nodeFields.
-type node struct {
-	Type                            string `json:"__typename"`
-	ID, Namespace, Name, Path, Kind string
-	DataStore                       struct{ Kind string }
-}
-
-const nodeFields = "__typename id namespace name ... on DataStore { kind } ... on Process { kind } ... on Column { path dataStore { kind } }"
-
-// short returns the name without the namespace. Tools accept it unless it is ambiguous.
-func (n node) short() string {
-	if n.Path != "" {
-		return oneLine(n.Name + "#" + n.Path)
-	}
-	return oneLine(n.Name)
-}
-
-// String returns the name that tools accept.
-func (n node) String() string { return oneLine(n.Namespace) + " " + n.short() }
-
-// noun says what the node is: table, page field, job …
-func (n node) noun() string {
-	switch kind := strings.ReplaceAll(strings.ToLower(cmp.Or(n.DataStore.Kind, n.Kind, "data store")), "_", " "); {
-	case n.Type == "Process" && kind == "service":
-		return kind
-	case n.Type == "Process":
-		return "job"
-	case n.Type == "Column":
-		return oneLine(kind) + " column"
-	default:
-		return oneLine(kind)
-	}
-}
-
-// typed returns the name with the noun.
-func (n node) typed() string { return n.String() + " (" + n.noun() + ")" }
-
-// Named has the arguments that name a node.
-type Named struct {
-	Name string `json:"name" jsonschema:"a table, column or job: orders, crm.users.email, or NAMESPACE NAME#COLUMN"`
-	Choice
-}
-
-// OptionallyNamed is Named for tools that also answer without a node.
-type OptionallyNamed struct {
-	Name string `json:"name,omitempty" jsonschema:"a table, column or job: orders, crm.users.email, or NAMESPACE NAME#COLUMN"`
-	Choice
-}
-
-// A Choice tells apart nodes with the same name.
-type Choice struct {
-	Kind   string `json:"kind,omitempty" jsonschema:"datastore, column or process; only if the name is ambiguous"`
-	Region string `json:"region,omitempty" jsonschema:"only if several regions have the name"`
-}
-
-// resolve returns the node with a name, and a reference to it for further queries.
-func (c *call) resolve(ctx context.Context, n Named) (node, variables, error) {
-	of := variables{"name": n.Name}
-	if n.Region != "" {
-		of["region"] = n.Region
-	}
-	if kind := strings.ToUpper(n.Kind); slices.Contains([]string{"DATASTORE", "COLUMN", "PROCESS"}, kind) {
-		of["kind"] = kind
-	} else if kind != "" {
-		return node{}, nil, errors.New("kind: must be datastore, column or process")
-	}
-	// Unlike node, lineage explains why it finds nothing.
-	var data struct{ Lineage struct{ Root node } }
-	err := c.query(ctx, `query ($of: NodeRef!) { lineage(of: $of, granularity: COLUMN, depth: 0, limit: 1) { root { `+nodeFields+` } } }`, variables{"of": of}, &data)
-	return data.Lineage.Root, variables{"id": data.Lineage.Root.ID}, err
-}
-
 // parseTime reads the argument with a name: a time, a day, or a duration ago.
 func parseTime(argument, text string, now time.Time) (time.Time, error) {
 	for _, layout := range []string{time.RFC3339, time.DateOnly} {
-		if t, err := time.Parse(layout, text); err == nil {
+		if t, err := time.Parse(layout, text); err == nil && t.After(now) {
+			return now, fmt.Errorf("%s: %s is in the future; it is now %s", argument, text, formatTime(now))
+		} else if err == nil {
 			return t, nil
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 )
@@ -71,7 +72,10 @@ func rootCause(ctx context.Context, c *call, in causeArguments) error {
 		return err
 	}
 	if in.Name == "" {
-		return deadlines(ctx, c)
+		if err := deadlines(ctx, c); err != nil {
+			return err
+		}
+		return addProblems(ctx, c)
 	}
 	root, of, err := c.resolve(ctx, Named(in.OptionallyNamed))
 	if err != nil {
@@ -149,9 +153,56 @@ func deadlines(ctx context.Context, c *call) error {
 		}
 		c.add("Deadlines", sentences(d.Name+": "+state, d.Node.typed(), d.Priority, labelled("due", due)), d.Reason, blame)
 	}
-	c.result = "No deadline is set. Give a name to learn why it is late or wrong."
+	c.result = "No deadline is set."
 	if len(states) > 0 {
 		c.result = plural(all.TotalCount, "deadline") + ": " + states.join(", ", func(c count) string { return number(c.n) + " " + c.key }) + "."
 	}
+	return nil
+}
+
+// addProblems adds the jobs and data stores that have a problem now.
+func addProblems(ctx context.Context, c *call) error {
+	var nodes struct {
+		Search struct {
+			Nodes    []node
+			PageInfo struct{ HasNextPage bool }
+		}
+	}
+	const all = `query ($first: Int!) { search(query: "", kinds: [PROCESS, DATASTORE], first: $first) { nodes { id } pageInfo { hasNextPage } } }`
+	if err := c.query(ctx, all, variables{"first": maxPage}, &nodes); err != nil {
+		return err
+	}
+	if nodes.Search.PageInfo.HasNextPage {
+		c.lacks("only %s jobs and data stores were checked for problems; give a name to check one", number(maxPage))
+	}
+	ids := []string{}
+	for _, n := range nodes.Search.Nodes {
+		ids = append(ids, n.ID)
+	}
+	var data struct {
+		Health struct {
+			coverage
+			Unhealthy []struct{ Problems []finding }
+		}
+	}
+	const health = `query ($of: [ID!]!) { health(of: $of) { unhealthy { problems { ` + findingFields + ` } } ` + gapFields + ` } }`
+	if err := c.query(ctx, health, variables{"of": ids}, &data); err != nil {
+		return err
+	}
+	c.cover(data.Health.coverage)
+	var problems []finding
+	for _, n := range data.Health.Unhealthy {
+		problems = append(problems, n.Problems...)
+	}
+	slices.SortFunc(problems, func(a, b finding) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Node.String(), b.Node.String()))
+	})
+	var kinds counts
+	for _, p := range problems {
+		kind := strings.ReplaceAll(strings.ToLower(p.Kind), "_", " ")
+		kinds.add(kind, 1)
+		c.add("Problem: "+kind, sentences(p.Node.typed()+": "+clip(p.String(), 2*descriptionTokens), labelled("owner", enumerate(p.Node.Owners))))
+	}
+	c.result += " Problems now: " + kinds.nouns() + "."
 	return nil
 }

@@ -134,7 +134,7 @@ func (g *graph) features() map[string]bool {
 	return set
 }
 
-const recentQuery = `query ($first: Int!) { recentChanges(first: $first) { changes { node { ` + nodeFields + ` region } time kind } ` + gapFields + ` } }`
+const recentQuery = `query ($first: Int!) { recentChanges(first: $first) { changes { node { ` + nodeFields + ` region ... on Process { writes { name } } } time kind } ` + gapFields + ` } }`
 
 // recentChanges answers what has changed anywhere.
 func recentChanges(ctx context.Context, c *call, since time.Time) error {
@@ -145,6 +145,7 @@ func recentChanges(ctx context.Context, c *call, since time.Time) error {
 				Node struct {
 					node
 					Region string
+					Writes []node
 				}
 				Time time.Time
 				Kind string
@@ -162,10 +163,12 @@ func recentChanges(ctx context.Context, c *call, since time.Time) error {
 	for _, change := range recent.Changes {
 		if kind := strings.ToLower(change.Kind); !change.Time.Before(since) {
 			kinds.add(kind, 1)
-			c.add("Changes, the latest first", sentences(change.Node.typed(), kind+" "+formatTime(change.Time), labelled("region", change.Node.Region)))
+			c.add("Changes, the latest first", sentences(change.Node.typed(), kind+" "+formatTime(change.Time), labelled("region", change.Node.Region),
+				labelled("writes", enumerate(shortNames(change.Node.Writes)))))
 		}
 	}
-	c.result = fmt.Sprintf("Since %s: %s. Runs that change no lineage, schema, owner or tag do not count.", formatTime(since),
+	c.result = fmt.Sprintf("Since %s: %s.", formatTime(since),
 		cmp.Or(kinds.join(", ", func(c count) string { return plural(c.n, "node") + " " + c.key }), "no change"))
+	c.note("Runs that change nothing do not count. A new schema that a job reports counts as a change of the job; give the table's name to see it.")
 	return nil
 }

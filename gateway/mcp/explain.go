@@ -16,8 +16,8 @@ const chainQuery = `query ($of: NodeRef!, $depth: Int!, $limit: Int!) { sqlChain
   steps { process { namespace name } dataStore { namespace name } column distance sql assumes } ` + gapFields + `
 } }`
 
-// maxExplained is how many columns upstream are followed.
-const maxExplained = 300
+// maxExplained is how many columns upstream are followed, also those that only may be.
+const maxExplained = 5000
 
 func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 	root, of, err := c.resolve(ctx, in.Named)
@@ -33,7 +33,9 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 		return err
 	}
 	c.cover(g.coverage)
-	g.warn(c)
+	if err := c.doubtUpstream(ctx, v); err != nil {
+		return err
+	}
 	slices.SortStableFunc(g.Nodes, nearestFirst)
 	nodes, inputs := g.byID(), map[string][]edge{}
 	for _, e := range g.Edges {
@@ -42,8 +44,11 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 		}
 	}
 	var sources, perhaps []string
-	certain := g.certain(root, up)
+	certain, certainNames, depth := g.certain(root, up), map[string]bool{}, 1
 	for _, n := range g.Nodes {
+		if certain[n.Node.ID] {
+			certainNames[strings.ToLower(n.Node.String())], depth = true, max(depth, n.Upstream)
+		}
 		switch edges := inputs[n.Node.ID]; {
 		case !certain[n.Node.ID]:
 			perhaps = append(perhaps, n.Node.short())
@@ -63,7 +68,7 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 	if perhaps = slices.DeleteFunc(perhaps, func(name string) bool { return name == root.Name }); len(perhaps) > 0 {
 		c.note("Some steps are only known by table. By way of these it may also depend on: %s.", enumerate(perhaps))
 	}
-	return addSQL(ctx, c, of)
+	return addSQL(ctx, c, of, depth, certainNames)
 }
 
 // addStep adds how a node is computed from its inputs.
@@ -92,8 +97,8 @@ func addStep(c *call, n node, inputs []edge, nodes map[string]reached) {
 	}
 }
 
-// addSQL adds the reduced SQL of the steps, the nearest first.
-func addSQL(ctx context.Context, c *call, of variables) error {
+// addSQL adds the reduced SQL of the steps, the nearest first. It looks as far as depth, for the columns with some names in lower case.
+func addSQL(ctx context.Context, c *call, of variables, depth int, columns map[string]bool) error {
 	type step struct {
 		Process, DataStore node
 		Column, SQL        string
@@ -106,7 +111,7 @@ func addSQL(ctx context.Context, c *call, of variables) error {
 			Steps []step
 		}
 	}
-	if err := c.query(ctx, chainQuery, variables{"of": of, "depth": allHops, "limit": maxExplained}, &data); err != nil {
+	if err := c.query(ctx, chainQuery, variables{"of": of, "depth": depth, "limit": maxExplained}, &data); err != nil {
 		return err
 	}
 	c.cover(data.SQLChain.coverage)
@@ -114,6 +119,9 @@ func addSQL(ctx context.Context, c *call, of variables) error {
 	slices.SortStableFunc(steps, func(a, b step) int { return a.Distance - b.Distance })
 	seen := map[string]bool{}
 	for _, s := range steps {
+		if !columns[strings.ToLower(node{Namespace: s.DataStore.Namespace, Name: s.DataStore.Name, Path: s.Column}.String())] {
+			continue
+		}
 		// Regions run the same job on tables with the same name.
 		if title := s.DataStore.short() + "#" + s.Column + ", by " + s.Process.short(); !seen[title+s.SQL] {
 			seen[title+s.SQL] = true

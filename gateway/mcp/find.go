@@ -55,19 +55,33 @@ const findQuery = `query ($query: String!, $kinds: [NodeKind!], $type: String, $
 const (
 	// maxPage is the length of the longest page that searches and most lists of GraphQL return.
 	maxPage = 10_000
+	// maxWords is how many words a search can match.
+	maxWords = 16
 	// descriptionTokens is how much of a description a list shows.
 	descriptionTokens = 40
 )
 
 func find(ctx context.Context, c *call, in findArguments) error {
-	if in.Query+in.Type+in.Owner+in.Tag+in.Namespace == "" {
-		return errors.New("give a query, or a type, owner, tag or namespace")
+	if in.Query+in.Kind+in.Type+in.Owner+in.Tag+in.Namespace == "" {
+		return errors.New("give a query, or a kind, type, owner, tag or namespace")
+	}
+	var err error
+	switch strings.TrimSuffix(strings.ToLower(in.Type), "s") {
+	case "":
+	case "job", "task", "proces":
+		in.Kind, in.Type = "process", ""
+	case "column", "field":
+		in.Kind, in.Type = "column", ""
+	default:
+		if in.Type, err = c.checkType(ctx, "type", in.Type); err != nil {
+			return err
+		}
 	}
 	v := variables{"query": &in.Query, "type": in.Type, "owner": in.Owner, "tag": in.Tag, "namespace": in.Namespace, "first": min(c.reach(), maxPage)}
 	switch {
 	case in.Kind != "":
 		v["kinds"] = []string{strings.ToUpper(in.Kind)}
-	case in.Query == "" && in.Tag == "": // a column has the type, owners and namespace of its data store
+	case in.Type != "" || in.Query == "" && in.Tag == "": // a column has the type, owners and namespace of its data store
 		v["kinds"] = []string{"DATASTORE", "PROCESS"}
 	}
 	var data struct {
@@ -82,6 +96,15 @@ func find(ctx context.Context, c *call, in findArguments) error {
 		return err
 	}
 	s := &data.Search
+	if len(s.Nodes) == 0 {
+		err := errors.Join(c.checkValue(ctx, "owner", in.Owner), c.checkValue(ctx, "tag", in.Tag), c.checkValue(ctx, "namespace", in.Namespace))
+		if err != nil {
+			return err
+		}
+	}
+	if len(strings.Fields(in.Query)) > maxWords {
+		c.lacks("a query of more than %d words only finds names that contain it as it is", maxWords)
+	}
 	list := func(section string, nodes []describedNode) {
 		for _, n := range nodes {
 			c.add(section, sentences(n.typed(), labelled("owner", enumerate(n.Owners)), labelled("tags", tagList(n.Tags))),

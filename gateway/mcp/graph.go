@@ -27,7 +27,7 @@ const (
   lineage(of: $of, direction: $direction, granularity: $granularity, depth: $depth, dependencies: $dependencies, filter: $filter, asOf: $asOf,
     limit: $limit, after: $after) { ` + coverageFields + ` root { __typename } changed hidden { unimportant } `
 	lineageQuery = lineageCall + `nodes { up: upstream down: downstream node { ` + nodeFields + ` } }
-    edges { from to kinds coarse sources { expression process { __typename namespace name unresolved } } } } }`
+    edges { from to kinds coarse sources { expression process { name } } } } }`
 	countQuery = lineageCall + `nodes { up: upstream down: downstream node { __typename ... on DataStore { kind } ... on Process { kind }
     ... on Column { dataStore { kind } } } } } }`
 )
@@ -56,10 +56,7 @@ type edge struct {
 	Coarse   bool
 	Sources  []struct {
 		Expression string
-		Process    *struct {
-			node
-			Unresolved []string
-		}
+		Process    *node
 	}
 }
 
@@ -113,24 +110,6 @@ func (g *graph) certain(root node, direction int) map[string]bool {
 		}
 	}
 	return found
-}
-
-// warn notes what makes a graph less certain than it looks.
-func (g *graph) warn(c *call) {
-	partly := map[string]bool{}
-	for _, e := range g.Edges {
-		for _, s := range e.Sources {
-			if s.Process != nil && len(s.Process.Unresolved) > 0 {
-				partly[s.Process.short()] = true
-			}
-		}
-	}
-	if len(partly) > 0 {
-		c.note("Flows may be missing at jobs whose SQL was not fully understood: %s.", enumerate(slices.Sorted(maps.Keys(partly))))
-	}
-	if n := g.Hidden.Unimportant; n > 0 {
-		c.note("The catalog's filters hide %s as unimportant; flows lead through them.", plural(n, "node"))
-	}
 }
 
 // jobs returns the names of the processes of some edges.

@@ -67,6 +67,9 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		return err
 	}
 	c.cover(all.coverage)
+	if err := c.doubtDownstream(ctx); err != nil {
+		return err
+	}
 	effects, doubts := map[string]int{}, 0
 	for _, a := range all.Affected {
 		if effects[a.Effect]++; a.Doubt != "" {

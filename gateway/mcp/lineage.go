@@ -73,7 +73,7 @@ func (c *call) countLineage(ctx context.Context, v variables) (t tally, _ error)
 	}
 }
 
-func (in *lineageArguments) variables(c *call, root node, of variables) (variables, error) {
+func (in *lineageArguments) variables(ctx context.Context, c *call, root node, of variables) (variables, error) {
 	if in.Depth < 0 {
 		return nil, errors.New("depth: must be 1 or more")
 	}
@@ -82,8 +82,17 @@ func (in *lineageArguments) variables(c *call, root node, of variables) (variabl
 		"depth": min(cmp.Or(in.Depth, allHops), allHops),
 	}
 	if len(in.Only) > 0 {
+		if in.By == "process" {
+			return nil, errors.New("only: selects data stores, so it can't be used with by=process")
+		}
 		if in.By == "" && root.Type == "Process" {
 			v["granularity"] = "DATASTORE"
+		}
+		for i := range in.Only {
+			var err error
+			if in.Only[i], err = c.checkType(ctx, "only", in.Only[i]); err != nil {
+				return nil, err
+			}
 		}
 		v["filter"] = variables{"dataStoreKinds": in.Only}
 	}
@@ -105,7 +114,7 @@ func lineage(ctx context.Context, c *call, in lineageArguments) error {
 	if err != nil {
 		return err
 	}
-	v, err := in.variables(c, root, of)
+	v, err := in.variables(ctx, c, root, of)
 	if err != nil {
 		return err
 	}
@@ -127,11 +136,25 @@ func lineage(ctx context.Context, c *call, in lineageArguments) error {
 		slices.SortStableFunc(g.Nodes, nearestFirst)
 		all.add(g.Nodes)
 	}
-	g.warn(c)
+	if v["direction"] != "DOWNSTREAM" {
+		err = c.doubtUpstream(ctx, v)
+	}
+	if err == nil && v["direction"] != "UPSTREAM" {
+		err = c.doubtDownstream(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if n := g.Hidden.Unimportant; n > 0 {
+		c.note("The catalog's filters hide %s as unimportant; flows lead through them.", plural(n, "node"))
+	}
+	if in.AsOf != "" && len(all.sections) == 0 {
+		c.note("It may not have existed at that time, or that may be before the history that the server keeps.")
+	}
 	doubts := g.list(c, root, root.Type == "Column" && v["granularity"] == "COLUMN")
 	c.unlisted = all.sections
-	for _, it := range c.items {
-		c.unlisted.add(it.section, -1)
+	for _, n := range g.Nodes {
+		c.unlisted.add(n.section(), -1)
 	}
 	c.unlisted = slices.DeleteFunc(c.unlisted, func(c count) bool { return c.n <= 0 })
 
@@ -150,7 +173,7 @@ func lineage(ctx context.Context, c *call, in lineageArguments) error {
 	case doubts > 0 && g.cut():
 		c.result += " Some are only perhaps connected, and marked so."
 	case doubts > 0:
-		c.result += fmt.Sprintf(" Of these, %s only perhaps; they are marked.", number(doubts))
+		c.result += fmt.Sprintf(" Of these, %s only perhaps; they come last.", number(doubts))
 	}
 	return nil
 }
@@ -159,6 +182,9 @@ func nearestFirst(a, b reached) int {
 	distance := func(n reached) int { return min(cmp.Or(n.Upstream, n.Downstream), cmp.Or(n.Downstream, n.Upstream)) }
 	return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(b.section(), a.section()), cmp.Compare(a.Node.String(), b.Node.String()))
 }
+
+// perhapsSection begins the sections of the nodes that are listed after all certain ones.
+const perhapsSection = "Perhaps "
 
 // list adds an item for each node but the root, with its neighbours on the way to that. It returns how many of them only may be
 // connected with a column.
@@ -198,6 +224,9 @@ func (g *graph) list(c *call, root node, byColumn bool) (doubts int) {
 		doubt := ""
 		if byColumn && !certain[direction][n.Node.ID] {
 			doubt, doubts = "only perhaps: not known by column", doubts+1
+			if !g.cut() { // otherwise the order is the server's
+				section = perhapsSection + strings.ToLower(section)
+			}
 		}
 		by := ""
 		if n.Node.Type != "Process" {
@@ -205,5 +234,7 @@ func (g *graph) list(c *call, root node, byColumn bool) (doubts int) {
 		}
 		c.add(section, sentences(n.Node.typed(), labelled(preposition, enumerate(slices.Compact(neighbours))), by, doubt))
 	}
+	perhaps := func(it item) int { return map[bool]int{true: 1}[strings.HasPrefix(it.section, perhapsSection)] }
+	slices.SortStableFunc(c.items, func(a, b item) int { return perhaps(a) - perhaps(b) })
 	return doubts
 }

@@ -35,9 +35,9 @@ var tools = []tool{
 		"then the SQL of the steps, reduced to what the column needs.", explainColumn),
 	newTool("impact", "What breaks or changes if a table, column or job is dropped, renamed, retyped or gets other data, and which owners to tell.", impact),
 	newTool("root_cause", "Why something is late or wrong: failed or missing runs, failed tests and changes upstream, the likeliest first. "+
-		"Without a name: which deadlines are at risk or missed, and why.", rootCause),
+		"Without a name: which deadlines are at risk or missed, and which jobs, tests and tables fail or are late now.", rootCause),
 	newTool("changes", "What has changed lately. With a name: new SQL and schemas at and upstream of it, and columns, owners and flows that came or went. "+
-		"Without: the tables and jobs that changed last.", changes),
+		"Without: the jobs that changed last, with what they write.", changes),
 	newTool("report", "A report on the whole platform: unused (what can be switched off), cost, heat (what the most depends on), "+
 		"security, layers or quality.", report),
 }

@@ -170,12 +170,12 @@ func (x *Index) columnNumber(dataStore graph.ID, f *graph.Field) uint32 {
 }
 
 func (x *Index) classNumber(n *view.Node) uint32 {
-	key := strings.Join(append([]string{n.Name.Region, n.Name.Namespace, n.Facts.Kind, n.Facts.Platform}, n.Facts.Owners...), "\x00")
+	key := strings.Join(append([]string{n.Name.Region, n.Name.Namespace, n.Facts.Kind, n.Facts.Platform, n.ID.Kind().String()}, n.Facts.Owners...), "\x00")
 	number, ok := x.classNumbers[key]
 	if !ok {
 		number = uint32(len(x.classes))
 		parts := strings.Split(key, "\x00") // unlike those of n, these strings keep nothing else in memory
-		node := view.Node{Name: graph.Name{Region: parts[0], Namespace: parts[1]}, Facts: graph.Facts{Kind: parts[2], Owners: parts[4:]}}
+		node := view.Node{Name: graph.Name{Region: parts[0], Namespace: parts[1]}, Facts: graph.Facts{Kind: parts[2], Owners: parts[5:]}}
 		x.classNumbers[key], x.classes = number, append(x.classes, class{node, x.appendWords(nil, contextOf(n))})
 	}
 	return number
@@ -210,13 +210,14 @@ func (x *Index) search(ctx context.Context, r *Request, limit int) ([]Rank, erro
 		return candidate{name: match(numbers[:t.name]), description: match(numbers[t.name:]).terms(atStart)}
 	}
 
-	selected, contexts := make([]bool, len(x.classes)), make([]termSet, len(x.classes))
+	selected, contexts := make([]bool, len(x.classes)), make([]hits, len(x.classes))
 	for i := range x.classes {
-		selected[i], contexts[i] = r.filters(&x.classes[i].node, ""), match(x.classes[i].context).terms(atStart)
+		selected[i], contexts[i] = r.filters(&x.classes[i].node, ""), match(x.classes[i].context)
 	}
 	all := !filter.DataStores && !filter.Columns && !filter.Processes
 	byColumn := make([]termSet, len(x.columns))
 	var inColumns termSet
+	ofColumns := q.matchText(columnContext)
 	for i := 0; i < len(x.columns) && (all || filter.Columns); i++ {
 		c := matchTexts(x.columns[i].texts)
 		byColumn[i] = c.name.inName() | c.description
@@ -234,7 +235,7 @@ func (x *Index) search(ctx context.Context, r *Request, limit int) ([]Rank, erro
 		}
 		c := matchTexts(e.texts)
 		c.context = contexts[e.class]
-		around := c.name.inName() | c.context
+		around := c.name.inName() | (c.context | ofColumns).terms(atStart)
 		if !q.covers(around | c.description | inColumns) {
 			continue
 		}
@@ -254,7 +255,7 @@ func (x *Index) search(ctx context.Context, r *Request, limit int) ([]Rank, erro
 			}
 			column := &x.columns[number]
 			of := matchTexts(column.texts)
-			of.dataStore, of.context = c.name, c.context
+			of.dataStore, of.context, of.isColumn = c.name, c.context|ofColumns, true
 			if score := q.score(of); score > 0 {
 				found.add(newOrder(score, columnsSecond, column.name+e.name), &e.id, column.hash)
 			}

@@ -2,9 +2,12 @@ package search
 
 import (
 	"math/bits"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"headwater/graph"
 	"headwater/graph/view"
 )
 
@@ -32,8 +35,9 @@ func (h hits) inName() termSet { return h.terms(inside) | h.terms(misspelt) }
 
 // A term is a word of a query, or two neighbouring Chinese characters.
 type term struct {
-	// stem is text without the s of a plural.
+	// stem is text without the ending of a plural. With one of endings it is the whole word.
 	text, stem string
+	endings    []string
 	letters    uint64 // of stem
 	// unspaced is set for Chinese and Japanese, where a word can begin at any character.
 	unspaced bool
@@ -42,7 +46,7 @@ type term struct {
 }
 
 // A Query is a text to search for. A node matches if it has each word, in any order: in its name, in its description, or in its
-// namespace, kind and platform. A column also has the words of its data store's name, but must contribute one of its own.
+// namespace, kind, platform and owners. A column also has the words of its data store's name, but must contribute one of its own.
 //
 // Chinese is not divided into words. Each character must instead be found together with one of its neighbours.
 type Query struct {
@@ -64,6 +68,9 @@ func newQuery(text string, similar bool) *Query {
 	var particles []term
 	pairs := 0
 	for word, s := range words(text) {
+		if n := len(q.terms); n > 0 && slices.Contains(fillers, q.terms[n-1].text) {
+			q.terms = q.terms[:n-1]
+		}
 		switch length := utf8.RuneCountInString(word); {
 		case len(q.terms) > maxTerms:
 			return nil
@@ -100,10 +107,27 @@ const (
 	minTwoTypos = 8
 )
 
+// plurals has the endings of English plurals, what they follow, and the endings of the same word.
+var plurals = []struct {
+	ending  string
+	after   *regexp.Regexp
+	endings []string
+}{
+	{"ies", regexp.MustCompile(`...[^aeiou]$`), []string{"y", "ie", "ies"}},
+	{"es", regexp.MustCompile(`(x|ss|us|ch|sh)$`), []string{"", "e", "es"}},
+	{"s", regexp.MustCompile(`[^s]$`), []string{"", "s", "ses"}},
+}
+
+// fillers are the words of a phrase that names do not have. The last word is never one, since it may be unfinished.
+var fillers = strings.Fields("a an and by for from in of on or per the to with")
+
 func newTerm(word string, s script, similar bool) term {
-	t := term{text: word, stem: word, unspaced: s != alphabet}
-	if len(word) > minInside && !strings.HasSuffix(word, "ss") {
-		t.stem = strings.TrimSuffix(word, "s")
+	t := term{text: word, stem: word, endings: []string{"", "s", "es"}, unspaced: s != alphabet}
+	for _, p := range plurals {
+		if stem, ok := strings.CutSuffix(word, p.ending); ok && len(stem) >= minInside && p.after.MatchString(stem) {
+			t.stem, t.endings = stem, p.endings
+			break
+		}
 	}
 	t.letters = lettersOf(t.stem)
 	switch {
@@ -121,7 +145,7 @@ func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 // match compares a word with the term, as if that were the first of its query.
 func (t *term) match(word string) hits {
 	switch at := strings.Index(word, t.stem); {
-	case at == 0 && (word == t.stem || word[len(t.stem):] == "s"):
+	case at == 0 && slices.Contains(t.endings, word[len(t.stem):]):
 		return 1<<inside | 1<<atStart | 1<<whole
 	case at == 0, at > 0 && t.unspaced:
 		return 1<<inside | 1<<atStart
@@ -160,8 +184,10 @@ func (q *Query) matchText(text string) (h hits) {
 type candidate struct {
 	// name is that of the node, and dataStore that of a column's data store.
 	name, dataStore hits
-	// description and context, which is the namespace, kind and platform, count only with the beginnings of words.
-	description, context termSet
+	// description and context, which is the namespace, kind, platform and owners, count only with the beginnings of words.
+	description termSet
+	context     hits
+	isColumn    bool
 }
 
 // covers reports whether a node with some terms has enough of them.
@@ -172,9 +198,13 @@ func (q *Query) covers(have termSet) bool {
 
 // score returns how well a node matches, or 0 if it does not. A term scores 8 if it is misspelt or only in a description, and 10,
 // 12 or 14 if it is inside a word of the name, at its start, or all of it. The name of a column's data store scores one less.
+// A data store or process whose context alone has all terms, as whole words, comes last.
 func (q *Query) score(c candidate) int {
-	own, around := c.name.inName()|c.description, c.dataStore.inName()|c.context
-	if own == 0 || !q.covers(own|around) || own&^around == 0 && c.dataStore != 0 && !q.covers(own) {
+	own, around := c.name.inName()|c.description, c.dataStore.inName()|c.context.terms(atStart)
+	switch {
+	case own == 0 && !c.isColumn && c.context.terms(whole) == q.all:
+		return 1
+	case own == 0 || !q.covers(own|around) || own&^around == 0 && c.isColumn && !q.covers(own):
 		return 0
 	}
 	count, names := bits.OnesCount16, c.name|c.dataStore
@@ -184,9 +214,10 @@ func (q *Query) score(c candidate) int {
 
 // Matches reports whether a node matches. It does not use an index.
 func (q *Query) Matches(n *view.Node) bool {
-	c := candidate{name: q.matchText(namesOf(n)), context: q.matchText(contextOf(n)).terms(atStart)}
+	c := candidate{name: q.matchText(namesOf(n)), context: q.matchText(contextOf(n))}
 	if n.ID.IsColumn() {
-		c.name, c.dataStore = q.matchText(n.Name.Column), c.name
+		c.name, c.dataStore, c.isColumn = q.matchText(n.Name.Column), c.name, true
+		c.context |= q.matchText(columnContext)
 	}
 	c.description = q.matchText(clipDescription(n.Facts.Description)).terms(atStart)
 	return q.score(c) > 0
@@ -201,8 +232,18 @@ func namesOf(n *view.Node) string {
 	return names
 }
 
+// What people call columns and processes is a part of their context.
+const (
+	columnContext  = "column field"
+	processContext = "process job task"
+)
+
 func contextOf(n *view.Node) string {
-	return n.Name.Namespace + " " + n.Facts.Kind + " " + n.Facts.Platform
+	parts := append([]string{n.Name.Namespace, n.Facts.Kind, n.Facts.Platform}, n.Facts.Owners...)
+	if n.ID.Kind() == graph.ProcessKind {
+		parts = append(parts, processContext)
+	}
+	return strings.Join(parts, " ")
 }
 
 // maxDescription is how many bytes of a description are searched.

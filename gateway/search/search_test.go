@@ -84,7 +84,7 @@ func TestFind(t *testing.T) {
 	v.set("dws.order_revenue", "order_id", "net_amount: Revenue after refunds")
 	v.set("shop.orders", "id", "grossRevenue")
 	v.set("crm.users: People who have signed up", "email", "email_hash", "contact: The e-mail address")
-	v.set("ods.videos", "id")
+	v.set("ods.videos", "id", "currency", "tax")
 	v.set("dwd.t1: 订单明细表", "amt: 订单的实付金额", "mobile: 用户手机号")
 	v.set("dwd.注文", "金額", "cd: ユーザーコード")
 	for _, c := range []struct{ name, text, want string }{
@@ -97,7 +97,13 @@ func TestFind(t *testing.T) {
 		{"description of a column", "refunds", "dws.order_revenue#net_amount"},
 		{"short words are not found inside others", "ods id", "ods.videos#id"},
 		{"namespace and kind", "hive videos table", "ods.videos"},
-		{"namespace alone", "hive", ""},
+		{"namespace alone", "lake tables", "ods.videos shop.orders dwd.t1 crm.users dwd.注文 dws.order_revenue"},
+		{"unfinished namespace alone", "lak", ""},
+		{"column as a word", "column hash", "crm.users#email_hash"},
+		{"filler", "the revenue of orders", "dws.order_revenue shop.orders#grossRevenue"},
+		{"unfinished word like a filler", "dws or", "dws.order_revenue"},
+		{"plural in ies", "currencies", "ods.videos#currency"},
+		{"plural in es", "taxes", "ods.videos#tax"},
 		{"Chinese with words between", "订单金额", "dwd.t1#amt"},
 		{"Chinese in another order", "手机号用户", "dwd.t1#mobile"},
 		{"Chinese without 的", "实付金额订单", "dwd.t1#amt"},
@@ -129,7 +135,7 @@ func TestFind(t *testing.T) {
 
 // TestIndexEqualsScan compares an index that has followed changes with a comparison of every node.
 func TestIndexEqualsScan(t *testing.T) {
-	word := rapid.SampledFrom([]string{"order", "orders", "reorder", "user", "usr", "id", "42", "订单", "金额", "netAmount"})
+	word := rapid.SampledFrom([]string{"order", "orders", "reorder", "user", "usr", "id", "42", "订单", "金额", "netAmount", "table", "column", "of"})
 	text := func(t *rapid.T, separator string) string {
 		return strings.Join(rapid.SliceOfN(word, 1, 3).Draw(t, "words"), separator)
 	}

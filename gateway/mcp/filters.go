@@ -1,0 +1,97 @@
+package mcp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A filter with a value that no node has would give an empty answer that looks right, so it is refused with the values that exist.
+
+// commonTypes are the kinds of data stores that headwater knows. Producers may define others.
+var commonTypes = strings.Fields("table view materialized_view topic key_value file stream api endpoint page event dashboard chart metric model")
+
+// singular returns a type as the graph spells it, if it is the plural of a common one or has spaces as in answers.
+func singular(text string) string {
+	text = strings.ReplaceAll(strings.ToLower(strings.TrimSpace(text)), " ", "_")
+	if one := strings.TrimSuffix(text, "s"); slices.Contains(commonTypes, one) {
+		return one
+	}
+	return text
+}
+
+// exists reports whether any node has a value, which is an argument of search.
+func (c *call) exists(ctx context.Context, argument, value string) (bool, error) {
+	var data struct{ Search struct{ Nodes []node } }
+	err := c.query(ctx, `query ($value: String) { search(query: "", `+argument+`: $value, first: 1) { nodes { id } } }`, variables{"value": value}, &data)
+	if hasCode(err, "TIMEOUT") {
+		return true, nil // it can't be ruled out
+	}
+	return len(data.Search.Nodes) > 0, err
+}
+
+// checkType returns the type in an argument as the graph spells it, or an error if it is not common and no node has it.
+func (c *call) checkType(ctx context.Context, argument, text string) (string, error) {
+	if slices.Contains(commonTypes, singular(text)) {
+		return singular(text), nil
+	}
+	if ok, err := c.exists(ctx, "type", text); ok || err != nil {
+		return text, err
+	}
+	return "", fmt.Errorf("%s: no node has the type %.40q; the usual ones are %s", argument, text, strings.Join(commonTypes, ", "))
+}
+
+// maxValues is how many values of a filter an error lists.
+const maxValues = 40
+
+// valueQueries ask for some values of each filter. Nothing lists all owners, but a search has them among its words.
+var valueQueries = map[string]string{
+	"namespace": `{ overview(by: NAMESPACE) { groups { name } } }`,
+	"tag":       `{ tagSettings { definitions { name } } }`,
+	"owner": `query ($value: String!) { near: search(query: $value, kinds: [DATASTORE, PROCESS], first: 500) { nodes { owners } }
+  any: search(query: "", kinds: [DATASTORE, PROCESS], first: 500) { nodes { owners } } }`,
+}
+
+// checkValue returns an error if no node has a value as its owner, tag or namespace.
+func (c *call) checkValue(ctx context.Context, argument, value string) error {
+	if value == "" {
+		return nil
+	}
+	if ok, err := c.exists(ctx, argument, value); ok || err != nil || len(c.gaps) > 0 {
+		return err
+	}
+	var data struct {
+		Overview    struct{ Groups []struct{ Name string } }
+		TagSettings struct{ Definitions []struct{ Name string } }
+		Near, Any   struct{ Nodes []describedNode }
+	}
+	problem := fmt.Sprintf("%s: no node has %.200q", argument, value)
+	if err := c.query(ctx, valueQueries[argument], variables{"value": value}, &data); err != nil {
+		return errors.New(problem) // the choices are only a help
+	}
+	var values, near, others []string
+	for _, named := range slices.Concat(data.TagSettings.Definitions, data.Overview.Groups) {
+		values = append(values, named.Name)
+	}
+	for _, n := range slices.Concat(data.Near.Nodes, data.Any.Nodes) {
+		values = append(values, n.Owners...)
+	}
+	for _, name := range values {
+		switch name = oneLine(name); {
+		case name == "" || slices.Contains(near, name) || slices.Contains(others, name):
+		case strings.Contains(strings.ToLower(name), strings.ToLower(value)):
+			near = append(near, name)
+		default:
+			others = append(others, name)
+		}
+	}
+	if len(near) == 0 {
+		near = others
+	}
+	if len(near) > 0 {
+		problem += "; try " + strings.Join(near[:min(len(near), maxValues)], ", ")
+	}
+	return errors.New(problem)
+}
