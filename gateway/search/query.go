@@ -144,6 +144,9 @@ func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 
 // match compares a word with the term, as if that were the first of its query.
 func (t *term) match(word string) hits {
+	if isDigit(t.text[0]) && word[0] != t.text[0] {
+		return 0 // a quick answer for the millions of numbers that names can have
+	}
 	switch at := strings.Index(word, t.stem); {
 	case at == 0 && slices.Contains(t.endings, word[len(t.stem):]):
 		return 1<<inside | 1<<atStart | 1<<whole
@@ -163,10 +166,28 @@ func (t *term) match(word string) hits {
 	return 0
 }
 
+// mayMatch reports whether a word with some letters can match.
+func (t *term) mayMatch(letters uint64) bool {
+	lacks := t.letters &^ letters
+	for range t.typos {
+		lacks &= lacks - 1
+	}
+	return lacks == 0
+}
+
+func (q *Query) mayMatch(letters uint64) bool {
+	for i := range q.terms {
+		if q.terms[i].mayMatch(letters) {
+			return true
+		}
+	}
+	return false
+}
+
 // matchWord compares a word, which has some letters, with all terms.
 func (q *Query) matchWord(word string, letters uint64) (h hits) {
 	for i := range q.terms {
-		if t := &q.terms[i]; bits.OnesCount64(t.letters&^letters) <= t.typos {
+		if t := &q.terms[i]; t.mayMatch(letters) {
 			h |= t.match(word) << i
 		}
 	}

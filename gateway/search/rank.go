@@ -1,6 +1,7 @@
 package search
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/base64"
 	"encoding/binary"
@@ -50,8 +51,13 @@ type best struct {
 	last Rank
 }
 
+// admits reports whether a node of an entry can be among the first, if it has an order or a later one.
+func (b *best) admits(order uint32, base *[16]byte) bool {
+	return order < b.last.order || order == b.last.order && bytes.Compare(base[:], b.last.ID[:16]) <= 0
+}
+
 func (b *best) add(order uint32, base *[16]byte, column [8]byte) {
-	if order > b.last.order || order < b.after.order {
+	if order < b.after.order || !b.admits(order, base) {
 		return
 	}
 	r := Rank{order: order}

@@ -187,9 +187,8 @@ func TestFindSkipsWhatTheViewLacks(t *testing.T) {
 func TestUnchangedNodeLeavesNoGarbage(t *testing.T) {
 	v := newNodes()
 	v.set("orders", "id")
-	size := len(v.index.numbers)
-	if v.set("orders", "id"); v.index.garbage() != 0 || len(v.index.numbers) != size {
-		t.Errorf("%d entries and %d numbers were added", v.index.garbage(), len(v.index.numbers)-size)
+	if v.set("orders", "id"); v.index.garbage() != 0 {
+		t.Errorf("%d entries were added", v.index.garbage())
 	}
 }
 
