@@ -6,6 +6,7 @@ const messages = {
   searchHint: ['Filters: type:dashboard, owner:team, tag:pii, region:eu', '絞り込み: type:dashboard、owner:team、tag:pii、region:eu', '筛选：type:dashboard、owner:team、tag:pii、region:eu'],
   noResults: ['Nothing is called “{0}”.', '「{0}」は見つかりません。', '没有名为“{0}”的内容。'],
   nearNames: ['No match. Did you mean', '一致するものはありません。もしかして', '没有匹配项。您要找的是不是'],
+  indexing: ['The index of words is being built. Matches may be missing.', '単語の索引を作成中です。結果が欠けている可能性があります。', '正在建立词语索引，结果可能不完整。'],
   recent: ['Recently viewed', '最近表示した項目', '最近查看'],
   moreResults: ['There are more. Type on to narrow them down.', 'ほかにもあります。続けて入力すると絞り込めます。', '还有更多结果，请继续输入以缩小范围。'],
   platformMap: ['The platform', 'プラットフォーム', '平台'],

@@ -1,12 +1,12 @@
 import {Search as SearchIcon} from 'lucide-react'
 import {useDeferredValue, useEffect, useId, useRef, useState} from 'react'
 import {useApi} from './api/client'
-import {SearchColumnsDocument, SearchDocument, type NodeSummaryFragment} from './api/generated'
+import {SearchDocument, type NodeSummaryFragment} from './api/generated'
 import {KindIcon} from './lineage/card'
 import {kindOf} from './lineage/graph'
 import {t} from './messages'
 import {missingFrom} from './missing'
-import {Notes} from './state'
+import {Notes, type Note} from './state'
 import {showLineage} from './view'
 
 type Result = Pick<NodeSummaryFragment, 'id' | 'namespace' | 'name' | 'region'> & {kind: string; path: string}
@@ -41,19 +41,14 @@ function parse(asked: string) {
   return {text: text.trim(), ...filters}
 }
 
-/** Finds nodes by name. If there are none, the last part of the text is taken for a column, as in crm.users.email. */
+/** Finds nodes, or else those with similar names. While the server builds its index of words, it is asked again. */
 function useSearch(asked: string, enabled: boolean) {
-  const query = parse(asked)
-  const byName = useApi(SearchDocument, query, {enabled: enabled && asked !== '', keep: true})
-  const [, table = '', column = ''] = /^(.+)#(.*)$/.exec(query.text) ?? /^(.+)[. ](.*)$/.exec(query.text) ?? []
-  const qualified = table !== '' && byName.data?.search.nodes.length === 0
-  const byTable = useApi(SearchColumnsDocument, {...query, text: table}, {enabled: enabled && qualified})
-  const columns = byTable.data?.search.nodes.flatMap(n => n.__typename !== 'DataStore' ? []
-    : n.columns.nodes.filter(c => c.path.toLowerCase().startsWith(column.toLowerCase())).map(c => ({...toResult(n), ...c, kind: 'COLUMN'})))
-  const found = (qualified ? columns : byName.data?.search.nodes.map(toResult)) ?? [], shown = found.slice(0, 20)
+  const result = useApi(SearchDocument, parse(asked), {enabled: enabled && asked !== '', keep: true, refresh: data => data?.search.indexing ? 3000 : 0})
+  const {nodes = [], similar = [], indexing, pageInfo} = result.data?.search ?? {}
+  const missing: Note[] = [...missingFrom(result), ...indexing ? [{kind: 'cut' as const, text: t('indexing')}] : []]
   return {
-    found: shown, more: found.length > shown.length || (qualified ? byTable : byName).data?.search.pageInfo.hasNextPage,
-    missing: asked ? missingFrom(byName, byTable) : [], isFetching: byName.isFetching || byTable.isFetching,
+    found: (nodes.length > 0 ? nodes : similar).map(toResult), guessed: nodes.length === 0 && similar.length > 0, more: pageInfo?.hasNextPage,
+    missing: asked ? missing : [], isFetching: result.isFetching,
   }
 }
 
@@ -65,7 +60,7 @@ export function Search({large}: {large?: boolean}) {
   const field = useRef<HTMLInputElement>(null)
   const list = useId()
   const asked = useDeferredValue(text.trim())
-  const {found, more, missing, isFetching} = useSearch(asked, open)
+  const {found, guessed, more, missing, isFetching} = useSearch(asked, open)
   const results = asked ? found : recent()
 
   useEffect(() => {
@@ -107,6 +102,7 @@ export function Search({large}: {large?: boolean}) {
       {open && (asked || results.length > 0) && (
         <div className="results">
           {!asked && <p className="quiet">{t('recent')}</p>}
+          {asked && guessed && <p className="warning" role="status">{t('nearNames')}</p>}
           <ul id={list} role="listbox" aria-label={t('search')}>
             {results.map((r, i) => (
               <li key={r.id} id={`${list}-${i}`} role="option" aria-selected={i === active} onMouseEnter={() => setActive(i)} onMouseDown={e => { e.preventDefault(); choose(r) }}>

@@ -3,15 +3,16 @@ import type {Page} from 'playwright-core'
 
 /** Waits until all answers have arrived and the picture is laid out and placed. */
 export async function settled(page: Page): Promise<void> {
-  await page.waitForFunction(async () => {
-    const state = () => {
+  const state = () =>
+    page.evaluate(async () => {
+      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)
       const ready = document.querySelector('.canvas[data-ready=true] .card') && !document.querySelector('.spin')
-      return ready && document.querySelector('.react-flow__viewport')!.outerHTML
-    }
-    const before = state()
-    for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)
-    return before && before === state()
-  })
+      return ready ? document.querySelector('.canvas')!.outerHTML : ''
+    })
+  for (let before = '', now = await state(); now === '' || now !== before; [before, now] = [now, await state()]) {
+    await page.locator('.canvas[data-ready=true] .card').first().waitFor()
+    await page.waitForFunction(() => !document.querySelector('.spin'))
+  }
 }
 
 /** Returns the labels of all cards: each name, with what is written to tell it from another. */

@@ -122,6 +122,19 @@ describe('the demo', () => {
     await eventually(width).toBe(360)
   })
 
+  test('words are found in any order, and similar names are marked as such', async () => {
+    await page.goto(demo.url)
+    await searchField().fill('revenue order')
+    await option('dws.order_revenue').waitFor()
+    expect(await option('dws.order_revenue').locator('mark').allInnerTexts()).toEqual(['order', 'revenue'])
+    expect(await page.getByText('No match').count()).toBe(0)
+    await searchField().fill('revnue')
+    await page.getByText('No match. Did you mean').waitFor()
+    await expectAccessible(page, 'similar names')
+    await option('/revenue').click()
+    await page.locator('.pane h1', {hasText: 'revenue'}).waitFor()
+  })
+
   test('Enter belongs to an input method while it composes', async () => {
     await page.goto(demo.url)
     await searchField().fill('order_revenue')

@@ -205,6 +205,11 @@ export type NodePattern = {
  * Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
  * would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
  * column, the NOT_FOUND error suggests similar column names.
+ *
+ * In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
+ * (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
+ * nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
+ * if there is none. Mutations take no short names.
  */
 export type NodeRef = {
   /** The path of a column within the data store, for example `address.city`. Case is ignored. */
@@ -216,7 +221,7 @@ export type NodeRef = {
   id?: string | null | undefined;
   /** Default: COLUMN if `column` is set, otherwise DATASTORE or PROCESS, whichever exists. */
   kind?: NodeKind | null | undefined;
-  /** The name within the namespace. */
+  /** The name within the namespace, or a short name. */
   name?: string | null | undefined;
   /** The namespace, for example `postgres://orders:5432`. */
   namespace?: string | null | undefined;
@@ -634,7 +639,11 @@ export type SearchQueryVariables = Exact<{
 }>;
 
 
-export type SearchQuery = { search: { nodes: Array<
+export type SearchQuery = { search: { indexing: boolean, nodes: Array<
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    >, similar: Array<
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
@@ -1674,6 +1683,10 @@ export const SearchDocument = new TypedDocumentString(`
     nodes {
       ...NodeSummary
     }
+    similar {
+      ...NodeSummary
+    }
+    indexing
     pageInfo {
       hasNextPage
     }
