@@ -125,8 +125,7 @@ describe('the demo', () => {
   test('words are found in any order, and similar names are marked as such', async () => {
     await page.goto(demo.url)
     await searchField().fill('revenue order')
-    await option('dws.order_revenue').waitFor()
-    expect(await option('dws.order_revenue').locator('mark').allInnerTexts()).toEqual(['order', 'revenue'])
+    await eventually(() => option('dws.order_revenue').locator('mark').allInnerTexts()).toEqual(['order', 'revenue'])
     expect(await page.getByText('No match').count()).toBe(0)
     await searchField().fill('revnue')
     await page.getByText('No match. Did you mean').waitFor()
@@ -244,7 +243,8 @@ describe('a warehouse with long and similar names', () => {
     await page.goto(`${url}/`)
     await page.getByText(`export OPENLINEAGE_URL=${url}`, {exact: true}).waitFor()
     await expectAccessible(page, 'empty')
-    await page.unrouteAll({behavior: 'wait'})
+    await page.goto('about:blank') // the page keeps asking under the path
+    await page.unrouteAll({behavior: 'ignoreErrors'})
   })
 
   test('the command that is copied fills the server', async () => {
