@@ -124,6 +124,10 @@ func (s *SignIn) loginCookie(state string) string { return s.cookiePrefix + "-lo
 // ownPage matches the page and the editor, with a query or a fragment.
 var ownPage = regexp.MustCompile(`^(graphiql)?([?#][!-~]*)?$`)
 
+// entraIssuer matches Microsoft Entra ID. It grants offline access without prompt=consent, and with that locks out people who may not
+// consent themselves.
+var entraIssuer = regexp.MustCompile(`^https://(login\.microsoftonline\.(com|us)|sts\.windows\.net)/`)
+
 // ServeLogin sends the browser to the provider. The parameter next is the page to return to, relative to the public URL.
 func (s *SignIn) ServeLogin(w http.ResponseWriter, r *http.Request) {
 	begun := login{Verifier: oauth2.GenerateVerifier(), Nonce: rand.Text()}
@@ -155,6 +159,9 @@ func (s *SignIn) ServeLogin(w http.ResponseWriter, r *http.Request) {
 	if s.provider.o.Issuer == GoogleIssuer {
 		// Google issues a refresh token only for offline access, and only when it has asked for consent.
 		options = append(options, oauth2.AccessTypeOffline, oauth2.ApprovalForce)
+	} else if slices.Contains(s.scopes, oidc.ScopeOfflineAccess) && !entraIssuer.MatchString(s.provider.o.Issuer) {
+		// Without this, a provider must ignore the scope (OpenID Connect Core, section 11).
+		options = append(options, oauth2.ApprovalForce)
 	}
 	http.Redirect(w, r, config.AuthCodeURL(state, options...), http.StatusSeeOther)
 }

@@ -266,6 +266,17 @@ func TestSignIn(t *testing.T) {
 		b.signIn(a, "")
 		b.want(a, Reader)
 	})
+	t.Run("offline_access_asks_for_consent_except_at_Entra", func(t *testing.T) {
+		for issuer, want := range map[string]string{"https://login.shop.example": "consent", "https://login.microsoftonline.com/": ""} {
+			b, m := newBrowser(t)
+			m.issuer = issuer
+			a := m.server(ProviderOptions{})
+			a.SignIn.scopes = append(a.SignIn.scopes, "offline_access")
+			if asked, _ := b.begin(a, ""); asked.Get("prompt") != want {
+				t.Errorf("%s is asked %v", issuer, asked)
+			}
+		}
+	})
 	t.Run("returns_only_to_own_pages", func(t *testing.T) {
 		b, m := newBrowser(t)
 		a := m.server(ProviderOptions{})

@@ -295,7 +295,7 @@ func (s namesServer) chartEdges() (edges [][2]string) {
 			}
 		}
 	}
-	if err := json.Unmarshal([]byte(s.ask(`{ search(query: "(chart", first: 100) { nodes { namespace name } } }`)), &found); err != nil {
+	if err := json.Unmarshal([]byte(s.ask(`{ search(query: "\"(chart\"", first: 100) { nodes { namespace name } } }`)), &found); err != nil {
 		s.t.Fatal(err)
 	}
 	ends := regexp.MustCompile(`^(.*) -> (.*\))[ A-Z_]*$`)

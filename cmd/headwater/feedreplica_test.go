@@ -49,6 +49,10 @@ func schemaOf(columns ...string) string {
 // randomEvent returns the nth event of a few jobs that keep changing what they do with a few tables, so that flows,
 // schemas, aliases, renames and drops of the same names meet.
 func randomEvent(r *rand.Rand, n int) string {
+	// Whether the other tables had a schema before depends on when their lifetimes are examined, which happens in the background.
+	if n == 1 || n == 2 {
+		return jobEvent(n, fmt.Sprint("migration", n), nil, []string{dataset("shared", "migrated", schemaOf(fmt.Sprintf("c%d:int", n)))})
+	}
 	table := func() (string, string) {
 		return []string{"db", "shared", "s3://lake"}[r.IntN(3)], fmt.Sprint("t", r.IntN(8))
 	}

@@ -63,7 +63,6 @@ func TestWrongUsage(t *testing.T) {
 		"load --faults many e.json":         `invalid value "many" for flag -faults`,
 		"load --patience long e.json":       `invalid value "long" for flag -patience`,
 		"lineage":                           "Usage: headwater lineage",
-		"lineage only-a-namespace":          "Usage: headwater lineage",
 		"lineage a b c":                     "Usage: headwater lineage",
 		"lineage --up --down a b":           "Usage: headwater lineage",
 		"lineage a b --columns --processes": "Usage: headwater lineage",

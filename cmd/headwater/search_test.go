@@ -71,6 +71,7 @@ func TestSearchByWords(t *testing.T) {
 		post(t, regions[1], describedTable("shop.orders", "每个订单的金额", "revenue"))
 		want(`query: "revenue order"`, "dws.order_revenue shop.orders#revenue")
 		want(`query: "order"`, "dws.order_revenue shop.orders crm.users")
+		want(`query: "\"order\""`, "dws.order_revenue shop.orders")
 		want(`query: "crm.users.email"`, "crm.users#email")
 		want(`query: "订单金额"`, "shop.orders")
 		want(`query: "revenue order", kinds: [COLUMN], namespace: "HIVE://M"`, "shop.orders#revenue")

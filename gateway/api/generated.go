@@ -8717,7 +8717,8 @@ type Query {
   after the server's start has it computed.
 
   Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-  in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words.
+  in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
+  double quotes finds only the names that contain it.
   """
   search(
     "The text to search for. Case is ignored. An empty text matches all nodes."

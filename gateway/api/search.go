@@ -34,6 +34,9 @@ func (q *query) Search(ctx context.Context, text string, kinds []NodeKind, names
 		DataStores: slices.Contains(kinds, NodeKindDatastore), Columns: slices.Contains(kinds, NodeKindColumn),
 		Processes: slices.Contains(kinds, NodeKindProcess),
 	}}
+	if quoted := strings.TrimSpace(text); len(quoted) > 2 && quoted[0] == '"' && strings.IndexByte(quoted[1:], '"') == len(quoted)-2 {
+		f.query.Text, f.quoted = quoted[1:len(quoted)-1], true
+	}
 	page, err := f.page(ctx, v, after != nil)
 	if _, forClient := errors.AsType[*clientError](err); err != nil && !forClient {
 		return nil, fmt.Errorf("search for %q: %w", truncate(text), err)
@@ -46,6 +49,8 @@ type searcher struct {
 	session *session
 	view    view.View
 	query   view.SearchQuery
+	// quoted is set if the text was in quotes, which asks for names that contain it and no others.
+	quoted bool
 
 	// named and namedQuery are where and how names were searched.
 	named      view.View
@@ -148,7 +153,7 @@ func (f *searcher) searchNames(ctx context.Context) (view.SearchPage, error) {
 
 // byWords returns a page of the nodes that match some words, without those that byName finds. words may be nil.
 func (f *searcher) byWords(ctx context.Context, words *search.Query, after search.Rank, limit int) (search.Page, error) {
-	if words == nil {
+	if words == nil || f.quoted {
 		return search.Page{}, nil
 	}
 	if !f.awaited {
