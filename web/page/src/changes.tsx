@@ -1,6 +1,7 @@
 import {useApi} from './api/client'
 import {RecentChangesDocument, type RecentChangesQuery} from './api/generated'
-import {KindIcon, ShortName} from './lineage/card'
+import {labelChanges, type ChangeLabel} from './changelabel'
+import {KindIcon} from './lineage/card'
 import {iconOf, kindOf} from './lineage/graph'
 import {language, t} from './messages'
 import {missingFrom} from './missing'
@@ -8,16 +9,19 @@ import {Notes} from './state'
 import {showChange, showLineage} from './view'
 
 type Change = RecentChangesQuery['recentChanges']['changes'][number]
+type Labelled = Change & {label: ChangeLabel}
 
 /** The jobs and tables that changed last, by day. A click shows what is different since then. */
 export function Changes() {
   const result = useApi(RecentChangesDocument, {}, {keep: true, refresh: 15_000})
   const missing = missingFrom(result)
-  const days = new Map<string, Change[]>()
-  for (const c of result.data?.recentChanges.changes ?? []) {
-    if (kindOf(c.node) === 'DIRECTORY') continue // lists the services of all applications
+  // A directory lists the services of all applications.
+  const listed = result.data?.recentChanges.changes.filter(c => kindOf(c.node) !== 'DIRECTORY') ?? []
+  const labels = labelChanges(listed.map(c => c.node))
+  const days = new Map<string, Labelled[]>()
+  for (const [i, c] of listed.entries()) {
     const day = new Date(c.time).toDateString()
-    days.set(day, [...days.get(day) ?? [], c])
+    days.set(day, [...days.get(day) ?? [], {...c, label: labels[i]!}])
   }
   const dayName = (day: string) =>
     day === new Date().toDateString() ? t('today') : new Date(day).toLocaleDateString(language, {weekday: 'short', day: 'numeric', month: 'short'})
@@ -36,14 +40,14 @@ export function Changes() {
   )
 }
 
-function Row({change: {node, time, kind}}: {change: Change}) {
+function Row({change: {node, time, kind, label}}: {change: Labelled}) {
   // A second earlier the change had not happened.
   const before = new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z'
   return (
     <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
       <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})}</time>
-      <KindIcon kind={iconOf(node)} size={14} />
-      <ShortName name={node.name} namespace={node.restricted ? '' : node.namespace} />
+      <KindIcon kind={label.storeKind ?? iconOf(node)} size={14} />
+      <span className="short" title={label.fullName}>{label.name}<small>{label.place}</small></span>
       <em className={kind.toLowerCase()}>{t(kind)}</em>
     </button>
   )

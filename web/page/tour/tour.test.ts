@@ -135,6 +135,14 @@ test('what has changed, with its SQL', async () => {
   await page.locator('.sources .gone', {hasText: 'i.gross_amount'}).first().waitFor() // the expression before
 }, patience)
 
+test('the rows of what has changed can be told apart', async () => {
+  await page.goto(url)
+  const changes = page.getByRole('complementary', {name: 'What changed'})
+  await changes.getByRole('button', {name: 'Most refunded products'}).waitFor()
+  const labels = await changes.locator('.short').allTextContents()
+  expect(labels).toEqual([...new Set(labels)])
+}, patience)
+
 test('a pinned table stays in the picture', async () => {
   await search('crm.users', 'crm.users')
   await page.getByRole('button', {name: 'Pin', exact: true}).click()
@@ -279,6 +287,24 @@ test('a server that does not answer', async () => {
   await other.locator('.card').first().waitFor()
   await other.close()
   expect(faults.splice(0).filter(f => !f.includes('ERR_FAILED'))).toEqual([])
+}, patience)
+
+test('a sign-in provider that is down', async () => {
+  const other = await openPage()
+  const message = 'the OpenID provider does not respond'
+  let overviews = 0
+  await other.route(/\/(graphql|auth\/session)$/, route => {
+    if (route.request().postData()?.includes('query Overview')) overviews++
+    return route.fulfill({status: 503, json: {errors: [{message, extensions: {code: 'UNAVAILABLE'}}]}})
+  })
+  await other.goto(url)
+  await other.getByRole('alert').getByText(message).waitFor()
+  expect(overviews).toBe(2)
+  await other.unrouteAll()
+  await other.getByRole('button', {name: 'Try again'}).click()
+  await other.locator('.card').first().waitFor()
+  await other.close()
+  expect(faults.splice(0).filter(f => !f.includes('503'))).toEqual([])
 }, patience)
 
 test('dark, on a phone, in Japanese', async () => {

@@ -52,14 +52,15 @@ export async function request<Data, Variables>(
 /** IDs in answers of the past end with @ and the time. The page keeps both apart by the query instead. */
 const timesOfIds = /("(?:id|from|to)":"[\w-]{22,32})@[^"]*/g
 
-const passing = new Set(['OFFLINE', 'UNAVAILABLE', 'OVERLOADED', 'TIMEOUT'])
+/** How often a query is repeated after an error that may pass. UNAVAILABLE names what is down, which the reader should learn soon. */
+const retries: Record<string, number> = {OFFLINE: 2, UNAVAILABLE: 1, OVERLOADED: 2, TIMEOUT: 2}
 
 export const queries = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 30_000,
       networkMode: 'always', // the server may be on this machine, and otherwise an error is better than waiting
-      retry: (count, error) => count < 2 && error instanceof ApiError && passing.has(error.code),
+      retry: (count, error) => error instanceof ApiError && count < (retries[error.code] ?? 0),
     },
   },
 })

@@ -723,7 +723,7 @@ export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
 export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DetailsQueryVariables = Exact<{
@@ -2110,6 +2110,13 @@ export const RecentChangesDocument = new TypedDocumentString(`
       kind
       node {
         ...NodeSummary
+        ... on Process {
+          writes {
+            name
+            storeKind: kind
+            restricted
+          }
+        }
       }
     }
     gaps {

@@ -10,7 +10,7 @@ import {show, showLineage, useView} from '../view'
 import {KindIcon} from './card'
 import {briefName, iconOf, kindOf, valueKinds} from './graph'
 import {stepsOf, type Formula, type Step} from './steps'
-import {productOf} from './systems'
+import {platformOf, productOf} from './systems'
 
 const Sql = lazy(() => import('./sql'))
 
@@ -72,7 +72,7 @@ interface Context {
 }
 
 function StepView({step: {store, formulas, processes}, ...context}: {step: Step} & Context) {
-  const system = (store.__typename === 'DataStore' && productOf(store.platform)) || term(kindOf(store))
+  const system = (store.__typename === 'DataStore' && productOf(platformOf(store))) || term(kindOf(store))
   const number = context.numbers.get(store.id)
   const computes = formulas.some(f => f.how === 'COMPUTED')
   return (

@@ -22,7 +22,7 @@ import {expressionOf} from './picture'
 import {Plan} from './plan'
 import {ResizablePane} from './resizable'
 import {sensitivityOf} from './sensitivity'
-import {productOf} from './systems'
+import {platformOf, productOf} from './systems'
 import {Tags} from './tags'
 import {Task} from './task'
 import {isWebUrl} from './text'
@@ -77,7 +77,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
         <span>{column ? <><small>{node.name}</small>{column.path}</> : <><small>{path}</small>{last}</>}</span>
       </h1>
       <p className="quiet">
-        {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? productOf(node.platform) : null, node.region].filter(Boolean).join(' · ')}
+        {[column?.type ?? term(kindOf(node)), node.__typename === 'DataStore' ? productOf(platformOf(node)) : null, node.region].filter(Boolean).join(' · ')}
       </p>
       <Curation node={node} />
       {node.restricted && <p>{t('restrictedHint')}</p>}

@@ -5,7 +5,7 @@ import type {Depth} from './fit'
 import {textWidth} from './fittext'
 import {edgeKey, iconOf, isCopy, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import {labelCards, type Label} from './label'
-import {productOf} from './systems'
+import {platformOf, productOf} from './systems'
 
 /** How something relates to what is selected: it feeds it, is fed by it, or neither. */
 export type Tone = 'selected' | 'up' | 'down' | 'plain' | 'dim'
@@ -100,7 +100,7 @@ export const blankLine: Line = {
 export function cardOf(n: NodeSummaryFragment): Card {
   const [path, name] = splitName(n.name)
   const store = n.__typename === 'DataStore' ? n : undefined
-  const system = !n.restricted && productOf(store?.platform ?? null) || term(kindOf(n))
+  const system = !n.restricted && store && productOf(platformOf(store)) || term(kindOf(n))
   return {
     ...blankCard, id: n.id, kind: kindOf(n), icon: iconOf(n), path, name, fullName: n.restricted ? t('restrictedHint') : `${n.namespace} ${n.name}`,
     region: n.region ?? '', system, server: n.restricted ? '' : shortNamespace(n.namespace), detail: n.name.slice(path.length + name.length).trim(),

@@ -39,3 +39,7 @@ export const systemOf = (platform: string | null): System =>
 /** Returns the system of one data store. It is empty where the kind of the data store says more, as for a page. */
 export const productOf = (platform: string | null): string =>
   /^(https?|service|file)$/.test(platform ?? '') ? '' : systemOf(platform).name
+
+/** Returns the platform of a data store. If none was reported, the scheme of its namespace tells. */
+export const platformOf = ({platform, namespace}: {platform: string | null; namespace: string}): string | null =>
+  platform ?? /^([a-z0-9+-]+):\/\//.exec(namespace)?.[1] ?? null
