@@ -103,7 +103,7 @@ func TestAgentAsksTheDemo(t *testing.T) {
 			[]string{"/products/{id}#Price (page column); by: catalog, storefront, web\n", "Perhaps downstream", "/checkout (page); only perhaps"}},
 		{`explain_column "name": "Net revenue"`, []string{"daily_revenue#net_revenue = sum(r.net_amount)", "where r.channel <> 'TEST'", "fx/rates.csv#rate"}},
 		{`explain_column "name": "dws.order_revenue"`, []string{"error: ", "is no column"}},
-		{`impact "name": "crm.users.email"`, []string{"#email (table column) is dropped", "team:support (1 break", "/customers/{id} (page)"}},
+		{`impact "name": "crm.users.email"`, []string{"#email (table column) is dropped", "team:support (breaks 1", "/customers/{id} (page)"}},
 		{`root_cause "name": "cash_position", "symptom": "late"`, []string{"Likeliest cause: finance_nightly.dwd_settlements failed", "team:payments"}},
 		{`root_cause "name": "/revenue", "symptom": "wrong", "since": "7d"`, []string{"Likeliest cause: orders_daily.dws_order_revenue has new SQL"}},
 		{`root_cause`, []string{"1 deadline: ", "cash-position: ", "Problem: failed run:\n- shop-airflow finance_nightly.dwd_settlements"}},
@@ -140,7 +140,7 @@ func TestAgentCountsWhatItCannotList(t *testing.T) {
 	postAll(t, url, events)
 	a := agentOverHTTP(t, url)
 	wantParts(t, a.ask(`describe "name": "date"`), "read by 1,500 jobs", "Not listed: ")
-	wantParts(t, a.ask(`impact "name": "date"`), "1,500 nodes break, and 1 more change", "Changes: 1)")
+	wantParts(t, a.ask(`impact "name": "date"`), "breaks 1,500 nodes and changes 1 more", "Changes: 1)")
 	wantParts(t, a.ask(`lineage "name": "date"`), "Downstream: 1,501 tables", "; complete; items 1 to ", "Downstream, 2 hops: 1)")
 
 	listed, cursor := map[string]bool{}, ""

@@ -77,13 +77,13 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		}
 	}
 	verb := map[string]string{"drop": "is dropped", "rename": "is renamed", "retype": "gets another type", "data": "gets other data"}[change]
-	c.result = fmt.Sprintf("If %s %s: %s break, and %s more change.", root.typed(), verb, plural(effects["BREAKS"], "node"), number(effects["CHANGES"]))
+	c.result = fmt.Sprintf("If %s %s, that breaks %s and changes %s more.", root.typed(), verb, plural(effects["BREAKS"], "node"), number(effects["CHANGES"]))
 	if doubts > 0 {
-		c.result += fmt.Sprintf(" Of these, %s are in doubt.", number(doubts))
+		c.result += fmt.Sprintf(" In doubt: %s of these.", number(doubts))
 	}
 	var owners []string
 	for _, o := range all.Owners {
-		owners = append(owners, fmt.Sprintf("%s (%s break, %s change)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
+		owners = append(owners, fmt.Sprintf("%s (breaks %s, changes %s)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
 	}
 	if len(owners) > 0 {
 		c.note("Owners to tell: %s.", strings.Join(owners, ", "))
