@@ -212,6 +212,14 @@ func TestAgentLearnsWhatWasNotUnderstood(t *testing.T) {
 	wantParts(t, a.ask(`impact "name": "raw"`), "INCOMPLETE: readers may be missing")
 }
 
+func TestAgentSeesTheFormulasOfSubqueries(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	post(t, url, sqlTask("sums", "create table sums as select total from (select sum(price * quantity) as total from lines) s"))
+	wantParts(t, agentOverHTTP(t, url).ask(`explain_column "name": "sums.total"`),
+		"sums#total is computed from ", "\n  in its SQL: total = sum(price * quantity)")
+}
+
 func TestAgentCanRepeatOddNames(t *testing.T) {
 	t.Parallel()
 	url := serveForTest(t)

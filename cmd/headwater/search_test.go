@@ -98,6 +98,16 @@ func TestSearchByWords(t *testing.T) {
 	})
 }
 
+func TestNameOutranksHeat(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	postAll(t, url, []string{copyEvent("a", "dw.agency_information", "x"), copyEvent("b", "dw.agency_information", "dw.agency")})
+	output(t, url, "report heat")
+	if got := searchAll(t, url, `query: "agency"`); got != "dw.agency dw.agency_information" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestShortNames(t *testing.T) {
 	t.Parallel()
 	url := serveForTest(t)

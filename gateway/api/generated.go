@@ -20,6 +20,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/sql"
 )
 
 // region    ***************************** api!.gotpl *****************************
@@ -1086,6 +1087,7 @@ type ComplexityRoot struct {
 		DataStore func(childComplexity int) int
 		Dialect   func(childComplexity int) int
 		Distance  func(childComplexity int) int
+		Formulas  func(childComplexity int) int
 		Process   func(childComplexity int) int
 		SQL       func(childComplexity int) int
 	}
@@ -1101,6 +1103,11 @@ type ComplexityRoot struct {
 		Masked     func(childComplexity int) int
 		Name       func(childComplexity int) int
 		Sources    func(childComplexity int) int
+	}
+
+	SqlFormula struct {
+		Expression func(childComplexity int) int
+		Name       func(childComplexity int) int
 	}
 
 	SqlProblem struct {
@@ -5973,6 +5980,12 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.SqlChainStep.Distance(childComplexity), true
+	case "SqlChainStep.formulas":
+		if e.ComplexityRoot.SqlChainStep.Formulas == nil {
+			break
+		}
+
+		return e.ComplexityRoot.SqlChainStep.Formulas(childComplexity), true
 	case "SqlChainStep.process":
 		if e.ComplexityRoot.SqlChainStep.Process == nil {
 			break
@@ -6029,6 +6042,19 @@ func (e *executableSchema) Complexity(ctx context.Context, typeName, field strin
 		}
 
 		return e.ComplexityRoot.SqlColumn.Sources(childComplexity), true
+
+	case "SqlFormula.expression":
+		if e.ComplexityRoot.SqlFormula.Expression == nil {
+			break
+		}
+
+		return e.ComplexityRoot.SqlFormula.Expression(childComplexity), true
+	case "SqlFormula.name":
+		if e.ComplexityRoot.SqlFormula.Name == nil {
+			break
+		}
+
+		return e.ComplexityRoot.SqlFormula.Name(childComplexity), true
 
 	case "SqlProblem.end":
 		if e.ComplexityRoot.SqlProblem.End == nil {
@@ -7872,10 +7898,23 @@ type SqlChainStep {
   distance: Int!
   "The shortest SQL found that computes the column, in the dialect of the task."
   sql: String!
+  """
+  The expressions that compute the column, the outermost first, with those of subqueries, CTEs and all branches of a UNION.
+  It is empty if the column is only copied.
+  """
+  formulas: [SqlFormula!]!
   "The conditions under which joins could be removed from the SQL without changing the result."
   assumes: [String!]!
   "The dialect of the SQL."
   dialect: String!
+}
+
+"An expression of a select list."
+type SqlFormula {
+  "Its alias, or an empty string."
+  name: String!
+  "Its text."
+  expression: String!
 }
 
 """
@@ -8712,9 +8751,10 @@ type Query {
   Searches data stores, columns and processes. Deleted nodes are not found.
 
   Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-  with a word that begins with it, then the others. Within each of these classes the hottest data stores come first (see
-  the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the other nodes follow by name. A search does not wait for heat: the first one
-  after the server's start has it computed.
+  that end in it as a word, then names with a word that begins with it, then the others.
+
+  Within each of these classes the hottest data stores come first (see the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the
+  other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
 
   Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
   in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
@@ -12311,6 +12351,8 @@ func (ec *executionContext) childFields_SqlChainStep(ctx context.Context, field 
 		return ec.fieldContext_SqlChainStep_distance(ctx, field)
 	case "sql":
 		return ec.fieldContext_SqlChainStep_sql(ctx, field)
+	case "formulas":
+		return ec.fieldContext_SqlChainStep_formulas(ctx, field)
 	case "assumes":
 		return ec.fieldContext_SqlChainStep_assumes(ctx, field)
 	case "dialect":
@@ -12343,6 +12385,16 @@ func (ec *executionContext) childFields_SqlColumn(ctx context.Context, field gra
 		return ec.fieldContext_SqlColumn_masked(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type SqlColumn", field.Name)
+}
+
+func (ec *executionContext) childFields_SqlFormula(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_SqlFormula_name(ctx, field)
+	case "expression":
+		return ec.fieldContext_SqlFormula_expression(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type SqlFormula", field.Name)
 }
 
 func (ec *executionContext) childFields_SqlProblem(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -34775,6 +34827,38 @@ func (ec *executionContext) fieldContext_SqlChainStep_sql(_ context.Context, fie
 	return graphql.NewScalarFieldContext("SqlChainStep", field, false, false, "String")
 }
 
+func (ec *executionContext) _SqlChainStep_formulas(ctx context.Context, field graphql.CollectedField, obj *sqlChainStep) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_SqlChainStep_formulas(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Formulas, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []sql.Formula) graphql.Marshaler {
+			return ec.marshalNSqlFormula2ᚕheadwaterᚋingestᚋsqlᚐFormulaᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_SqlChainStep_formulas(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "SqlChainStep",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_SqlFormula(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _SqlChainStep_assumes(ctx context.Context, field graphql.CollectedField, obj *sqlChainStep) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -35007,6 +35091,52 @@ func (ec *executionContext) _SqlColumn_masked(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_SqlColumn_masked(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("SqlColumn", field, false, false, "String")
+}
+
+func (ec *executionContext) _SqlFormula_name(ctx context.Context, field graphql.CollectedField, obj *sql.Formula) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_SqlFormula_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_SqlFormula_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("SqlFormula", field, false, false, "String")
+}
+
+func (ec *executionContext) _SqlFormula_expression(ctx context.Context, field graphql.CollectedField, obj *sql.Formula) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_SqlFormula_expression(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Expression, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_SqlFormula_expression(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("SqlFormula", field, false, false, "String")
 }
 
 func (ec *executionContext) _SqlProblem_start(ctx context.Context, field graphql.CollectedField, obj *SQLProblem) (ret graphql.Marshaler) {
@@ -46378,6 +46508,11 @@ func (ec *executionContext) _SqlChainStep(ctx context.Context, sel ast.Selection
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "formulas":
+			out.Values[i] = ec._SqlChainStep_formulas(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "assumes":
 			out.Values[i] = ec._SqlChainStep_assumes(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -46477,6 +46612,44 @@ func (ec *executionContext) _SqlColumn(ctx context.Context, sel ast.SelectionSet
 		case "masked":
 			out.Values[i] = ec._SqlColumn_masked(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var sqlFormulaImplementors = []string{"SqlFormula"}
+
+func (ec *executionContext) _SqlFormula(ctx context.Context, sel ast.SelectionSet, obj *sql.Formula) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, sqlFormulaImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("SqlFormula")
+		case "name":
+			out.Values[i] = ec._SqlFormula_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "expression":
+			out.Values[i] = ec._SqlFormula_expression(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
 		default:
@@ -50824,6 +50997,26 @@ func (ec *executionContext) marshalNSqlColumn2ᚖheadwaterᚋgatewayᚋapiᚐSQL
 		return graphql.Null
 	}
 	return ec._SqlColumn(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNSqlFormula2headwaterᚋingestᚋsqlᚐFormula(ctx context.Context, sel ast.SelectionSet, v sql.Formula) graphql.Marshaler {
+	return ec._SqlFormula(ctx, sel, &v)
+}
+
+func (ec *executionContext) marshalNSqlFormula2ᚕheadwaterᚋingestᚋsqlᚐFormulaᚄ(ctx context.Context, sel ast.SelectionSet, v []sql.Formula) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNSqlFormula2headwaterᚋingestᚋsqlᚐFormula(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
 }
 
 func (ec *executionContext) marshalNSqlProblem2ᚕᚖheadwaterᚋgatewayᚋapiᚐSQLProblemᚄ(ctx context.Context, sel ast.SelectionSet, v []*SQLProblem) graphql.Marshaler {

@@ -125,6 +125,7 @@ models:
   PartitionConnection: {model: headwater/gateway/api.PartitionConnection}
   PartitionEdge: {model: headwater/gateway/api.PartitionEdge}
   NodeConnection: {model: headwater/gateway/api.NodeConnection}
+  SqlFormula: {model: headwater/ingest/sql.Formula}
   NodeEdge: {model: headwater/gateway/api.NodeEdge}
   AliasConflictConnection: {model: headwater/gateway/api.AliasConflictConnection}
   AliasConflictEdge: {model: headwater/gateway/api.AliasConflictEdge}

@@ -17,28 +17,37 @@ const (
 	maxPromoted = 32
 	// hotCursorMark begins and divides a cursor with promoted nodes. Other cursors do not have it.
 	hotCursorMark = "~"
-	// promotedBytes is the size of a promoted node in a cursor: its class, and the ID of a data store.
+	// promotedBytes is the size of a promoted node in a cursor: its tier, and the ID of a data store.
 	promotedBytes = 1 + 16
 )
 
-// A hotSearch promotes the hottest matches of a search to the front of their class.
+// A hotSearch promotes the hottest matches of a search to the front of their tier.
 //
 // The first page chooses them, and cursors carry them on. So pages neither repeat nor lose a node if heat changes in between,
 // or if another gateway answers.
 type hotSearch struct {
-	// promoted is in the order of the results. Earlier pages have had the first done of them.
+	// promoted is in the order of the results, with tiers in place of classes. Earlier pages have had the first done of them.
 	promoted []view.Rank
 	done     int
 	// matches has those of the others that match the query now.
 	matches map[graph.ID]bool
 	// after is the cursor of the search by name.
 	after string
+	text  string // folded
 	gaps  []view.Gap
+}
+
+// tier divides each class of matches in two. The names that end in the text come first, since it is mostly a table without its schema.
+func (h *hotSearch) tier(r view.Rank) int {
+	if r.Text == h.text {
+		return 2 * r.Class
+	}
+	return 2*r.Class + 1
 }
 
 // newHotSearch prepares a page, and changes q to the search by name whose result merge needs.
 func newHotSearch(ctx context.Context, v view.View, index *heat.Index, q *view.SearchQuery) (h *hotSearch, err error) {
-	h = &hotSearch{after: q.After, matches: map[graph.ID]bool{}}
+	h = &hotSearch{after: q.After, text: view.FoldText(q.Text), matches: map[graph.ID]bool{}}
 	var candidates []graph.ID
 	if q.After == "" {
 		candidates = index.Search(*q, maxPromoted)
@@ -49,11 +58,12 @@ func newHotSearch(ctx context.Context, v view.View, index *heat.Index, q *view.S
 		candidates = append(candidates, r.ID)
 	}
 	// The index may be old, so the graph decides what matches.
-	classes := map[graph.ID]int{}
+	tiers := map[graph.ID]int{}
 	if len(candidates) > 0 {
 		h.gaps, err = v.Nodes(ctx, graph.SortedSet(slices.Clone(candidates)), 0, func(n view.Node) error {
-			classes[n.ID] = view.RankName(view.SearchText(n.Name), view.FoldText(q.Text), n.ID).Class
-			h.matches[n.ID] = classes[n.ID] != view.NoMatch && q.Includes(n.ID) && q.Selects(&n)
+			rank := view.RankName(view.SearchText(n.Name), h.text, n.ID)
+			tiers[n.ID] = h.tier(rank)
+			h.matches[n.ID] = rank.Class != view.NoMatch && q.Includes(n.ID) && q.Selects(&n)
 			return nil
 		})
 		if err != nil {
@@ -62,9 +72,10 @@ func newHotSearch(ctx context.Context, v view.View, index *heat.Index, q *view.S
 	}
 	for _, id := range candidates {
 		if q.After == "" && h.matches[id] {
-			h.promoted = append(h.promoted, view.Rank{Class: classes[id], ID: id})
+			h.promoted = append(h.promoted, view.Rank{Class: tiers[id], ID: id})
 		}
 	}
+	slices.SortStableFunc(h.promoted, func(a, b view.Rank) int { return a.Class - b.Class })
 	q.After, q.Limit = h.after, q.Limit+len(h.promoted)
 	return h, nil
 }
@@ -111,7 +122,7 @@ func (h *hotSearch) merge(byName view.SearchPage, limit int) (page view.SearchPa
 	more := byName.Next != ""
 	for at := (position{h.done, -1}); at.done < len(h.promoted) || at.last+1 < len(byName.IDs); {
 		var id graph.ID
-		if next := at.last + 1; at.done < len(h.promoted) && (next == len(byName.IDs) || h.promoted[at.done].Class <= byName.Ranks[next].Class) {
+		if next := at.last + 1; at.done < len(h.promoted) && (next == len(byName.IDs) || h.promoted[at.done].Class <= h.tier(byName.Ranks[next])) {
 			id = h.promoted[at.done].ID
 			if at.done++; !h.matches[id] {
 				continue

@@ -70,7 +70,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 		sources { name kind pulled lastAttempt lastSuccess error items problemCount problems { where line reason unread } } }
 	aliasConflicts { nodes { name { id region namespace name } targets { id region namespace name } } edges { cursor node { name { id } } } pageInfo { hasNextPage endCursor } }
 	process: node(of: $job) { ...all }
-	sqlChain(of: $col) { steps { process { id } dataStore { id } column distance sql assumes dialect } complete gaps { region reason } }
+	sqlChain(of: $col) { steps { process { id } dataStore { id } column distance sql formulas { name expression } assumes dialect } complete gaps { region reason } }
 	analyzeSql(sql: "INSERT INTO t SELECT a FROM s WHERE b = 1") { dialect why confidence timedOut
 		statements { verb start end reads { name kind temporary node } writes { name } warnings { start end text reason table } confidence }
 		targets { table { name } mode columns { name expression sources { table column kinds } masked } dependencies { column }

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
+	"headwater/ingest/sql"
 )
 
 // A sqlChain implements the GraphQL type SqlChain.
@@ -28,6 +29,7 @@ type sqlChainStep struct {
 	Distance  int
 	SQL       string
 	Assumes   []string
+	Formulas  []sql.Formula
 	Dialect   string
 }
 
@@ -185,6 +187,7 @@ func (c *sqlChain) addColumn(step sqlChainStep, trace *derive.Trace, table graph
 		for _, clip := range clips {
 			next := step
 			next.Column, next.SQL, next.Assumes = column.Name.Column, clip.Text, clip.Assumptions
+			next.Formulas = trace.Analysis().Formulas(clip)
 			c.Steps = append(c.Steps, &next)
 		}
 		if clips != nil {

@@ -10,6 +10,7 @@ import (
 
 	"headwater/gateway/catalog"
 	"headwater/graph/view"
+	"headwater/ingest/sql"
 )
 
 // marshalWithNodes writes the value of a field of Query if its type can contain nodes, and returns nil otherwise.
@@ -1633,12 +1634,30 @@ func sqlChainStepField(ctx context.Context, f graphql.CollectedField) fieldWrite
 		return func(w *jsonWriter, v *sqlChainStep) { w.int(v.Distance) }
 	case "sql":
 		return func(w *jsonWriter, v *sqlChainStep) { w.string(v.SQL) }
+	case "formulas":
+		return writeField(f, func(v *sqlChainStep) []sql.Formula { return v.Formulas }, eachPointer(newSqlFormulaWriter(ctx, f.Selections).write))
 	case "assumes":
 		return func(w *jsonWriter, v *sqlChainStep) { w.strings(v.Assumes) }
 	case "dialect":
 		return func(w *jsonWriter, v *sqlChainStep) { w.string(v.Dialect) }
 	}
 	panic("no field SqlChainStep." + f.Name) // unreachable: such a query is invalid
+}
+
+// newSqlFormulaWriter returns a writer of the selected fields of SqlFormula.
+func newSqlFormulaWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*sql.Formula] {
+	return newObjectWriter(ctx, selected, sqlFormulaImplementors, sqlFormulaField)
+}
+
+// sqlFormulaField returns the writer of one selected field of SqlFormula.
+func sqlFormulaField(ctx context.Context, f graphql.CollectedField) fieldWriter[*sql.Formula] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *sql.Formula) { w.string(v.Name) }
+	case "expression":
+		return func(w *jsonWriter, v *sql.Formula) { w.string(v.Expression) }
+	}
+	panic("no field SqlFormula." + f.Name) // unreachable: such a query is invalid
 }
 
 // newTagWriter returns a writer of the selected fields of Tag.

@@ -3,6 +3,7 @@ package mcp
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -13,7 +14,7 @@ type explainArguments struct {
 }
 
 const chainQuery = `query ($of: NodeRef!, $depth: Int!, $limit: Int!) { sqlChain(of: $of, depth: $depth, limit: $limit) {
-  steps { process { namespace name } dataStore { namespace name } column distance sql assumes } ` + gapFields + `
+  steps { process { namespace name } dataStore { namespace name } column sql assumes formulas { name expression } } ` + gapFields + `
 } }`
 
 // maxExplained is how many columns upstream are followed, also those that only may be.
@@ -39,48 +40,71 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 	slices.SortStableFunc(g.Nodes, nearestFirst)
 	nodes, inputs := g.byID(), map[string][]edge{}
 	for _, e := range g.Edges {
-		if !e.Coarse {
+		if !e.Coarse && e.From != e.To { // a flow from itself only keeps earlier rows
 			inputs[e.To] = append(inputs[e.To], e)
 		}
 	}
 	var sources, perhaps []string
-	certain, certainNames, depth := g.certain(root, up), map[string]bool{}, 1
+	certain, depth := g.certain(root, up), 1
+	for id := range certain {
+		depth = max(depth, nodes[id].Upstream)
+	}
+	chain, err := c.readChain(ctx, of, depth)
+	if err != nil {
+		return err
+	}
+	var withSQL []chainStep
 	for _, n := range g.Nodes {
+		steps := chain[strings.ToLower(n.Node.String())]
 		if certain[n.Node.ID] {
-			certainNames[strings.ToLower(n.Node.String())], depth = true, max(depth, n.Upstream)
+			withSQL = append(withSQL, steps...)
 		}
 		switch edges := inputs[n.Node.ID]; {
 		case !certain[n.Node.ID]:
 			perhaps = append(perhaps, n.Node.short())
 		case len(edges) > 0:
-			addStep(c, n.Node, edges, nodes)
+			addStep(c, n.Node, edges, nodes, steps)
 		case n.Upstream > 0 && !g.cut():
 			sources = append(sources, n.Node.short())
 		}
 	}
 	if len(c.items) == 0 {
-		c.result = "No column is known to flow into " + root.typed() + ": it is a source, a constant, or its job reports no columns."
+		c.result = "No column is known to flow into " + root.typed() + ": it is a source, a constant, a count of rows, or its job reports no columns."
 	} else {
 		slices.Sort(sources)
 		c.result = sentences(fmt.Sprintf("%s is computed in %s", root.typed(), plural(len(c.items), "step")),
-			labelled("its sources are", enumerate(slices.Compact(sources)))) + "."
+			labelled("no column flows into these sources, constants or counts of rows", enumerate(slices.Compact(sources)))) + "."
 	}
 	if perhaps = slices.DeleteFunc(perhaps, func(name string) bool { return name == root.Name }); len(perhaps) > 0 {
 		c.note("Some steps are only known by table. By way of these it may also depend on: %s.", enumerate(perhaps))
 	}
-	return addSQL(ctx, c, of, depth, certainNames)
+	addSQL(c, withSQL)
+	return nil
 }
 
+// onlyName matches an expression that is the name of a column. Unless that is copied, it is computed in a subquery.
+var onlyName = regexp.MustCompile("^[\\pL_\"`][\\pL\\d_.\"`]*$")
+
 // addStep adds how a node is computed from its inputs.
-func addStep(c *call, n node, inputs []edge, nodes map[string]reached) {
+func addStep(c *call, n node, inputs []edge, nodes map[string]reached, steps []chainStep) {
 	var from, expressions []string
 	copied := true
 	for _, e := range inputs {
 		from = append(from, nodes[e.From].Node.short())
 		copied = copied && slices.Equal(e.Kinds, []string{"IDENTITY"})
 		for _, s := range e.Sources {
-			if s.Expression != "" && !slices.Contains(expressions, s.Expression) {
+			if s.Expression != "" && !onlyName.MatchString(s.Expression) && !slices.Contains(expressions, s.Expression) {
 				expressions = append(expressions, s.Expression)
+			}
+		}
+	}
+	var inner []string
+	for _, s := range steps {
+		for _, f := range s.Formulas {
+			text := strings.Join(strings.Fields(f.Expression), " ")
+			line := "in its SQL: " + strings.TrimPrefix(f.Name+" = "+text, " = ")
+			if !slices.Contains(expressions, text) && !slices.Contains(inner, line) {
+				inner = append(inner, line)
 			}
 		}
 	}
@@ -88,45 +112,53 @@ func addStep(c *call, n node, inputs []edge, nodes map[string]reached) {
 	names, by := enumerate(slices.Compact(from)), labelled("by", enumerate(jobs(inputs)))
 	const section = "Steps, from the column back to its sources"
 	switch {
-	case copied:
+	case copied && len(inner) == 0:
 		c.add(section, sentences(n.String()+" is a copy of "+names, by))
-	case len(expressions) == 0:
+	case len(expressions)+len(inner) == 0:
 		c.add(section, sentences(n.String()+" is computed from "+names, by, "the expression is not known"))
+	case len(expressions) == 0:
+		c.add(section, sentences(n.String()+" is computed from "+names, by), inner...)
 	default:
-		c.add(section, n.String()+" = "+strings.Join(expressions, " | "), sentences("from: "+names, by))
+		c.add(section, n.String()+" = "+strings.Join(expressions, " | "), append(inner, sentences("from: "+names, by))...)
 	}
 }
 
-// addSQL adds the reduced SQL of the steps, the nearest first. It looks as far as depth, for the columns with some names in lower case.
-func addSQL(ctx context.Context, c *call, of variables, depth int, columns map[string]bool) error {
-	type step struct {
-		Process, DataStore node
-		Column, SQL        string
-		Distance           int
-		Assumes            []string
-	}
+// A chainStep is the GraphQL type SqlChainStep.
+type chainStep struct {
+	Process, DataStore node
+	Column, SQL        string
+	Assumes            []string
+	Formulas           []struct{ Name, Expression string }
+}
+
+// readChain returns the steps with SQL within some hops, by the names of their columns in lower case.
+func (c *call) readChain(ctx context.Context, of variables, depth int) (map[string][]chainStep, error) {
 	var data struct {
 		SQLChain struct {
 			coverage
-			Steps []step
+			Steps []chainStep
 		}
 	}
 	if err := c.query(ctx, chainQuery, variables{"of": of, "depth": depth, "limit": maxExplained}, &data); err != nil {
-		return err
+		return nil, err
 	}
 	c.cover(data.SQLChain.coverage)
-	steps := data.SQLChain.Steps
-	slices.SortStableFunc(steps, func(a, b step) int { return a.Distance - b.Distance })
+	chain := map[string][]chainStep{}
+	for _, s := range data.SQLChain.Steps {
+		name := strings.ToLower(node{Namespace: s.DataStore.Namespace, Name: s.DataStore.Name, Path: s.Column}.String())
+		chain[name] = append(chain[name], s)
+	}
+	return chain, nil
+}
+
+// addSQL adds the reduced SQL of some steps.
+func addSQL(c *call, steps []chainStep) {
 	seen := map[string]bool{}
 	for _, s := range steps {
-		if !columns[strings.ToLower(node{Namespace: s.DataStore.Namespace, Name: s.DataStore.Name, Path: s.Column}.String())] {
-			continue
-		}
 		// Regions run the same job on tables with the same name.
 		if title := s.DataStore.short() + "#" + s.Column + ", by " + s.Process.short(); !seen[title+s.SQL] {
 			seen[title+s.SQL] = true
 			c.add("SQL with filters and joins", sentences(title, labelled("assumes", strings.Join(s.Assumes, ", "))), sqlLines(s.SQL)...)
 		}
 	}
-	return nil
 }

@@ -53,15 +53,27 @@ type Query struct {
 	terms []term
 	// all has every term, and optional those pairs of characters that their neighbours can replace.
 	all, optional termSet
+	// qualifier has the terms before the last dot or #, which are meant for the data store of a column.
+	qualifier termSet
 	// mayLack is how many terms a node may lack in a search for similar names.
 	mayLack int
 }
 
 // NewQuery returns the query for a text. It returns nil if that has no words, or too many.
-func NewQuery(text string) *Query { return newQuery(text, false) }
+func NewQuery(text string) *Query { return newQualifiedQuery(text, false) }
 
 // NewSimilarQuery is like NewQuery, but also matches words with typing errors, and nodes that lack a third of the words.
-func NewSimilarQuery(text string) *Query { return newQuery(text, true) }
+func NewSimilarQuery(text string) *Query { return newQualifiedQuery(text, true) }
+
+func newQualifiedQuery(text string, similar bool) *Query {
+	q := newQuery(text, similar)
+	if at := strings.LastIndexAny(text, ".#"); q != nil && at > 0 {
+		if last := newQuery(text[at+1:], similar); last != nil {
+			q.qualifier = q.all >> len(last.terms)
+		}
+	}
+	return q
+}
 
 func newQuery(text string, similar bool) *Query {
 	q := &Query{}
@@ -218,7 +230,8 @@ func (q *Query) covers(have termSet) bool {
 }
 
 // score returns how well a node matches, or 0 if it does not. A term scores 8 if it is misspelt or only in a description, and 10,
-// 12 or 14 if it is inside a word of the name, at its start, or all of it. The name of a column's data store scores one less.
+// 12 or 14 if it is inside a word of the name, at its start, or all of it. For a column it scores one less if it is in the data store's
+// name and belongs in the column's, or the other way round.
 // A data store or process whose context alone has all terms, as whole words, comes last.
 func (q *Query) score(c candidate) int {
 	own, around := c.name.inName()|c.description, c.dataStore.inName()|c.context.terms(atStart)
@@ -229,8 +242,11 @@ func (q *Query) score(c candidate) int {
 		return 0
 	}
 	count, names := bits.OnesCount16, c.name|c.dataStore
-	return 8*count(own|around) + 2*(count(names.terms(inside))+count(names.terms(atStart))+count(names.terms(whole))) -
-		count(c.dataStore.terms(inside)&^c.name.terms(inside))
+	misplaced := c.dataStore.terms(inside) &^ c.name.terms(inside) &^ q.qualifier
+	if c.isColumn {
+		misplaced |= q.qualifier &^ c.dataStore.terms(inside)
+	}
+	return 8*count(own|around) + 2*(count(names.terms(inside))+count(names.terms(atStart))+count(names.terms(whole))) - count(misplaced)
 }
 
 // Matches reports whether a node matches. It does not use an index.

@@ -120,6 +120,11 @@ func TestFind(t *testing.T) {
 			}
 		})
 	}
+	v.set("gtfs.feeds", "key", "other_key")
+	v.set("gtfs.x", "feed_key")
+	if got := strings.Join(v.find(t, NewQuery("feeds.key"), 5), " "); got != "gtfs.feeds#key gtfs.feeds#other_key gtfs.x#feed_key" {
+		t.Errorf("feeds.key finds %q", got)
+	}
 	for text, want := range map[string]string{
 		"revnue": "dws.order_revenue", "crm.users.emial": "crm.users#email", "vidoe": "ods.videos", "reveneu gross": "shop.orders#grossRevenue",
 		"all crm users": "crm.users", "用户手几号": "dwd.t1#mobile",
