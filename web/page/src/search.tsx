@@ -6,6 +6,7 @@ import {KindIcon} from './lineage/card'
 import {kindOf} from './lineage/graph'
 import {t} from './messages'
 import {missingFrom} from './missing'
+import {afterEnter} from './searchenter'
 import {Notes, type Note} from './state'
 import {showLineage} from './view'
 
@@ -48,7 +49,7 @@ function useSearch(asked: string, enabled: boolean) {
   const missing: Note[] = [...missingFrom(result), ...indexing ? [{kind: 'cut' as const, text: t('indexing')}] : []]
   return {
     found: (nodes.length > 0 ? nodes : similar).map(toResult), guessed: nodes.length === 0 && similar.length > 0, more: pageInfo?.hasNextPage,
-    missing: asked ? missing : [], isFetching: result.isFetching,
+    missing: asked ? missing : [], isFetching: result.isFetching, awaited: result.isPlaceholderData || result.isLoading,
   }
 }
 
@@ -57,11 +58,21 @@ export function Search({large}: {large?: boolean}) {
   const [text, setText] = useState('')
   const [open, setOpen] = useState(false)
   const [active, setActive] = useState(0)
+  const [entered, setEntered] = useState(false) // Enter was pressed before the results of the text had arrived
   const field = useRef<HTMLInputElement>(null)
   const list = useId()
   const asked = useDeferredValue(text.trim())
-  const {found, guessed, more, missing, isFetching} = useSearch(asked, open)
+  const {found, guessed, more, missing, isFetching, awaited} = useSearch(asked, open)
   const results = asked ? found : recent()
+  const outdated = asked !== text.trim() || asked !== '' && awaited
+
+  useEffect(() => {
+    if (!entered) return
+    const next = afterEnter({open, outdated, guessed: asked !== '' && guessed, results})
+    if (next === 'wait') return
+    setEntered(false)
+    choose(next)
+  })
 
   useEffect(() => {
     const focus = (e: KeyboardEvent) => {
@@ -87,12 +98,13 @@ export function Search({large}: {large?: boolean}) {
       <input
         ref={field} type="search" role="combobox" aria-expanded={open} aria-controls={list} aria-autocomplete="list" aria-label={t('search')}
         aria-activedescendant={open && results[active] ? `${list}-${active}` : undefined} placeholder={t('search')} value={text} autoComplete="off" spellCheck={false}
-        onFocus={() => setOpen(true)} onChange={e => { setText(e.target.value); setOpen(true); setActive(0) }}
+        onFocus={() => setOpen(true)} onChange={e => { setText(e.target.value); setOpen(true); setActive(0); setEntered(false) }}
         onKeyDown={e => {
           // While an input method composes, the keys are its own. Safari has ended the composition by then, but sends code 229.
           if (e.nativeEvent.isComposing || e.keyCode === 229) return
           if (e.key === 'ArrowDown') setActive(Math.min(active + 1, results.length - 1))
           else if (e.key === 'ArrowUp') setActive(Math.max(active - 1, 0))
+          else if (e.key === 'Enter' && outdated) setEntered(true)
           else if (e.key === 'Enter') choose(results[active])
           else if (e.key === 'Escape') { setOpen(false); field.current?.blur() }
           else return

@@ -320,10 +320,10 @@ export type ComputationQueryVariables = Exact<{
 
 
 export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
 
@@ -955,6 +955,10 @@ export const ComputationDocument = new TypedDocumentString(`
         ... on Column {
           dataStore {
             ...NodeSummary
+            producers {
+              id
+              name
+            }
           }
         }
       }
@@ -966,6 +970,7 @@ export const ComputationDocument = new TypedDocumentString(`
       coarse
       sources {
         expression
+        kinds
         process {
           id
           name

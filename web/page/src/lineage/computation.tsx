@@ -1,13 +1,15 @@
 // How a column is computed, step by step from the column to its sources.
+import {useQueries} from '@tanstack/react-query'
 import {lazy, Suspense, useMemo, useState, type ReactNode} from 'react'
 import {flushSync} from 'react-dom'
-import {isWithheld, useApi} from '../api/client'
+import {isWithheld, request, useApi} from '../api/client'
 import {ComputationDocument, PlanOfSqlDocument, SqlOfColumnDocument, type SqlOfColumnQuery} from '../api/generated'
 import {t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {Failure, Loading, Notes} from '../state'
 import {show, showLineage, useView} from '../view'
 import {KindIcon} from './card'
+import {conditionsOf, type Conditions} from './conditions'
 import {briefName, iconOf, kindOf, valueKinds} from './graph'
 import {stepsOf, type Formula, type Step} from './steps'
 import {platformOf, productOf} from './systems'
@@ -74,7 +76,7 @@ interface Context {
 function StepView({step: {store, formulas, processes}, ...context}: {step: Step} & Context) {
   const system = (store.__typename === 'DataStore' && productOf(platformOf(store))) || term(kindOf(store))
   const number = context.numbers.get(store.id)
-  const computes = formulas.some(f => f.how === 'COMPUTED')
+  const computes = formulas.some(f => f.how === 'COMPUTED' || f.how === 'NO_INPUT')
   return (
     <li className={computes ? 'step computes' : 'step'} id={`step-${number}`} tabIndex={-1}>
       <span className="step-number">{number}</span>
@@ -104,17 +106,23 @@ function StepView({step: {store, formulas, processes}, ...context}: {step: Step}
 }
 
 function FormulaView({formula, numbers, clips, complete, goTo}: {formula: Formula} & Context) {
-  const {column, how, kinds, expressions, inputs} = formula
+  const {column, how, kinds, expressions, lacksExpression, keepsRows, inputs} = formula
   // The same task can run in several regions.
   const own = [...new Map(clips.filter(c => c.column === column).map(c => [c.sql, c])).values()]
+  const readable = own.filter(clip => !isWithheld(clip.sql))
+  const conditions = useConditions(readable)
   const unexplained = kinds.filter(kind => valueKinds.includes(kind)).map(term)
+  const withoutExpression =
+    readable.length > 0 ? t('inSubquery') : t('noExpression', unexplained.join(', ') || term('UNKNOWN'))
   const words = {
     SOURCE: t(complete ? 'isSource' : 'noInputShown'),
+    NO_INPUT: t(complete ? 'noColumnInput' : 'noInputShown'),
     COPY: t('copiedFrom'),
     COARSE: t('coarseFrom'),
-    COMPUTED: expressions.length > 0 ? t('madeFrom') : t('noExpression', unexplained.join(', ') || term('UNKNOWN')),
+    COMPUTED: expressions.length > 0 ? t('madeFrom') : withoutExpression,
   }
   const explained = how === 'COMPUTED' && expressions.length > 0
+  const needsSql = how === 'COMPUTED' || how === 'NO_INPUT' || conditions.several
   return (
     <div className="formula">
       <div>
@@ -135,44 +143,60 @@ function FormulaView({formula, numbers, clips, complete, goTo}: {formula: Formul
             </button>
           ))}
         </p>
-        {own.map(clip => !isWithheld(clip.sql) && <Conditions key={clip.sql} clip={clip} />)}
+        {explained && lacksExpression && (
+          <p className="quiet">{t(readable.length > 0 ? 'partlyInSubquery' : 'partlyNoExpression')}</p>
+        )}
+        {keepsRows && <p className="quiet">{t('keepsRows')}</p>}
+        <ConditionList {...conditions} />
       </div>
       <div>
         {own.map(clip => (
-          <ClippedSql key={clip.sql} clip={clip} initiallyOpen={how === 'COMPUTED'} />
+          <ClippedSql key={clip.sql} clip={clip} needed={needsSql} />
         ))}
       </div>
     </div>
   )
 }
 
-/** Lists the filters and the grouping of the SQL that computes a column. */
-function Conditions({clip: {sql, dialect}}: {clip: Clip}) {
-  const result = useApi(PlanOfSqlDocument, {sql, dialect: dialect || 'auto'})
-  const analysis = result.data?.analyzeSql
-  const plan = analysis?.targets.flatMap(target => target.plan) ?? []
-  const snippets = (operator: string) => [
-    ...new Set(plan.flatMap(p => (p.operator === operator && p.snippet ? [p.snippet] : []))),
-  ]
-  const lines = [
-    ...snippets('FILTER').map(snippet => [t('filter'), snippet]),
-    ...snippets('AGGREGATE').map(snippet => [t('groupedBy'), snippet]),
-  ]
-  const unread = result.error || analysis?.timedOut || analysis?.targets.length === 0
+/** Reads the filters and groupings of the SQL that computes a column. unread is true if some could not be read. */
+function useConditions(clips: Clip[]): Conditions & {unread: boolean} {
+  const results = useQueries({
+    queries: clips.map(({sql, dialect}) => {
+      const variables = {sql, dialect: dialect || 'auto'}
+      return {queryKey: ['PlanOfSql', variables], queryFn: () => request(PlanOfSqlDocument, variables)}
+    }),
+  })
+  const statements = clips.flatMap(
+    ({sql}, i) => results[i]?.data?.analyzeSql.targets.map(({plan}) => ({sql, plan})) ?? [],
+  )
+  return {
+    ...conditionsOf(statements),
+    unread: results.some(r => r.error || r.data?.analyzeSql.timedOut || r.data?.analyzeSql.targets.length === 0),
+  }
+}
+
+function ConditionList({queries, several, unread}: Conditions & {unread: boolean}) {
   return (
     <>
-      {lines.map(([label, snippet]) => (
-        <p key={`${label} ${snippet}`} className="condition">
-          <span className="quiet">{label}</span> <code>{snippet}</code>
-        </p>
+      {several && <p className="quiet">{t('severalQueries')}</p>}
+      {queries.map((conditions, i) => (
+        <div key={i} className={several ? 'conditions apart' : 'conditions'}>
+          {conditions.map(({kind, text}, n) => (
+            <p key={n} className="condition">
+              <span className="quiet">{t(kind)}</span> <code>{text}</code>
+            </p>
+          ))}
+        </div>
       ))}
       {unread && <p className="warning">{t('filtersUnknown')}</p>}
     </>
   )
 }
 
-function ClippedSql({clip, initiallyOpen}: {clip: Clip; initiallyOpen: boolean}) {
-  const [open, setOpen] = useState(initiallyOpen)
+/** Shows SQL, which is open if it is needed to understand the step, until the reader decides otherwise. */
+function ClippedSql({clip, needed}: {clip: Clip; needed: boolean}) {
+  const [chosen, setOpen] = useState<boolean>()
+  const open = chosen ?? needed
   return (
     <details open={open} onToggle={e => setOpen(e.currentTarget.open)}>
       <summary>

@@ -17,10 +17,17 @@ export interface Formula {
   id: string
   /** The name of the column. It is empty for flows into the data store as a whole. */
   column: string
-  /** SOURCE means that nothing flows into it, and COARSE that its inputs are known only by data store. */
-  how: 'SOURCE' | 'COPY' | 'COARSE' | 'COMPUTED'
+  /**
+   * SOURCE means that nothing flows into it and no job writes its data store. NO_INPUT means that a job does, but from
+   * no other column, as with count(*). COARSE means that its inputs are known only by data store.
+   */
+  how: 'SOURCE' | 'NO_INPUT' | 'COPY' | 'COARSE' | 'COMPUTED'
   kinds: DependencyKind[]
   expressions: string[]
+  /** Whether some of its values are computed by an expression that is not among the expressions. */
+  lacksExpression: boolean
+  /** Whether the column is copied to itself. That keeps earlier rows, and is not among the inputs. */
+  keepsRows: boolean
   inputs: Input[]
 }
 
@@ -32,8 +39,26 @@ export interface Step {
 
 const distinct = <T>(list: T[]): T[] => [...new Set(list)]
 
-function howOf(edges: Edge[]): Formula['how'] {
-  if (edges.length === 0) return 'SOURCE'
+/** Matches the name of a column, which may be qualified and quoted. */
+const columnName = /^(?:(?:[\p{L}\p{N}_$]+|`[^`]+`|"[^"]+"|\[[^\]]+\])(?:\.(?!$)|$))+$/u
+
+/** Returns the expressions of some flows. A mere name is none if the flow is no copy: it refers to a subquery. */
+function expressionsOf(edges: Edge[]): Pick<Formula, 'expressions' | 'lacksExpression'> {
+  const sources = edges.filter(e => !e.coarse).flatMap(e => e.sources)
+  const lacking = sources
+    .filter(
+      ({kinds, expression}) =>
+        expression
+          ? columnName.test(expression.trim()) && !isCopy({kinds: kinds as DependencyKind[]})
+          : kinds.includes('TRANSFORMATION') || kinds.includes('AGGREGATION'), // copies and conditions need none
+    )
+    .map(s => s.expression)
+  const all = distinct(edges.flatMap(e => e.sources).flatMap(s => s.expression ?? []))
+  return {expressions: all.filter(e => !lacking.includes(e)), lacksExpression: lacking.length > 0}
+}
+
+function howOf(edges: Edge[], written: boolean): Formula['how'] {
+  if (edges.length === 0) return written ? 'NO_INPUT' : 'SOURCE'
   return edges.every(e => e.coarse) ? 'COARSE' : edges.every(isCopy) ? 'COPY' : 'COMPUTED'
 }
 
@@ -81,17 +106,20 @@ export function stepsOf({nodes, edges}: Lineage, root: string): Step[] {
   }
   for (const {node} of nodes) {
     const step = steps.get(inputs.get(node.id)!.store)!
-    const into = edges.filter(e => e.to === node.id && inputs.has(e.from))
-    const sources = into.flatMap(e => e.sources)
+    const all = edges.filter(e => e.to === node.id && inputs.has(e.from))
+    const into = all.filter(e => e.from !== e.to || !isCopy(e))
+    const keepsRows = into.length < all.length
+    const producers = into.length === 0 && node.__typename === 'Column' ? node.dataStore.producers : []
     step.formulas.push({
       id: node.id,
       column: node.__typename === 'Column' ? node.path : '',
-      how: howOf(into),
+      how: howOf(into, keepsRows || producers.length > 0),
       kinds: distinct(into.flatMap(e => e.kinds)),
-      expressions: distinct(sources.flatMap(s => s.expression ?? [])),
+      ...expressionsOf(into),
+      keepsRows,
       inputs: byStore(into.map(e => inputs.get(e.from)!)),
     })
-    for (const {process} of sources) {
+    for (const process of [...all.flatMap(e => e.sources).map(s => s.process), ...producers]) {
       if (process && !step.processes.some(p => p.id === process.id)) step.processes.push(process)
     }
   }
