@@ -144,6 +144,7 @@ const messages = {
   inSubquery: ['is computed in a subquery or a part of a UNION (see the SQL) from', 'はサブクエリまたはUNIONの一部で計算されます（SQLを参照）。入力:', '在子查询或 UNION 的分支中计算（见 SQL），来自'],
   partlyInSubquery: ['Other values of it are computed in a subquery or a part of a UNION (see the SQL).', '一部の値はサブクエリまたはUNIONの一部で計算されます（SQLを参照）。', '另有部分值在子查询或 UNION 的分支中计算（见 SQL）。'],
   partlyNoExpression: ['Other values of it are made by an expression that is not known.', '一部の値は式が不明です。', '另有部分值的计算式未知。'],
+  innerFormulas: ['Within the SQL:', 'SQL内の式:', 'SQL 中的表达式：'],
   keepsRows: ['Earlier rows of the table are kept.', 'テーブルの既存の行は引き継がれます。', '表中已有的行会被保留。'],
   severalQueries: ['The SQL has several queries. Each block below is from one of them:', 'SQLには複数のクエリがあります。以下の各ブロックはそのうちの1つのものです:', 'SQL 包含多个查询，以下每一组来自其中一个查询：'],
   filter: ['Filter:', '絞り込み条件:', '过滤条件：'],

@@ -744,7 +744,7 @@ export type SqlOfColumnQueryVariables = Exact<{
 }>;
 
 
-export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ column: string, sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string }, dataStore: { id: string } }>, gaps: Array<{ region: string, reason: string }> } };
+export type SqlOfColumnQuery = { sqlChain: { complete: boolean, steps: Array<{ column: string, sql: string, dialect: string, assumes: Array<string>, distance: number, process: { id: string, name: string }, dataStore: { id: string }, formulas: Array<{ name: string, expression: string }> }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type UpstreamQueryVariables = Exact<{
   of: NodeRef;
@@ -2322,6 +2322,10 @@ export const SqlOfColumnDocument = new TypedDocumentString(`
       }
       column
       sql
+      formulas {
+        name
+        expression
+      }
       dialect
       assumes
       distance

@@ -11,7 +11,7 @@ import {show, showLineage, useView} from '../view'
 import {KindIcon} from './card'
 import {conditionsOf, type Conditions} from './conditions'
 import {briefName, iconOf, kindOf, valueKinds} from './graph'
-import {stepsOf, type Formula, type Step} from './steps'
+import {innerFormulas, stepsOf, type Formula, type Step} from './steps'
 import {platformOf, productOf} from './systems'
 
 const Sql = lazy(() => import('./sql'))
@@ -122,6 +122,7 @@ function FormulaView({formula, numbers, clips, complete, goTo}: {formula: Formul
     COMPUTED: expressions.length > 0 ? t('madeFrom') : withoutExpression,
   }
   const explained = how === 'COMPUTED' && expressions.length > 0
+  const inner = innerFormulas(expressions, readable)
   const needsSql = how === 'COMPUTED' || how === 'NO_INPUT' || conditions.several
   return (
     <div className="formula">
@@ -143,7 +144,14 @@ function FormulaView({formula, numbers, clips, complete, goTo}: {formula: Formul
             </button>
           ))}
         </p>
-        {explained && lacksExpression && (
+        {inner.length > 0 && <p className="quiet">{t('innerFormulas')}</p>}
+        {inner.map(({name, expression}) => (
+          <code key={`${name} ${expression}`} className="expression">
+            {name && <b>{name} = </b>}
+            {expression}
+          </code>
+        ))}
+        {explained && lacksExpression && inner.length === 0 && (
           <p className="quiet">{t(readable.length > 0 ? 'partlyInSubquery' : 'partlyNoExpression')}</p>
         )}
         {keepsRows && <p className="quiet">{t('keepsRows')}</p>}

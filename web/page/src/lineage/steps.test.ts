@@ -1,6 +1,6 @@
 import {expect, test, vi} from 'vitest'
 import type {ComputationQuery, DependencyKind} from '../api/generated'
-import {stepsOf, type Step} from './steps'
+import {innerFormulas, stepsOf, type Step} from './steps'
 
 vi.mock('../messages', () => ({t: (key: string): string => key})) // the real one needs a browser
 
@@ -44,4 +44,10 @@ test('a formula that explains only some values is marked', () => {
   expect(formula(sum, ['in.b', 'TRANSFORMATION', 'x'])).toMatchObject({expressions: ['sum(a)'], lacksExpression: true})
   expect(formula(sum, ['in.b', 'CONDITIONAL'])).toMatchObject({expressions: ['sum(a)'], lacksExpression: false})
   expect(formula(sum, ['in.b', 'IDENTITY', 'b'])).toMatchObject({expressions: ['sum(a)', 'b'], lacksExpression: false})
+})
+
+test('inner formulas are those that the flows lack, each once', () => {
+  const sum = {name: 'n', expression: 'sum(a)'}
+  const clip = {formulas: [{name: 'x', expression: 'COALESCE(n,\n  0)'}, sum]}
+  expect(innerFormulas(['coalesce(n, 0)'], [clip, clip])).toEqual([sum])
 })

@@ -57,6 +57,20 @@ function expressionsOf(edges: Edge[]): Pick<Formula, 'expressions' | 'lacksExpre
   return {expressions: all.filter(e => !lacking.includes(e)), lacksExpression: lacking.length > 0}
 }
 
+/** An expression in the SQL of a step, with its alias or an empty name. */
+export interface InnerFormula {
+  name: string
+  expression: string
+}
+
+/** Returns the expressions on the way to a column that its flows do not have, such as those of subqueries. */
+export function innerFormulas(expressions: string[], clips: {formulas: InnerFormula[]}[]): InnerFormula[] {
+  const plain = (text: string): string => text.replace(/\s+/g, '').toLowerCase()
+  const known = new Set(expressions.map(plain))
+  const inner = clips.flatMap(clip => clip.formulas).filter(f => !known.has(plain(f.expression)))
+  return [...new Map(inner.map(f => [`${f.name} ${plain(f.expression)}`, f])).values()]
+}
+
 function howOf(edges: Edge[], written: boolean): Formula['how'] {
   if (edges.length === 0) return written ? 'NO_INPUT' : 'SOURCE'
   return edges.every(e => e.coarse) ? 'COARSE' : edges.every(isCopy) ? 'COPY' : 'COMPUTED'
