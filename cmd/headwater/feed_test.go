@@ -206,6 +206,7 @@ func TestFeedThroughKills(t *testing.T) {
 }
 
 func TestFeedInKafka(t *testing.T) {
+	t.Parallel()
 	b := kafkatest.Start(t)
 	kafka := broker.Cluster{Addresses: []string{b.Address}}
 	c := startFeedCluster(t)

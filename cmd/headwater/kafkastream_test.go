@@ -102,6 +102,7 @@ func (c *crossingsTest) query(t *testing.T) (complete bool) {
 // TestAnswersWhileKafkaRestarts checks that gateways that follow regions over Kafka give complete answers while it is
 // down, and none that is short without a gap.
 func TestAnswersWhileKafkaRestarts(t *testing.T) {
+	t.Parallel()
 	b := kafkatest.Start(t)
 	c := &crossingsTest{}
 	for name, url := range map[string]*string{"us": &c.us, "eu": &c.eu} {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/longtest"
 	"headwater/server"
 )
 
@@ -49,7 +50,7 @@ func (p *nightPlatform) suspects(t *testing.T, url string) (a suspectsAnswer) {
 
 func TestRootCauseOfSeededIncidents(t *testing.T) {
 	t.Parallel()
-	incidents := 200
+	incidents := longtest.Size(200, 5*len(faults))
 	if raceEnabled {
 		incidents = 2 * len(faults)
 	}

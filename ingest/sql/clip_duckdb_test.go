@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"headwater/internal/longtest"
 )
 
 // TestClipsRunOnDuckDB runs the queries of TPC-H and TPC-DS and all their clips on DuckDB with random data. Every clip must
@@ -18,7 +20,10 @@ func TestClipsRunOnDuckDB(t *testing.T) {
 		t.Skip("skipped: duckdb is not installed")
 	}
 	clips, compared, values := 0, 0, 0
-	for _, q := range benchmarkQueries(t, "tpch", "tpcds") {
+	for i, q := range benchmarkQueries(t, "tpch", "tpcds") {
+		if i%longtest.Size(1, 5) != 0 {
+			continue
+		}
 		o := Options{Dialect: q.Dialect, Catalog: q.columns}
 		a := Analyze(q.SQL, o)
 		script := duckdbData(&q)
