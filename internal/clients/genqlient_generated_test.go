@@ -12,12 +12,17 @@ import (
 
 // FindResponse is returned by Find on success.
 type FindResponse struct {
-	// Searches names of data stores and processes, and paths of columns, for a text. Exact matches come first, then names
-	// that begin with the text, then names with a word that begins with it, then all others that contain it. Deleted nodes
-	// are not found.
+	// Searches data stores, columns and processes. Deleted nodes are not found.
+	//
+	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
+	// that end in it as a word, then names with a word that begins with it, then the others.
 	//
 	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
 	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	//
+	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
+	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
+	// double quotes finds only the names that contain it.
 	Search FindSearchNodeConnection `json:"search"`
 }
 
@@ -849,6 +854,11 @@ var AllNodeKind = []NodeKind{
 // Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
 // would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
 // column, the NOT_FOUND error suggests similar column names.
+//
+// In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
+// (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
+// nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
+// if there is none. Mutations take no short names.
 type NodeRef struct {
 	// The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
 	// it was then, unless `asOf` is set.
@@ -857,7 +867,7 @@ type NodeRef struct {
 	Region string `json:"region"`
 	// The namespace, for example `postgres://orders:5432`.
 	Namespace string `json:"namespace"`
-	// The name within the namespace.
+	// The name within the namespace, or a short name.
 	Name string `json:"name"`
 	// The path of a column within the data store, for example `address.city`. Case is ignored.
 	Column string `json:"column"`
