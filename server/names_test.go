@@ -111,6 +111,7 @@ func (s namesServer) wantLineage(of string, names ...string) {
 }
 
 func TestOneTableThroughEverySource(t *testing.T) {
+	t.Parallel()
 	s := serveNames(t, regionConfigForTest(t))
 	random := rand.New(rand.NewPCG(1, 2))
 	pick := func(list ...string) string { return list[random.IntN(len(list))] }

@@ -9,6 +9,7 @@ import (
 )
 
 func TestSourcesInGraphQL(t *testing.T) {
+	t.Parallel()
 	file, tokens := tokensForRoles(t)
 	for name, start := range map[string]func(*testing.T, func(*RegionConfig)) declarer{
 		"serve": func(t *testing.T, configure func(*RegionConfig)) declarer {

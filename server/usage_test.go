@@ -309,6 +309,7 @@ func TestUsageOverRegions(t *testing.T) {
 }
 
 func TestLogFromKafka(t *testing.T) {
+	t.Parallel()
 	b := kafkatest.Start(t)
 	r := &kafkaRegion{t: t, config: regionConfigForTest(t)}
 	r.cluster.Addresses, r.config.ServeGateways = []string{b.Address}, false

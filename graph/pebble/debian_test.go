@@ -55,15 +55,12 @@ func debianDeltas(t testing.TB) []graph.Delta {
 }
 
 func TestDebianReachability(t *testing.T) {
-	if raceEnabled {
-		t.Skip("skipped under the race detector: CI runs it as a step of its own without")
+	if raceEnabled || !longtest.Enabled() {
+		t.Skip("skipped: needs HEADWATER_TEST=long and no race detector; CI runs it as a step of its own")
 	}
 	ctx := context.Background()
 	deltas := debianDeltas(t)
-	stores := map[string]view.Store{"pebble": openWith(t, 8<<20)}
-	if longtest.Enabled() {
-		stores["model"] = graphtest.NewModel("local")
-	}
+	stores := map[string]view.Store{"pebble": openWith(t, 8<<20), "model": graphtest.NewModel("local")}
 	feeder := graphtest.Feeder{Region: "local"}
 	if err := feeder.Feed(ctx, slices.Collect(maps.Values(stores)), deltas...); err != nil {
 		t.Fatal(err)
