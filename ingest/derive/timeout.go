@@ -7,7 +7,7 @@ import (
 	"headwater/ingest/sql"
 )
 
-// TimedOutTag marks a process whose SQL could not be analyzed in time.
+// TimedOutTag marks a process whose SQL could not be analyzed in time, or has too many flows.
 const TimedOutTag = "sql-timed-out"
 
 // coarseContent returns what is derived from an analysis that timed out: every output may depend on every input, of

@@ -13,7 +13,7 @@ func Analyze(text string, o Options) *Analysis {
 		empty, why := parse("", o.Dialect)
 		empty.Text = text
 		a := AnalyzeScript(empty, why, o)
-		a.timeOut(syntax.Span{})
+		a.cutFrom(syntax.Span{}, outOfTime)
 		return a
 	}
 	script, why := parse(text, o.Dialect)

@@ -35,16 +35,21 @@ func (r *resolver) expired(at *Statement) bool {
 	default:
 		return false
 	}
-	if !r.analysis.TimedOut {
-		r.analysis.timeOut(at.Span)
-		at.Warnings = append(slices.Clip(at.Warnings), syntax.Warning{Span: at.Span, Reason: outOfTime, Error: true})
-	}
+	r.cut(at, outOfTime)
 	return true
 }
 
-// timeOut marks the analysis as cut, from the start of a span to the end of the script.
-func (a *Analysis) timeOut(from syntax.Span) {
+// cut ends the analysis at a statement, unless it has ended before.
+func (r *resolver) cut(at *Statement, reason string) {
+	if !r.analysis.TimedOut {
+		r.analysis.cutFrom(at.Span, reason)
+		at.Warnings = append(slices.Clip(at.Warnings), syntax.Warning{Span: at.Span, Reason: reason, Error: true})
+	}
+}
+
+// cutFrom marks the analysis as cut, from the start of a span to the end of the script.
+func (a *Analysis) cutFrom(from syntax.Span, reason string) {
 	a.TimedOut, a.Confidence = true, 0
 	rest := syntax.Span{Start: from.Start, End: int32(len(a.Text))}
-	a.Unresolved = append(a.Unresolved, Unresolved{Span: rest, Name: "…", Reason: outOfTime})
+	a.Unresolved = append(a.Unresolved, Unresolved{Span: rest, Name: "…", Reason: reason})
 }

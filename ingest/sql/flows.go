@@ -58,6 +58,9 @@ func (r *resolver) contractFlows() {
 		r.analysis.Flows = r.analysis.Targets
 		return
 	}
+	if !r.analysis.TimedOut {
+		r.flowBytes = 0 // these flows replace those of the targets
+	}
 	var flows []*Target
 	created := make(map[*Table]bool)
 	for _, e := range r.events {
@@ -139,6 +142,9 @@ func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
 			break
 		}
 		f.sets[i] = r.contractDeps(r.columns[c].deps, transient)
+		if !r.allowFlows(t.Statement, &f.Outputs[i], f.sets[i]) {
+			break
+		}
 		f.Outputs[i].Sources = r.sourcesOf(f.sets[i])
 	}
 	f.deps = r.contractDeps(t.deps, transient)

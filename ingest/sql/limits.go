@@ -74,6 +74,28 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 	return err == nil
 }
 
+// Whoever stores a flow keeps about bytesPerFlow, the names of its columns, and up to keptExpression bytes of its expression.
+const bytesPerFlow, keptExpression = 256, 2000
+
+// allowFlows reports whether the sources of an output may be listed. If not, the analysis ends after the statement, as if its time
+// were up. It allows all for results that are computed on demand.
+func (r *resolver) allowFlows(at *Statement, o *Output, sources depSet) bool {
+	if r.done == nil {
+		return true
+	}
+	if r.flowBytes <= budget.SQLFlows.Max() {
+		each := bytesPerFlow + len(o.Name) + min(int(o.Expression.End-o.Expression.Start), keptExpression)
+		for _, d := range sources {
+			r.flowBytes += each + len(r.baseColumns[d.base].path)
+		}
+	}
+	err := budget.SQLFlows.Check(r.flowBytes)
+	if err != nil {
+		r.cut(at, "the script "+err.Error()+"; the lineage of the rest is missing")
+	}
+	return err == nil
+}
+
 // truncateDeps returns as much of a set as linear time and space allow. Only hostile texts need it.
 func (r *resolver) truncateDeps(s depSet) depSet {
 	const most = 64

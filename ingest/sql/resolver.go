@@ -83,6 +83,7 @@ type resolver struct {
 	planNodeCount int // nodes in the plans of all targets
 	resolvedBytes int // text of this script that was resolved, each time that it was
 	copiedDeps    int // dependencies that expressions of this script took from columns
+	flowBytes     int // estimated size of the flows of this script
 	contraction   int // entries compared or copied to follow flows
 	starColumns   int // columns that stars expanded to
 	storedDeps    int // total size of the dependency sets
@@ -129,7 +130,7 @@ func newResolver(a *Analysis, o Options) *resolver {
 // events remain.
 func (r *resolver) startScript(a *Analysis, o Options) {
 	r.analysis, r.text, r.schemas, r.defaults = a, a.Text, o.Catalog, o.Defaults
-	r.partial, r.resolvedBytes, r.copiedDeps = o.PartialSchemas, 0, 0
+	r.partial, r.resolvedBytes, r.copiedDeps, r.flowBytes = o.PartialSchemas, 0, 0, 0
 	r.currentCatalog, r.currentDatabase = o.Defaults.Catalog, o.Defaults.Database
 	if r.rules == nil || r.rules.name != a.Dialect {
 		r.rules = rulesOf(a.Dialect)

@@ -160,8 +160,8 @@ type Analysis struct {
 	UnevenSetOps []syntax.Span
 	// Confidence is the lowest confidence of any statement, or 1 if there are no statements.
 	Confidence float64
-	// TimedOut is set if Options.Context ended or TimeLimit passed. The results are then those found so far,
-	// Confidence is 0, and an Unresolved covers the rest of the script.
+	// TimedOut is set if Options.Context ended, TimeLimit passed, or the flows would be too many. The results are then those
+	// found so far, Confidence is 0, and an Unresolved covers the rest of the script.
 	TimedOut bool
 
 	r *resolver

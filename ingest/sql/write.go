@@ -126,9 +126,11 @@ func (r *resolver) addOutput(t *Target, name string, c int32, tree syntax.Node, 
 			o.Expression = it.Expr.Range()
 		}
 	}
-	if len(col.deps) > 16 {
+	switch {
+	case !r.allowFlows(r.current, &o, col.deps):
+	case len(col.deps) > 16:
 		o.Sources = r.cachedSources(col.deps)
-	} else {
+	default:
 		start := len(slab)
 		slab = r.appendSources(slab, col.deps)
 		o.Sources = slab[start:len(slab):len(slab)]
@@ -170,7 +172,9 @@ func (r *resolver) addAssigned(t *Target, a assignedColumn, index map[string]int
 	}
 	r.release(acc)
 	t.columns[i] = r.newColumn(combined)
-	t.Outputs[i].Sources = r.sourcesOf(combined.deps)
+	if r.allowFlows(r.current, &t.Outputs[i], r.columns[c].deps) {
+		t.Outputs[i].Sources = r.sourcesOf(combined.deps)
+	}
 	t.Outputs[i].MaskedBy = combined.masked
 }
 

@@ -166,12 +166,11 @@ func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 		}
 	}
 	// A limit of the analysis has no name. Only the first is reported.
-	if i := slices.IndexFunc(a.Unresolved, func(u sql.Unresolved) bool { return u.Name == "…" }); i >= 0 && !a.TimedOut {
+	if i := slices.IndexFunc(a.Unresolved, func(u sql.Unresolved) bool { return u.Name == "…" }); i >= 0 {
 		u := a.Unresolved[i]
-		problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start)), Reason: "lineage is missing: " + u.Reason})
-	}
-	if a.TimedOut {
-		problems = append(problems, ingest.Problem{Where: s.File, Reason: "the analysis of the SQL took too long"})
+		if !slices.ContainsFunc(problems, func(p ingest.Problem) bool { return p.Reason == u.Reason }) {
+			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start)), Reason: "lineage is missing: " + u.Reason})
+		}
 	}
 	return problems
 }

@@ -75,6 +75,7 @@ var (
 	TaskText    = mebibytes(16, "of a task's text")
 	TaskFiles   = count(5000, "files that a task runs")
 	TaskScripts = count(5000, "different texts of SQL that a task runs")
+	TaskRanges  = count(50_000, "tables in the ranges of a task")
 	// TaskFlows can be the product of the inputs and the outputs.
 	TaskFlows = count(1_000_000, "flows of a task")
 	Task      = Limits{
@@ -119,6 +120,8 @@ var (
 	SQLStatements = count(200_000, "statements in a text of SQL")
 	// SQLStars applies beyond an allowance for the length of the text.
 	SQLStars = count(300_000, "columns that stars expand to")
+	// SQLFlows can be the product of the columns that are read and those that are written.
+	SQLFlows = mebibytes(128, "of flows from a text of SQL")
 )
 
 // Folders.

@@ -204,7 +204,7 @@ func (r *reader) dataxStores(p dataxPlugin) (stores []dataxStore) {
 				r.problem(c.Line, "%s has no table", p.name)
 			}
 			for _, t := range tables.Items() {
-				addTables(r.dataxDatabase(p, c), t.Line, dataxTables(t.String())...)
+				addTables(r.dataxDatabase(p, c), t.Line, r.dataxTables(t.String())...)
 			}
 		}
 	default:
@@ -213,10 +213,10 @@ func (r *reader) dataxStores(p dataxPlugin) (stores []dataxStore) {
 	return stores
 }
 
-var tableRange = regexp.MustCompile(`^(.*)\[(\d{1,4})-(\d{1,4})\](.*)$`)
+var tableRange = regexp.MustCompile(`^(.*)\[(\d{1,18})-(\d{1,18})\](.*)$`)
 
 // dataxTables returns the tables in a list, in which orders_[0-3] is a range.
-func dataxTables(list string) (names []string) {
+func (r *reader) dataxTables(list string) (names []string) {
 	for _, name := range commaList(list) {
 		match := tableRange.FindStringSubmatch(name)
 		if match == nil {
@@ -226,6 +226,9 @@ func dataxTables(list string) (names []string) {
 		first, _ := strconv.Atoi(match[2])
 		last, _ := strconv.Atoi(match[3])
 		for n := min(first, last); n <= max(first, last); n++ {
+			r.result.ranged++
+			budget.TaskRanges.Enforce(r.result.ranged)
+			r.result.budget.Retain(len(name))
 			names = append(names, fmt.Sprintf("%s%0*d%s", match[1], len(match[2]), n, match[4]))
 		}
 	}

@@ -21,6 +21,12 @@ func TestTasksEndAtALimit(t *testing.T) {
 	for i := range 30 {
 		stars += fmt.Sprintf(", c%d as (select * from c%d x, c%[2]d y)", i+1, i)
 	}
+	var read, written []string
+	for i := range 1000 {
+		read, written = append(read, fmt.Sprint("a", i)), append(written, fmt.Sprint("x as o", i))
+	}
+	all, each := "select concat("+strings.Join(read, ",")+") x from t", "select "+strings.Join(written, ",")+" from c"
+	ranges := `{"job": {"content": [{"reader": {"name": "mysqlreader", "parameter": {"connection": [{"table": ["o_[0-2000000000]"]}]}}}]}}`
 	for name, c := range map[string]struct {
 		task task.Task
 		want *budget.Limit
@@ -35,6 +41,9 @@ func TestTasksEndAtALimit(t *testing.T) {
 		"deep_script":      {config("shell", repeat("$(", 20_000)), budget.ShellFrames},
 		"long_script":      {config("shell", repeat("$a", 1_000_001)), budget.ShellTokens},
 		"stars":            {task.Task{SQL: stars + " select * from c30"}, budget.SQLStars},
+		"flows":            {task.Task{SQL: "create table z as with c as (" + all + ") " + each}, budget.SQLFlows},
+		"temporary_flows":  {task.Task{SQL: "create temporary table c as " + all + "; create table z as " + each}, budget.SQLFlows},
+		"ranges":           {config("datax", ranges), budget.TaskRanges},
 		"product":          {product, budget.TaskFlows},
 	} {
 		t.Run(name, func(t *testing.T) {

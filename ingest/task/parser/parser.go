@@ -154,9 +154,9 @@ type result struct {
 	task.Parsed
 	// seen has the calls and the problems, and the steps as strings. Branches and loops of scripts repeat them.
 	seen map[any]bool
-	// opened counts files, and scripts the steps with SQL.
-	opened, scripts int
-	budget          budget.Budget
+	// opened counts files, scripts the steps with SQL, and ranged the tables in ranges.
+	opened, scripts, ranged int
+	budget                  budget.Budget
 }
 
 // isNew reports whether a key is seen for the first time.

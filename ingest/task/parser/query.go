@@ -7,6 +7,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
+	"headwater/internal/budget"
 )
 
 // query returns the rows of a query in a database.
@@ -80,6 +81,7 @@ func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (re
 		in := table(t)
 		result.inputs, result.from = append(result.inputs, in.inputs...), append(result.from, in.from...)
 	}
+	flows := 0
 	sources := func(list []sql.Source, expression string) (all []task.Source) {
 		for _, s := range list {
 			if s.Table == nil || s.Column == "*" {
@@ -91,6 +93,8 @@ func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (re
 				}
 				source.Masking = source.Masking || s.Masked
 				all = append(all, source)
+				flows++
+				budget.TaskFlows.Enforce(flows)
 			}
 		}
 		return all
