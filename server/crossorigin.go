@@ -97,7 +97,8 @@ func (c *crossOrigin) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		c.refuse(w, http.StatusForbidden, "origin",
 			"the request comes from a web page of another origin; if it may use this server, add its origin to the setting allow-origin")
 	case r.ContentLength != 0 && !allowedMediaType(r.Header.Get("Content-Type"), browser):
-		c.refuse(w, http.StatusUnsupportedMediaType, "media_type", "the body must have its media type as Content-Type, for example application/json")
+		c.refuse(w, http.StatusUnsupportedMediaType, "media_type",
+			"the body must have its media type as Content-Type, for example application/json; for a log or other text use application/octet-stream")
 	default:
 		c.next.ServeHTTP(w, r)
 	}

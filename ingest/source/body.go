@@ -98,12 +98,18 @@ func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, relea
 		}
 	}
 	buf.Grow(int(max(512, min(r.ContentLength+512, readChunk))))
-	for {
+	// A large body is kept in parts until it is whole. One buffer that doubles would take four times the size.
+	var parts [][]byte
+	for size := int64(0); ; {
+		if buf.Len() >= maxPooledBody/2 {
+			parts = append(parts, bytes.Clone(buf.Bytes()))
+			buf.Reset()
+		}
 		n, err := io.CopyN(buf, in, readChunk)
 		if n > 0 && !reserved.reserve(n) {
 			return nil, release, errBusy
 		}
-		if int64(buf.Len()) > h.options.MaxBody {
+		if size += n; size > h.options.MaxBody {
 			return nil, release, &http.MaxBytesError{Limit: h.options.MaxBody}
 		}
 		if err == io.EOF {
@@ -114,11 +120,15 @@ func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, relea
 		}
 		extendDeadline()
 	}
-	if !compressed && bytes.HasPrefix(buf.Bytes(), []byte("\x1f\x8b")) {
+	b = buf.Bytes()
+	if len(parts) > 0 {
+		b = bytes.Join(append(parts, b), nil)
+	}
+	if !compressed && bytes.HasPrefix(b, []byte("\x1f\x8b")) {
 		return nil, release, fmt.Errorf("%w: it is compressed with gzip; set Content-Encoding: gzip", errBody)
 	}
 	_ = connection.SetReadDeadline(time.Time{}) // as in extendDeadline
-	return buf.Bytes(), release, nil
+	return b, release, nil
 }
 
 func (h *HTTP) bodyError(err error, compressed bool) error {

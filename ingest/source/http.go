@@ -144,7 +144,7 @@ func (h *HTTP) writeError(w http.ResponseWriter, r *http.Request, err error) {
 		h.Stats.Refused.Add(1)
 		retryLater(http.StatusServiceUnavailable, 30)
 	case errors.As(err, &tooLarge):
-		p.Error = fmt.Sprintf("the body is larger than %d bytes", tooLarge.Limit)
+		p.Error = fmt.Sprintf("the body is larger than %d bytes: a request may have %d MiB, decompressed", tooLarge.Limit, tooLarge.Limit>>20)
 		writeJSON(w, http.StatusRequestEntityTooLarge, p)
 	case errors.Is(err, errTooManyEvents), errors.As(err, new(*budget.Error)):
 		writeJSON(w, http.StatusRequestEntityTooLarge, p)

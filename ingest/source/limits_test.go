@@ -319,3 +319,12 @@ func TestStalledClient(t *testing.T) {
 		}
 	})
 }
+
+func TestBodyInSeveralParts(t *testing.T) {
+	body := strings.Repeat("0123456789\n", 3*maxPooledBody/10)
+	got, release, err := newHTTP(&sink{}).readBody(httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, batchPath, strings.NewReader(body)))
+	defer release()
+	if string(got) != body || err != nil {
+		t.Errorf("got %d of %d bytes, %v", len(got), len(body), err)
+	}
+}
