@@ -11,7 +11,7 @@ import (
 // How many times as long as it has worked a task rests while queries arrive.
 const (
 	// housekeepingRest is for work whose end nobody notices.
-	housekeepingRest = 9
+	housekeepingRest = 19
 	// scanRest is for the scans behind indexes, reports and exports, for which somebody may wait.
 	scanRest = 1
 )

@@ -161,11 +161,15 @@ func (n *Node) readProcesses(
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
+	// All processes in the cache would make each garbage collection take 500 ms instead of 15, at 100,000 tasks.
+	if cached, ok := v.(interface{ SkipCache() }); ok {
+		cached.SkipCache()
+	}
 	found = map[graph.ID]storedProcess{}
 	pace := n.newPacer(housekeepingRest)
 	for batch := range slices.Chunk(ids, renamedBatch) {
 		facets := map[graph.ID]map[string][]byte{}
-		if _, err := v.Nodes(ctx, batch, view.WantObserved, func(node view.Node) error {
+		if _, err := v.Nodes(ctx, batch, view.WantObserved|view.WantUncached, func(node view.Node) error {
 			facets[node.ID] = node.Observed
 			pace.yield(ctx)
 			return ctx.Err()

@@ -129,6 +129,17 @@ type rowView struct {
 func (v *rowView) Marks() map[string]graph.Mark { return v.rows.Marks() }
 func (v *rowView) Close() error                 { return v.rows.Close() }
 
+// SkipCache keeps what the view reads out of the store's cache. It is for scans, and must be called before the first read.
+func (v *rowView) SkipCache() {
+	if v.cache != nil {
+		v.cache = readOnlyCache{v.cache}
+	}
+}
+
+type readOnlyCache struct{ RowCache }
+
+func (readOnlyCache) Cache(uint64, any, int) {}
+
 // Handles implements HandleView. It returns nil without a topology.
 func (v *rowView) Handles() HandleGraph {
 	if v.topology == nil {

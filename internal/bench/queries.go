@@ -31,7 +31,7 @@ func (r *suite) queries(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Without its log, the folder is like one that an earlier release wrote: the server has all the work of a first start.
+	// Without its log, the server has all the work of its first start on the folder of an earlier release.
 	if err := os.RemoveAll(filepath.Join(dir, "log")); err != nil {
 		return err
 	}

@@ -67,6 +67,7 @@ type Folder struct {
 
 var (
 	errPending = errors.New("events with secrets have not been applied yet; the next start removes them")
+	errNoLog   = errors.New("the log has been lost; the next start removes the secrets")
 	errRemote  = errors.New("the graph is in NebulaGraph, where it is not rewritten; docs/upgrades.md says what to do")
 )
 
@@ -77,11 +78,14 @@ func (f Folder) Copy(ctx context.Context) (copied bool, err error) {
 		return false, errRemote
 	}
 	mark, err := f.Store.Applied(ctx)
-	if _, last := f.Log.Bounds(); err != nil || mark.Position > last { // the log has been lost
+	_, last := f.Log.Bounds()
+	switch lost := mark.Position > last; {
+	case err != nil, lost && last > 0:
 		return false, err
-	}
-	if needed, err := Needed(f.Log); err != nil || !needed {
-		return false, err
+	case !lost: // the mark has gone with a lost log
+		if needed, err := Needed(f.Log); err != nil || !needed {
+			return false, err
+		}
 	}
 	if err := f.checkPending(ctx, mark.Position); err != nil {
 		return false, err
@@ -107,6 +111,8 @@ func (f Folder) Copy(ctx context.Context) (copied bool, err error) {
 		return false, err
 	case !inGraph && len(letters) == 0:
 		return false, markClean(f.Log)
+	case mark.Position > last:
+		return false, errNoLog
 	case f.Remote:
 		return false, errors.Join(errRemote, f.Log.SetMeta(versionKey, []byte(remoteSecrets)))
 	}

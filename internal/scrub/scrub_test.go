@@ -15,6 +15,7 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/ingest/redact"
 	"headwater/internal/graphtest"
 	"headwater/region/bus"
 	"headwater/region/log"
@@ -131,6 +132,19 @@ func TestSecretsLeaveTheFolder(t *testing.T) {
 	})
 	if want := "[2 select 20, aes_encrypt(a, '***')]"; err != nil || len(jobs) != 2 || fmt.Sprint(got) != want {
 		t.Errorf("%d readers report %s, want %s; %v", len(jobs), got, want, err)
+	}
+}
+
+func TestGraphWithoutItsLogIsSearched(t *testing.T) {
+	for want, d := range map[error]graph.Delta{nil: redact.Delta(run(10, secret)), errNoLog: run(10, secret)} {
+		f, closeFolder := open(t, t.TempDir())
+		graphtest.Feed(t, f.Store, d)
+		copied, err := f.Copy(t.Context())
+		must(t, f.Log.Advance(1)) // as the region does
+		if needed, _ := Needed(f.Log); copied || !errors.Is(err, want) || needed != (want != nil) {
+			t.Errorf("copied: %t, %v, want %v; still needed: %t", copied, err, want, needed)
+		}
+		closeFolder()
 	}
 }
 
