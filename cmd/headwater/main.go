@@ -13,6 +13,8 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
+
 	"headwater/internal/scanprocess"
 )
 
@@ -123,11 +125,18 @@ var errUsage = errors.New("usage")
 // self is the path by which servers start this program to read a folder. It is empty if run is called by another one, such as a test.
 var self string
 
+// heapShare is the part of a container's memory at which garbage is collected more often. The rest is for Pebble's cache, which may
+// be outside Go's heap, and for the child that scans.
+const heapShare = 0.7
+
 func main() {
 	if len(os.Args) == 2 && os.Args[1] == scanprocess.Argument {
 		scanprocess.Main()
 	}
 	self = scanprocess.Self()
+	// Go does not know the memory limit of a container, and lets garbage grow to the size of what is in use. If the limit can't be
+	// read, that stays so.
+	_, _ = memlimit.Set(memlimit.WithRatio(heapShare))
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second interrupt ends the process at once
 	os.Exit(run(ctx, os.Args[1:], os.Stdout, os.Stderr))
