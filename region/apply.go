@@ -22,8 +22,10 @@ const (
 	// than they save.
 	batchEntries = 2048
 	batchBytes   = 2 << 20
-	trimEvery    = 2 * time.Second
-	syncEvery    = time.Minute
+	// batchFlows ends a batch early. A few kilobytes of SQL can yield that many, and each takes a kilobyte until it is written.
+	batchFlows = 100_000
+	trimEvery  = 2 * time.Second
+	syncEvery  = time.Minute
 )
 
 // Run applies the log until ctx ends. It then applies what has been acknowledged, and returns.
@@ -163,6 +165,10 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 	go func(done chan<- error) {
 		done <- n.write(ctx, before, b, cursor, refreshes)
 	}(w.done)
+	if flowsIn(b.Changes) >= batchFlows { // no other batch is held beside it
+		w.state = nil
+		return w.wait()
+	}
 	if !w.throttled {
 		return nil
 	}
@@ -226,8 +232,18 @@ func (n *Node) retryLater(ctx context.Context, err error) bool {
 	return retry.Sleep(ctx, time.Second)
 }
 
-// planBatch plans entries as one batch. It returns the position in the change stream after the batch, and the number of
-// deltas that changed nothing readers can see.
+// flowsIn returns how many flows the rows have that changes write or replace.
+func flowsIn(changes []plan.Change) (n int) {
+	for i := range changes {
+		for _, edit := range changes[i].Flows {
+			n += max(len(edit.Targets), len(edit.OldTargets))
+		}
+	}
+	return n
+}
+
+// planBatch plans entries as one batch, or the first of them if they have many flows. It returns the position in the change stream
+// after the batch, and the number of deltas that changed nothing readers can see.
 func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Entry) (b plan.Batch, cursor bus.Cursor, refreshes int, err error) {
 	b, cursor = plan.Batch{Region: n.options.Region, Mark: w.mark}, w.cursor
 	var all []*graph.Delta
@@ -249,7 +265,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		b.Add(p)
 		planned++
 	}
-	for i := range entries {
+	for i, flows := 0, 0; i < len(entries) && flows < batchFlows; i++ {
 		e := &entries[i]
 		before, changes := b.Mark.Revision, len(b.Changes)
 		for j := range e.Deltas {
@@ -262,6 +278,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 			}
 		}
 		b.Mark.Position = e.Offset
+		flows += flowsIn(b.Changes[changes:])
 		if b.Mark.Revision != before && n.streamStore != nil {
 			entry, kept := bus.NewEntry(cursor, b.Mark, e.Appended.UnixNano(), b.Changes[changes:])
 			kept.Edits = plan.EncodeEdits(b.Changes[changes:])

@@ -77,19 +77,23 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 // Whoever stores a flow keeps about bytesPerFlow, the names of its columns, and up to keptExpression bytes of its expression.
 const bytesPerFlow, keptExpression = 256, 2000
 
+// flowBytesPerByte is what each byte of the allowance adds to the limit on flows: one flow for every four.
+const flowBytesPerByte = 64
+
 // allowFlows reports whether the sources of an output may be listed. If not, the analysis ends after the statement, as if its time
 // were up. It allows all for results that are computed on demand.
 func (r *resolver) allowFlows(at *Statement, o *Output, sources depSet) bool {
 	if r.done == nil {
 		return true
 	}
-	if r.flowBytes <= budget.SQLFlows.Max() {
+	allowed := flowBytesPerByte * r.allowance()
+	if r.flowBytes-allowed <= budget.SQLFlows.Max() {
 		each := bytesPerFlow + len(o.Name) + min(int(o.Expression.End-o.Expression.Start), keptExpression)
 		for _, d := range sources {
 			r.flowBytes += each + len(r.baseColumns[d.base].path)
 		}
 	}
-	err := budget.SQLFlows.Check(r.flowBytes)
+	err := budget.SQLFlows.Check(r.flowBytes - allowed)
 	if err != nil {
 		r.cut(at, "the script "+err.Error()+"; the lineage of the rest is missing")
 	}

@@ -108,6 +108,10 @@ func (b *contentBuilder) addScript(s *Step) {
 		c.Reads = b.reads.merged(c.Reads, r)
 	}
 	for _, w := range derived.Writes {
+		if w.Lineage != nil {
+			w.Lineage.EachSource(func(*graph.Source) { b.flows++ })
+			budget.TaskFlows.Enforce(b.flows)
+		}
 		c.Writes = b.writes.merged(c.Writes, graph.Dataset{Name: w.Name, Lineage: w.Lineage})
 	}
 }

@@ -77,7 +77,7 @@ var (
 	TaskScripts = count(5000, "different texts of SQL that a task runs")
 	TaskRanges  = count(50_000, "tables in the ranges of a task")
 	// TaskFlows can be the product of the inputs and the outputs.
-	TaskFlows = count(1_000_000, "flows of a task")
+	TaskFlows = count(500_000, "flows of a task")
 	Task      = Limits{
 		Memory: mebibytes(256, "of text that a task reads and runs"),
 		Output: mebibytes(32, "that variables add to a task"),
@@ -120,8 +120,8 @@ var (
 	SQLStatements = count(200_000, "statements in a text of SQL")
 	// SQLStars applies beyond an allowance for the length of the text.
 	SQLStars = count(300_000, "columns that stars expand to")
-	// SQLFlows can be the product of the columns that are read and those that are written.
-	SQLFlows = mebibytes(128, "of flows from a text of SQL")
+	// SQLFlows can be the product of the columns that are read and those that are written. It also applies beyond an allowance.
+	SQLFlows = mebibytes(32, "of flows from a text of SQL")
 )
 
 // Folders.

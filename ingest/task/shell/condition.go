@@ -23,8 +23,9 @@ func (sh *shell) matches(t, pattern Text) truth {
 	if re == nil {
 		return maybe
 	}
-	sh.spend(t.size()/16, 0)
-	return truthOf(re.MatchString(t.String()))
+	text := t.String()
+	sh.spendOnMatch(re, text)
+	return truthOf(re.MatchString(text))
 }
 
 // test evaluates the condition of [[ ]].

@@ -175,6 +175,11 @@ func (sh *shell) compile(p Text, mode pattern.Mode, format string) *regexp.Regex
 	return re
 }
 
+// spendOnMatch charges a search, whose time is at most the product of the lengths of the expression and the text.
+func (sh *shell) spendOnMatch(re *regexp.Regexp, text string) {
+	sh.spend(budget.Product(len(text), len(re.String()))/64, 0)
+}
+
 // trimmed removes a prefix or a suffix. Unknown parts are taken not to contain what the pattern looks for.
 func (sh *shell) trimmed(x *syntax.Expansion, name string, value Text) Text {
 	mode, format := pattern.Mode(0), "^%s(.*)$"
@@ -190,7 +195,7 @@ func (sh *shell) trimmed(x *syntax.Expansion, name string, value Text) Text {
 	if re == nil {
 		return unknown(name)
 	}
-	sh.spend(len(s)/16, 0)
+	sh.spendOnMatch(re, s)
 	if match := re.FindStringSubmatch(s); match != nil {
 		s = match[len(match)-1]
 	}
@@ -222,7 +227,7 @@ func (sh *shell) substitute(t Text, re *regexp.Regexp, with Text, all bool) (res
 			result = append(result, p)
 			continue
 		}
-		sh.spend(len(p.text)/16, 0)
+		sh.spendOnMatch(re, p.text)
 		result = append(result, unmarked(re.ReplaceAllStringFunc(p.text, func(match string) string {
 			if done && !all {
 				return match
