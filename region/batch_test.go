@@ -25,3 +25,19 @@ func TestManyFlowsEndABatch(t *testing.T) {
 		t.Errorf("after %d batches, t leads to %q", r.node.Stats.Batches.Load(), got)
 	}
 }
+
+func TestScriptIsNotDerivedAgainForEachOfItsTables(t *testing.T) {
+	const tables = 100
+	var script strings.Builder
+	for i := range tables {
+		fmt.Fprintf(&script, "create table t%d as select a, b from t%d;", i+1, i)
+	}
+	r := start(t, vfs.NewMem(), "/data", deriving())
+	r.append(sqlJob("chain", 1, script.String()))
+	r.settle()
+
+	// The log has a task for the users of each table, and a few for the script.
+	if entries := r.node.Receipt().Offset; entries > tables+10 {
+		t.Errorf("the log has %d entries", entries)
+	}
+}

@@ -53,7 +53,7 @@ func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
 			}
 			used = len(users) > 0
 		}
-		if used && !slices.ContainsFunc(x.scheduled, func(d graph.Delta) bool { return d.Node == id }) {
+		if used {
 			x.scheduled = append(x.scheduled, graph.Delta{Task: graph.RederiveUsers, Node: id})
 		}
 	}
@@ -181,10 +181,25 @@ func (n *Node) appendScheduled(ctx context.Context) error {
 	if len(n.derivations.scheduled) == 0 {
 		return nil
 	}
-	events := make([][]graph.Delta, len(n.derivations.scheduled))
-	for i := range n.derivations.scheduled {
-		events[i] = n.derivations.scheduled[i : i+1 : i+1]
+	// Only the last of equal tasks is needed. Otherwise a script would be derived again for each table that it creates.
+	type task struct {
+		report reportKey
+		node   graph.ID
 	}
+	seen := map[task]bool{}
+	var events [][]graph.Delta
+	for i := len(n.derivations.scheduled) - 1; i >= 0; i-- {
+		d := &n.derivations.scheduled[i]
+		if d.Task == graph.Rederive || d.Task == graph.RederiveUsers {
+			key := task{reportKey{d.Subject, d.Origin}, d.Node}
+			if seen[key] {
+				continue
+			}
+			seen[key] = true
+		}
+		events = append(events, n.derivations.scheduled[i:i+1:i+1])
+	}
+	slices.Reverse(events)
 	if _, err := n.log.Append(ctx, events); err != nil {
 		return fmt.Errorf("ask to derive again: %w", err)
 	}

@@ -50,12 +50,12 @@ func (w *waitingJobs) set(job reportKey, tables [][]string) {
 	}
 }
 
-// add adds a name that a job waits for. The caller holds mu.
+// add adds a name that a job waits for. The caller holds mu, and adds all names of a job in a row.
 func (w *waitingJobs) add(job reportKey, name string) {
 	if w.names == nil {
 		w.names, w.jobs = map[reportKey][]string{}, map[string][]reportKey{}
 	}
-	if !slices.Contains(w.names[job], name) {
+	if jobs := w.jobs[name]; len(jobs) == 0 || jobs[len(jobs)-1] != job {
 		w.names[job], w.jobs[name] = append(w.names[job], name), append(w.jobs[name], job)
 	}
 }

@@ -141,10 +141,16 @@ func (m *contentBuilder) build() *graph.Content {
 	for _, n := range m.names.tables(m.analysis.Outputs) {
 		m.write(n)
 	}
+	renames := slices.ContainsFunc(m.analysis.Changes, func(c sql.Change) bool { return c.Verb == "RENAME" || c.Verb == "SWAP" })
 	for _, f := range m.analysis.Flows {
-		if n, ok := m.names.written(f); ok && !f.NoFlow {
-			m.addFlow(m.write(m.renamedTarget(f, n)), f)
+		n, ok := m.names.written(f)
+		if !ok || f.NoFlow {
+			continue
 		}
+		if renames {
+			n = m.renamedTarget(f, n)
+		}
+		m.addFlow(m.write(n), f)
 	}
 	for i := range m.analysis.Changes {
 		m.applyChange(&m.analysis.Changes[i])
