@@ -18,6 +18,7 @@ import (
 //   - a process whose name has that of a tagged data store which it reads or writes, like INSERT hr.salaries of a query log
 //   - a process whose name has those of a tagged column and its data store, like the test not_null_users_email
 //   - a column that is named by an expression over a tagged one, like count(email)
+//   - a column that the copies of a data store have lost with a tagged one, and that their history may show
 //
 // They need not have the tags themselves. Names are searched, so it does not matter who has made them.
 func (x *Index) Namesakes() iter.Seq2[graph.ID, []string] {
@@ -80,6 +81,11 @@ func (p *propagation) findNamesakes(ctx context.Context, previous *Index) error 
 			}
 		}
 	}
+	for _, id := range stores {
+		if err := p.findLostCopies(ctx, id); err != nil {
+			return err
+		}
+	}
 	for batch := range slices.Chunk(stores, batchSize) {
 		if err := p.compareProcesses(ctx, batch, marked); err != nil {
 			return err
@@ -95,6 +101,50 @@ func (p *propagation) findNamesakes(ctx context.Context, previous *Index) error 
 		}
 	}
 	return nil
+}
+
+// findLostCopies makes namesakes of the columns that SELECT * has made of the dropped columns of a data store. The schema of such a
+// copy is derived, so it has lost the column too, and nothing is left that a mark could be on.
+func (p *propagation) findLostCopies(ctx context.Context, source graph.ID) error {
+	dropped := p.stores[source].dropped
+	seen := map[graph.ID]bool{source: true}
+	for frontier := []graph.ID{source}; len(dropped) > 0 && len(frontier) > 0; {
+		if err := p.expand(ctx, slices.Clone(frontier)); err != nil {
+			return err
+		}
+		var next []graph.ID
+		for _, id := range frontier {
+			for _, target := range p.stores[id].targets {
+				if !seen[target] && target.Kind() == graph.DataStoreKind && p.mayBeCopy(target, id) {
+					seen[target], next = true, append(next, target)
+				}
+			}
+		}
+		for _, id := range next {
+			for column, path := range dropped {
+				if lost, marks := id.Column(path), p.index.marks[column]; len(marks) > 0 && p.stores[id].pathOf(lost) == "" {
+					p.index.namesakes[lost] = withTags(p.index.namesakes[lost], marks)
+				}
+			}
+		}
+		frontier = next
+	}
+	return nil
+}
+
+// mayBeCopy reports whether a data store has most of the columns in the schema of another. SELECT * EXCEPT leaves some out.
+func (p *propagation) mayBeCopy(id, of graph.ID) bool {
+	shared, missing := 0, 0
+	for _, c := range p.stores[of].columns {
+		switch {
+		case c.Ordinal == 0:
+		case p.stores[id].pathOf(id.Column(c.Path)) != "":
+			shared++
+		default:
+			missing++
+		}
+	}
+	return shared > missing
 }
 
 // compareProcesses finds the namesakes among the processes that read or write some data stores.

@@ -2,6 +2,7 @@ package tags
 
 import (
 	"log/slog"
+	"maps"
 	"slices"
 	"testing"
 
@@ -88,6 +89,18 @@ func TestNamesakes(t *testing.T) {
 	for name, want := range map[string]int{"query a, hr.layoffs -> b": 1, "query db/hr.layoffs#id -> b": 1, "INSERT crm.users": 0, "layoffs": 0} {
 		if got := x.NamedIn(name); len(got) != want {
 			t.Errorf("%s names %v", name, got)
+		}
+	}
+}
+
+func TestColumnThatCopiesHaveLostIsANamesake(t *testing.T) {
+	x := propagated(t, MaxMarks, described("cards", []graph.Tag{{Name: "pii", Column: "cvc"}}, "id", "bank"),
+		described("copy", nil, "id", "bank"), described("second", nil, "id", "bank"), described("totals", nil, "n"),
+		copies("a", "cards", "copy"), copies("b", "copy", "second"), copies("c", "cards", "totals"))
+	got := maps.Collect(x.Namesakes())
+	for name, want := range map[string]bool{"copy": true, "second": true, "totals": false} {
+		if tags := got[table(name).Of("cvc").ID()]; slices.Contains(tags, "pii") != want {
+			t.Errorf("cvc of %s is named after %v", name, tags)
 		}
 	}
 }
