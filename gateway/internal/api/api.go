@@ -230,8 +230,9 @@ type api struct {
 	// checkInterval is the constant, except in tests.
 	checkInterval time.Duration
 
-	details detailsCache
-	memory  sync.Pool // of *requestMemory
+	details   detailsCache
+	curations curationCache
+	memory    sync.Pool // of *requestMemory
 }
 
 func newAPI(o Options, walk walkFunc) *api {
@@ -277,7 +278,7 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		memory.reset()
 		a.memory.Put(memory)
 	}()
-	s := newSession(&a.options, &a.details, memory)
+	s := a.newSession(memory)
 	s.client = clientOf(r)
 	s.restrict(r.Context())
 	defer s.close()

@@ -5,6 +5,7 @@ import (
 	"hash/fnv"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"headwater/analysis/tags"
@@ -27,20 +28,39 @@ type curation struct {
 	stamp string
 }
 
-// newCuration reads a catalog, which may be nil.
-func newCuration(from Catalog, now time.Time) *curation {
-	c := &curation{}
+// A curationCache has the curation of the newest state of the catalog, since 500 filters take 3 ms to prepare.
+type curationCache struct {
+	last atomic.Pointer[cachedCuration]
+}
+
+type cachedCuration struct {
+	curation
+	state *catalog.State
+}
+
+// get returns a new curation without tags for a catalog, which may be nil.
+func (cache *curationCache) get(from Catalog, now time.Time) *curation {
 	if from == nil {
-		return c
+		return &curation{}
 	}
 	state, _ := from.Now()
+	expired := func(n catalog.Notice) bool { return n.Until != 0 && now.UnixNano() >= n.Until }
+	c := cache.last.Load()
+	if c == nil || c.state != state || slices.ContainsFunc(c.notices, expired) {
+		c = &cachedCuration{newCuration(state, expired), state}
+		cache.last.Store(c)
+	}
+	return new(c.curation)
+}
+
+func newCuration(state *catalog.State, expired func(catalog.Notice) bool) (c curation) {
 	c.filters = filtersOf(state)
 	var filters, notices []pattern.Pattern
 	for _, f := range c.filters {
 		filters = append(filters, pattern.Pattern(f.Filter.Match))
 	}
 	for n := range state.Notices() {
-		if n.Until == 0 || now.UnixNano() < n.Until {
+		if !expired(n) {
 			c.notices, notices = append(c.notices, n), append(notices, pattern.Pattern(n.Match))
 		}
 	}

@@ -79,7 +79,8 @@ func TestNotices(t *testing.T) {
 	s.ask(query, "of", ref(orders)).want(`[]`, "node", "notices")
 
 	end := time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC)
-	if string(newCuration(o.Catalog, end.Add(-1)).cacheKey(nil)) == string(newCuration(o.Catalog, end).cacheKey(nil)) {
+	var cache curationCache
+	if string(cache.get(o.Catalog, end.Add(-1)).cacheKey(nil)) == string(cache.get(o.Catalog, end).cacheKey(nil)) {
 		t.Error("a cached response outlives its notice")
 	}
 }

@@ -57,10 +57,11 @@ type splicedValue struct {
 	value  []byte
 }
 
-func newSession(o *Options, details *detailsCache, memory *requestMemory) *session {
-	return &session{options: o, details: details, memory: memory, deadline: time.Now().Add(o.Timeout),
+func (a *api) newSession(memory *requestMemory) *session {
+	o := &a.options
+	return &session{options: o, details: &a.details, memory: memory, deadline: time.Now().Add(o.Timeout),
 		views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: newCuration(o.Catalog, time.Now()).withTags(o.Tags)}
+		curation: a.curations.get(o.Catalog, time.Now()).withTags(o.Tags)}
 }
 
 type sessionKey struct{}

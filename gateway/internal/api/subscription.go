@@ -111,7 +111,7 @@ func (w *watch) follow(ctx context.Context, state *watchedState, changes chan<- 
 
 // newSession returns a session for reading once, under the policies of that moment.
 func (w *watch) newSession(ctx context.Context) *session {
-	s := newSession(&w.api.options, &w.api.details, &requestMemory{})
+	s := w.api.newSession(&requestMemory{})
 	s.restrict(ctx)
 	return s
 }
