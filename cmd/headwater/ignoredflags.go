@@ -77,7 +77,11 @@ var flagScopes = map[string][]flagScope{
 			return len(l.args) == 1 && !l.has("clip", "json", "openlineage")
 		}},
 	},
-	"load": {{"job-namespace", "--dbt", func(l commandLine) bool { return l.has("dbt") }}},
+	"load": {
+		{"job-namespace", "--dbt", func(l commandLine) bool { return l.has("dbt") }},
+		{"namespace", "--log and --dbt", func(l commandLine) bool { return l.has("log", "dbt") }},
+	},
+	"restore": {{"data", "a restore without --verify", func(l commandLine) bool { return !l.has("verify") }}},
 	"scan": {
 		{"server listen data", "a scan without --dry-run", func(l commandLine) bool { return !l.has("dry-run") }},
 		{"token token-file", "--server", func(l commandLine) bool { return l.has("server") }},
