@@ -103,8 +103,8 @@ func (p *propagation) findNamesakes(ctx context.Context, previous *Index) error 
 	return nil
 }
 
-// findLostCopies makes namesakes of the columns that SELECT * has made of the dropped columns of a data store. The schema of such a
-// copy is derived, so it has lost the column too, and nothing is left that a mark could be on.
+// findLostCopies adds the dropped columns of a data store to the namesakes of each table that was copied from it with SELECT *.
+// The schema of a copy is derived from its source, so the column is missing there too and cannot be tagged.
 func (p *propagation) findLostCopies(ctx context.Context, source graph.ID) error {
 	dropped := p.stores[source].dropped
 	seen := map[graph.ID]bool{source: true}

@@ -141,7 +141,8 @@ func (m *contentBuilder) build() *graph.Content {
 	for _, n := range m.names.tables(m.analysis.Outputs) {
 		m.write(n)
 	}
-	renames := slices.ContainsFunc(m.analysis.Changes, func(c sql.Change) bool { return c.Verb == "RENAME" || c.Verb == "SWAP" })
+	// renamedTarget reads all changes for each flow, which only a script with renames needs.
+	renames := slices.ContainsFunc(m.analysis.Changes, func(c sql.Change) bool { return isRename(&c) })
 	for _, f := range m.analysis.Flows {
 		n, ok := m.names.written(f)
 		if !ok || f.NoFlow {

@@ -24,6 +24,9 @@ func (d *Deriver) Replaces(subject graph.Name, c *graph.Content) (replaced []gra
 	return replaced
 }
 
+// isRename reports whether a change gives a table another name.
+func isRename(c *sql.Change) bool { return c.Verb == "RENAME" || c.Verb == "SWAP" }
+
 // nameAtEnd returns the name that the script leaves to the table which has the name t at an offset of its text. taken
 // reports whether another table has got the name t since.
 func nameAtEnd(a *sql.Analysis, t *sql.Table, offset int) (last *sql.Table, taken bool) {
@@ -33,7 +36,7 @@ func nameAtEnd(a *sql.Analysis, t *sql.Table, offset int) (last *sql.Table, take
 		if int(c.Statement.Start) < offset {
 			continue
 		}
-		switch moves := c.Verb == "RENAME" || c.Verb == "SWAP"; {
+		switch moves := isRename(c); {
 		case moves && c.Table == last:
 			last, taken = c.To, taken || c.Verb == "SWAP" && last == t
 		case c.Verb == "SWAP" && c.To == last:
@@ -60,7 +63,7 @@ func (m *contentBuilder) renamedTarget(f *sql.Target, n graph.Name) graph.Name {
 func (m *contentBuilder) applyRenames() {
 	var seen []*sql.Table
 	for _, c := range m.analysis.Changes {
-		if c.Verb != "RENAME" && c.Verb != "SWAP" {
+		if !isRename(&c) {
 			continue
 		}
 		for i, t := range []*sql.Table{c.Table, c.To} {

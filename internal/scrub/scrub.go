@@ -78,11 +78,16 @@ func (f Folder) Copy(ctx context.Context) (copied bool, err error) {
 		return false, errRemote
 	}
 	mark, err := f.Store.Applied(ctx)
-	_, last := f.Log.Bounds()
-	switch lost := mark.Position > last; {
-	case err != nil, lost && last > 0:
+	if err != nil {
 		return false, err
-	case !lost: // the mark has gone with a lost log
+	}
+	// A log that has only lost its end still records whether the folder is clean. Without any log, the graph has to be searched.
+	_, last := f.Log.Bounds()
+	lost := mark.Position > last
+	if lost && last > 0 {
+		return false, nil
+	}
+	if !lost {
 		if needed, err := Needed(f.Log); err != nil || !needed {
 			return false, err
 		}
@@ -111,7 +116,7 @@ func (f Folder) Copy(ctx context.Context) (copied bool, err error) {
 		return false, err
 	case !inGraph && len(letters) == 0:
 		return false, markClean(f.Log)
-	case mark.Position > last:
+	case lost:
 		return false, errNoLog
 	case f.Remote:
 		return false, errors.Join(errRemote, f.Log.SetMeta(versionKey, []byte(remoteSecrets)))

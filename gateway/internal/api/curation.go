@@ -28,7 +28,7 @@ type curation struct {
 	stamp string
 }
 
-// A curationCache has the curation of the newest state of the catalog, since 500 filters take 3 ms to prepare.
+// A curationCache has the curation of the newest state of the catalog, so that patterns are not prepared for each request.
 type curationCache struct {
 	last atomic.Pointer[cachedCuration]
 }
