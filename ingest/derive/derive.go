@@ -121,6 +121,7 @@ func (c catalog) Has(table []string) bool {
 // A contentBuilder builds the content for an analysis.
 type contentBuilder struct {
 	analysis   *sql.Analysis
+	timeline   timeline
 	names      *Names
 	result     graph.Content
 	writeIndex map[graph.Name]int // of a written table: 1 + index in result.Writes
@@ -131,6 +132,7 @@ type contentBuilder struct {
 }
 
 func (m *contentBuilder) build() *graph.Content {
+	m.timeline = newTimeline(m.analysis)
 	read := map[graph.Name]bool{}
 	for _, n := range m.names.tables(m.analysis.Inputs) {
 		if !read[n] {
@@ -141,7 +143,7 @@ func (m *contentBuilder) build() *graph.Content {
 	for _, n := range m.names.tables(m.analysis.Outputs) {
 		m.write(n)
 	}
-	// renamedTarget reads all changes for each flow, which only a script with renames needs.
+	// renamedTarget reads the changes of each flow's table, which only a script with renames needs.
 	renames := slices.ContainsFunc(m.analysis.Changes, func(c sql.Change) bool { return isRename(&c) })
 	for _, f := range m.analysis.Flows {
 		n, ok := m.names.written(f)
@@ -319,7 +321,7 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 			w.Facts.Columns = append(w.Facts.Columns, graph.Field{Path: col.Name, Type: col.Type, Description: col.Comment, Ordinal: i + 1})
 		}
 	case "DROP":
-		if !writtenAfter(m.analysis, c) && !isSharded(n) {
+		if !m.timeline.writtenAfter(c) && !isSharded(n) {
 			m.write(n).Lifecycle = graph.LifecycleDrop
 		}
 	case "RENAME COLUMN", "CHANGE COLUMN": // the values, and so their tags, are those of the old name
@@ -336,18 +338,6 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 
 // isSharded reports whether a name covers all shards of a table, of which a statement drops only one.
 func isSharded(n graph.Name) bool { return strings.HasSuffix(n.Name, "_*") }
-
-// writtenAfter reports whether a later statement creates or writes the changed table.
-func writtenAfter(a *sql.Analysis, c *sql.Change) bool {
-	for _, t := range a.Targets {
-		if t.Table == c.Table && t.Mode != "DELETE" && t.Statement.Start > c.Span.Start {
-			return true
-		}
-	}
-	return slices.ContainsFunc(a.Changes, func(o sql.Change) bool {
-		return (o.Table == c.Table && o.Verb == "CREATE" || o.To == c.Table && o.Verb == "RENAME") && o.Span.Start > c.Span.Start
-	})
-}
 
 // Kinds translates dependency kinds of the analysis to those of the graph.
 func Kinds(k sql.Kind) graph.Kinds {
