@@ -295,3 +295,10 @@ func FuzzAnalyze(f *testing.F) {
 		}
 	})
 }
+
+func TestAllJoinsThatTheParserAcceptsAreResolved(t *testing.T) {
+	q := "INSERT INTO t SELECT s.a FROM s" + strings.Repeat(" CROSS JOIN u", 4999)
+	if a := Analyze(q, Options{}); len(a.Unresolved) > 0 || len(a.Inputs) != 2 {
+		t.Errorf("%d inputs; unresolved: %v", len(a.Inputs), a.Unresolved)
+	}
+}

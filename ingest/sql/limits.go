@@ -11,8 +11,8 @@ import (
 const (
 	// maxUnresolved is how many problems an Analysis lists.
 	maxUnresolved = 10_000
-	// maxDepth limits the nesting of expressions and queries.
-	maxDepth = 4000
+	// maxDepth limits the nesting of expressions and queries. A join counts as a level, so this allows the parser's levels and one row of joins.
+	maxDepth = 6000
 	// maxResolvedBytes limits how much text is resolved, plus 3 for each byte of the text. Some parts are resolved once for
 	// each use, such as named windows and fields of structs, so that nesting them doubles the work at each level.
 	maxResolvedBytes = 200_000
@@ -72,6 +72,14 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 		r.reportLimit(at, "the script "+err.Error())
 	}
 	return err == nil
+}
+
+// checkColumns abandons the statement and the rest of the script, as checkDeadline does, if there is no room for another column.
+func (r *resolver) checkColumns() {
+	if err := budget.SQLColumns.Check(len(r.columns) + 1); err != nil && r.current != nil && r.done != nil {
+		r.cut(r.current, "the script "+err.Error()+"; the lineage of the rest is missing")
+		panic(err)
+	}
 }
 
 // Whoever stores a flow keeps about bytesPerFlow, the names of its columns, and up to keptExpression bytes of its expression.

@@ -64,6 +64,7 @@ func (rel *relation) isGenerator() bool {
 // newColumn adds a column and returns its ID.
 func (r *resolver) newColumn(c column) int32 {
 	r.checkDeadline()
+	r.checkColumns()
 	r.columns = append(r.columns, c)
 	return int32(len(r.columns) - 1)
 }

@@ -118,6 +118,7 @@ var (
 	SQLDepth      = count(1000, "levels of SQL")
 	SQLTokens     = count(1_000_000, "tokens in a text of SQL")
 	SQLStatements = count(200_000, "statements in a text of SQL")
+	SQLColumns    = count(500_000, "columns that a text of SQL reads or computes")
 	// SQLStars applies beyond an allowance for the length of the text.
 	SQLStars = count(300_000, "columns that stars expand to")
 	// SQLFlows can be the product of the columns that are read and those that are written. It also applies beyond an allowance.

@@ -43,6 +43,7 @@ func TestTasksEndAtALimit(t *testing.T) {
 		"stars":            {task.Task{SQL: stars + " select * from c30"}, budget.SQLStars},
 		"flows":            {task.Task{SQL: "create table z as with c as (" + all + ") " + each}, budget.SQLFlows},
 		"temporary_flows":  {task.Task{SQL: "create temporary table c as " + all + "; create table z as " + each}, budget.SQLFlows},
+		"columns":          {task.Task{SQL: "create table z as " + repeat("select "+strings.Join(read, ",")+" from t union all ", 501) + "select 1"}, budget.SQLColumns},
 		"ranges":           {config("datax", ranges), budget.TaskRanges},
 		"product":          {product, budget.TaskFlows},
 	} {
