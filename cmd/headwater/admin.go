@@ -80,8 +80,10 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 		}
 		return func(ctx context.Context, args []string) error {
 			v, args := findVerb(f, "admin", adminVerbs(), args)
-			if v == nil || *limit < 1 {
+			if v == nil {
 				return errUsage
+			} else if *limit < 1 {
+				return errLimit
 			}
 			a := &admin{Client: connect().api(), in: in, out: out, flags: f, limit: *limit}
 			return v.do(ctx, a, args)

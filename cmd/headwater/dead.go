@@ -51,7 +51,7 @@ func deadCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []stri
 			switch {
 			case len(args) == 1 && args[0] == "list":
 				if *limit < 1 {
-					return errUsage
+					return errLimit
 				}
 				list, err := listDead(ctx, c, *after, *limit)
 				if err != nil {

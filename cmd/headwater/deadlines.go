@@ -42,7 +42,7 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 			case *through && len(args) == 2:
 				needed = nodeArgument(args[0], args[1], *region)
 			case *through:
-				return errUsage
+				return wrongFlags("--through needs the name of a node")
 			case verb == "set" && len(args) == 4:
 				if isSet(f, "at") {
 					return errors.New("--at is the time to predict for; the deadline is --by")

@@ -22,8 +22,10 @@ func generateCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Contex
 		seed := f.Uint64("seed", 1, "`seed` of the random generator")
 		file := f.String("out", "-", "`file` to write, with one event a line; - is standard output")
 		return func(ctx context.Context, args []string) (err error) {
-			if len(args) > 0 || *tasks < 1 || *runs < 1 || *changing < 0 || *changing > 1000 {
+			if len(args) > 0 {
 				return errUsage
+			} else if *tasks < 1 || *runs < 1 || *changing < 0 || *changing > 1000 {
+				return wrongFlags("--tasks and --runs must be at least 1, and --changing from 0 to 1000")
 			}
 			w := out
 			if *file != "-" {

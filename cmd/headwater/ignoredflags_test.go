@@ -28,6 +28,7 @@ func TestIgnoredFlagsGetWarnings(t *testing.T) {
 		"dead drop 1.0 --limit 1": "--limit", "quality track --all --why w": "--why --all", "notify rules --region eu": "--region",
 		"notify rules t --region eu": "", "tag starter --limit 1": "--limit", "tag starter --dry-run --limit 1": "", "report --owner o": "--owner",
 		"sql a.sql --json --tree --depth 1": "--depth --tree", "sql chain t#c --json --depth 1": "", "reads t --after a": "--after",
+		"load e.json --namespace n": "--namespace", "load --dbt p --namespace n": "", "restore a --verify --data d": "--data", "restore a --data d": "",
 	} {
 		words := strings.Fields(line)
 		flags, _ := byName[words[0]].flags(io.Discard)

@@ -47,7 +47,7 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		}
 		return func(ctx context.Context, args []string) error {
 			if o.base == "" {
-				return errUsage
+				return wrongFlags("--base is missing")
 			}
 			if err := o.check(); err != nil {
 				return err

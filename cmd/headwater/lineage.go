@@ -34,8 +34,10 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			if err != nil {
 				return err
 			}
-			if len(args) != 2 || *up && *down || *columns && *processes {
+			if len(args) != 2 {
 				return errUsage
+			} else if *up && *down || *columns && *processes {
+				return wrongFlags("--up and --down exclude each other, and so do --columns and --processes")
 			}
 			direction, granularity := "BOTH", "DATASTORE"
 			switch {

@@ -122,6 +122,14 @@ func (c command) flags(usageTo io.Writer) (*flag.FlagSet, func(ctx context.Conte
 // errUsage is returned for a wrong command line, after which the usage is printed.
 var errUsage = errors.New("usage")
 
+// A wrongFlags is an errUsage with a reason that the usage does not show.
+type wrongFlags string
+
+func (e wrongFlags) Error() string { return string(e) }
+func (wrongFlags) Unwrap() error   { return errUsage }
+
+const errLimit = wrongFlags("--limit must be at least 1")
+
 // self is the path by which servers start this program to read a folder. It is empty if run is called by another one, such as a test.
 var self string
 
@@ -180,6 +188,9 @@ func run(ctx context.Context, args []string, out, log io.Writer) int {
 		case err == nil:
 			return 0
 		case errors.Is(err, errUsage):
+			if reason, ok := errors.AsType[wrongFlags](err); ok {
+				fmt.Fprintf(log, "headwater %s: %v\n\n", c.name, reason)
+			}
 			flags.Usage()
 			return 2
 		case errors.Is(err, errNotFound):

@@ -19,8 +19,10 @@ func readyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 		server := serverFlag(f)
 		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer")
 		return func(ctx context.Context, args []string) error {
-			if len(args) > 0 || *timeout <= 0 {
+			if len(args) > 0 {
 				return errUsage
+			} else if *timeout <= 0 {
+				return wrongFlags("--timeout must be positive")
 			}
 			ctx, cancel := context.WithTimeout(ctx, *timeout)
 			defer cancel()

@@ -52,8 +52,14 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 		asJSON, asCSV := f.Bool("json", false, "print JSON"), f.Bool("csv", false, "print CSV")
 		return func(ctx context.Context, args []string) error {
 			switch {
-			case len(args) > 1 || *asJSON && *asCSV || *first < 0 || *maxAge < 0 || len(args) == 0 && (*check || *asCSV):
+			case len(args) > 1:
 				return errUsage
+			case *asJSON && *asCSV:
+				return wrongFlags("--json and --csv exclude each other")
+			case *first < 0 || *maxAge < 0:
+				return wrongFlags("--first and --max-age can't be negative")
+			case len(args) == 0 && (*check || *asCSV):
+				return wrongFlags("--check and --csv need the name of a report")
 			case len(args) == 0:
 				a := connect().asker(out, *asJSON)
 				r, err := apiclient.Reports(ctx, a)

@@ -53,8 +53,10 @@ func shadowCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			if err != nil {
 				return err
 			}
-			if len(args) != 2 || *flags.limit < 1 || *flags.folder == "" {
+			if len(args) != 2 || *flags.folder == "" {
 				return errUsage
+			} else if *flags.limit < 1 {
+				return errLimit
 			}
 			if o.Suffix+o.Schema == "" {
 				o.Suffix = "_shadow"
@@ -133,8 +135,10 @@ func switchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			if err != nil {
 				return err
 			}
-			if len(args) != 3 || *flags.limit < 1 || *flags.folder == "" {
+			if len(args) != 3 || *flags.folder == "" {
 				return errUsage
+			} else if *flags.limit < 1 {
+				return errLimit
 			}
 			if *file != "" {
 				text, err := usertext.ReadFile(*file)

@@ -64,8 +64,10 @@ func sqlCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.Co
 			if len(args) == 2 && args[0] == "score" {
 				return score.File(out, args[1], o.asJSON, *misses)
 			}
-			if len(args) != 1 || o.clip && o.column == "" {
+			if len(args) != 1 {
 				return errUsage
+			} else if o.clip && o.column == "" {
+				return wrongFlags("--clip needs --column")
 			}
 			return o.analyze(in, out, args[0])
 		}

@@ -25,7 +25,10 @@ func temporaryCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			switch {
-			case len(args) == 1 && (args[0] == "check" || args[0] == "prune") && *namespace == "" && !*regular:
+			case len(args) == 1 && (args[0] == "check" || args[0] == "prune"):
+				if *namespace != "" || *regular {
+					return wrongFlags("--namespace and --match only apply to check with patterns")
+				}
 			case len(args) < 2 || args[0] != "check":
 				return errUsage
 			}

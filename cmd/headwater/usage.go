@@ -53,7 +53,9 @@ func usageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			case len(args) == 2:
 				r, err := apiclient.Usage(ctx, a, apiclient.NodeRef{Namespace: args[0], Name: args[1], Region: *region, Kind: "DATASTORE"}, *days)
 				return a.show(err, (*usageReport)(&r.Answer))
-			case len(args) != 1 || *region != "":
+			case len(args) != 1:
+			case *region != "":
+				return wrongFlags("--region only applies to a table")
 			case args[0] == "views":
 				r, err := apiclient.ViewUsage(ctx, a, *days)
 				return a.show(err, (*viewsReport)(&r.Answer))
