@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -31,4 +32,40 @@ func TestPolicyCommand(t *testing.T) {
 	fails(t, "no policy gives you pii", as("bob", "policy list")...)
 	succeeds(t, as("root", "policy remove pii")...)
 	succeeds(t, as("bob", "policy list")...)
+}
+
+func TestOnlyTaggedColumnStaysHiddenWhenDropped(t *testing.T) {
+	t.Parallel()
+	file, tokens := filepath.Join(t.TempDir(), "tokens.json"), map[string]string{}
+	for _, role := range []string{"admin", "reader"} {
+		_, out, _ := runCommand("token", "create", role, "--role", role, "--tokens", file)
+		tokens[role] = strings.TrimSpace(out)
+	}
+	url := serveForTest(t, func(c *server.RegionConfig) { c.Tokens = file })
+	as := func(who string, args ...string) []string {
+		return append(args, "--server", url, "--token", tokens[who])
+	}
+	report := func(table, columns string) {
+		events := filepath.Join(t.TempDir(), "events.json")
+		event := `{"dataStore": {"namespace": "postgres://db:5432", "name": "d.s.` + table + `", "columns": [{"name": "id"}` + columns + `]}}`
+		if err := os.WriteFile(events, []byte(event), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		succeeds(t, as("admin", "load", events)...)
+	}
+	succeeds(t, as("admin", "tag", "define", "pii")...)
+	report("by_editor", `, {"name": "illness"}`)
+	report("by_producer", `, {"name": "illness", "tags": {"pii": ""}}`)
+	succeeds(t, as("admin", "tag", "set", "pii", "postgres://db:5432", "d.s.by_editor#illness")...)
+	succeeds(t, as("admin", "policy", "set", "pii")...)
+
+	for _, table := range []string{"by_editor", "by_producer"} {
+		report(table, "")
+		for who, want := range map[string]bool{"admin": true, "reader": false} {
+			code, out, log := runCommand(as(who, "why", "postgres://db:5432", "d.s."+table)...)
+			if code != 0 || strings.Contains(out, "illness") != want {
+				t.Errorf("%s asks why of %s: exit code %d: %s%s", who, table, code, out, log)
+			}
+		}
+	}
 }

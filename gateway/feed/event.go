@@ -95,6 +95,9 @@ type Node struct {
 	// Updated is when what is reported about the node last changed.
 	Updated time.Time `json:"updated,omitzero"`
 	Deleted time.Time `json:"deleted,omitzero"`
+
+	// droppedTags are those of columns that it no longer has. They still propagate.
+	droppedTags []graph.Tag
 }
 
 // A Tag is a key with an optional value.
@@ -192,6 +195,15 @@ func newNode(n *view.Node, columns bool) *Node {
 	}
 	if node.Tags = tags[""]; columns {
 		node.Columns = newColumns(f.Columns, tags)
+		delete(tags, "")
+		for i := 0; i < len(node.Columns) && len(tags) > 0; i++ {
+			delete(tags, strings.ToLower(node.Columns[i].Path))
+		}
+		for _, t := range f.Tags {
+			if tags[strings.ToLower(t.Column)] != nil {
+				node.droppedTags = append(node.droppedTags, t)
+			}
+		}
 	}
 	return node
 }
@@ -217,6 +229,7 @@ func (n *Node) View() *view.Node {
 			node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})
 		}
 	}
+	node.Facts.Tags = append(node.Facts.Tags, n.droppedTags...)
 	return node
 }
 
