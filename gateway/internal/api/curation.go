@@ -23,7 +23,10 @@ type curation struct {
 	notices []catalog.Notice // those that have not expired
 	// filterSet and noticeSet have their patterns, in the same order.
 	filterSet, noticeSet *pattern.Set
-	tags                 *tags.Index
+	// filterVersion is a hash of the patterns of the filters, and filtersByTag is set if one of them has a tag.
+	filterVersion uint64
+	filtersByTag  bool
+	tags          *tags.Index
 	// stamp differs whenever the rest does. It is empty if that is.
 	stamp string
 }
@@ -56,9 +59,13 @@ func (cache *curationCache) get(from Catalog, now time.Time) *curation {
 func newCuration(state *catalog.State, expired func(catalog.Notice) bool) (c curation) {
 	c.filters = filtersOf(state)
 	var filters, notices []pattern.Pattern
+	version := fnv.New64a()
 	for _, f := range c.filters {
 		filters = append(filters, pattern.Pattern(f.Filter.Match))
+		fmt.Fprintf(version, "%q", *f.Match())
+		c.filtersByTag = c.filtersByTag || f.Match().Tag != ""
 	}
+	c.filterVersion = version.Sum64()
 	for n := range state.Notices() {
 		if !expired(n) {
 			c.notices, notices = append(c.notices, n), append(notices, pattern.Pattern(n.Match))
@@ -91,15 +98,10 @@ func (c *curation) hiding(filter *LineageFilter) *walk.Hiding {
 	if len(c.filters) == 0 || filter != nil && filter.ShowUnimportant != nil && *filter.ShowUnimportant {
 		return nil
 	}
-	h := &walk.Hiding{Want: view.WantBrief, Hides: func(n *view.Node) bool { return c.hiddenBy(n) != nil }}
-	version := fnv.New64a()
-	for _, f := range c.filters {
-		fmt.Fprintf(version, "%q", *f.Match())
-		if f.Match().Tag != "" {
-			h.Want = 0
-		}
+	h := &walk.Hiding{Want: view.WantBrief, Version: c.filterVersion, Hides: func(n *view.Node) bool { return c.hiddenBy(n) != nil }}
+	if c.filtersByTag {
+		h.Want = 0
 	}
-	h.Version = version.Sum64()
 	return h
 }
 

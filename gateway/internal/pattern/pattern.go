@@ -20,7 +20,7 @@ type Pattern struct{ Namespace, Name, Tag string }
 // matching, so it is done once for each platform.
 type Set struct {
 	patterns []Pattern
-	// spelled has the spellings of all patterns, by dialect.
+	// spelled has an index of the spellings of all patterns, by dialect.
 	spelled sync.Map
 }
 
@@ -52,9 +52,9 @@ func (s *Set) Matching(n graph.Name, tags []string) iter.Seq[int] {
 		matches := func(p *Pattern) bool {
 			return (p.Namespace == "" || wildcard.Match(p.Namespace, namespace)) && (p.Name == "" || wildcard.Match(p.Name, name))
 		}
-		all := s.spellingsFor(n)
-		for i := range all {
-			written, canonical, tag := &all[i][0], &all[i][1], s.patterns[i].Tag
+		x := s.indexFor(n)
+		for _, i := range x.candidates(name) {
+			written, canonical, tag := &x.all[i][0], &x.all[i][1], s.patterns[i].Tag
 			if (tag == "" || slices.Contains(tags, tag)) && (matches(written) || *canonical != *written && matches(canonical)) && !yield(i) {
 				return
 			}
@@ -70,8 +70,8 @@ func (s *Set) Matches(n graph.Name, tags []string) bool {
 	return false
 }
 
-// spellingsFor returns the spellings of all patterns for names like n.
-func (s *Set) spellingsFor(n graph.Name) []spellings {
+// indexFor returns the index of all patterns as they are spelled for names like n.
+func (s *Set) indexFor(n graph.Name) *index {
 	fold := func(text string) string {
 		_, folded := graph.Name{Kind: n.Kind, Namespace: n.Namespace, Name: text}.Folded()
 		return folded
@@ -80,8 +80,8 @@ func (s *Set) spellingsFor(n graph.Name) []spellings {
 	if n.Kind == graph.DataStoreKind {
 		d = dialect{true, naming.PlatformOf(n.Namespace).Scheme, fold(foldProbe)}
 	}
-	if all, ok := s.spelled.Load(d); ok {
-		return all.([]spellings)
+	if x, ok := s.spelled.Load(d); ok {
+		return x.(*index)
 	}
 	all := make([]spellings, len(s.patterns))
 	for i, p := range s.patterns {
@@ -92,6 +92,7 @@ func (s *Set) spellingsFor(n graph.Name) []spellings {
 		}
 		all[i] = spellings{{Namespace: fold(p.Namespace), Name: fold(p.Name)}, {Namespace: fold(namespace), Name: fold(name)}}
 	}
-	s.spelled.Store(d, all)
-	return all
+	x := newIndex(all)
+	s.spelled.Store(d, x)
+	return x
 }
