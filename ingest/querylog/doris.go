@@ -3,6 +3,7 @@ package querylog
 import (
 	"regexp"
 	"strings"
+	"unicode"
 )
 
 var (
@@ -91,10 +92,21 @@ func fromDoris(q *Query, catalog string) string {
 // whitespace has the characters that some versions of Doris write as \n, \r and \t.
 var whitespace = map[byte]byte{'n': '\n', 'r': '\r', 't': '\t'}
 
+// shortString matches a string without spaces at the beginning of a text.
+var shortString = regexp.MustCompile(`^(?:'[^'\s]*'|"[^"\s]*")`)
+
+// stringInComment returns the length of the string that begins at an offset within a comment, or 0. A quote after a word is an apostrophe.
+func stringInComment(text string, at int) int {
+	if c, before := text[at], rune(text[at-1]); c != '\'' && c != '"' || unicode.IsLetter(before) || unicode.IsDigit(before) {
+		return 0
+	}
+	return len(shortString.FindString(text[at:]))
+}
+
 // restoreWhitespace returns a statement of the audit log as it was run, and whether all its quotes are closed.
 //
 // Doris replaces line breaks and tabs, or nothing at all (handleStmt in its AuditLogHelper), so every other backslash belongs to
-// the SQL. Strings stay as they are: there \n means a line break in either case.
+// the SQL. Strings stay as they are: there \n means a line break in either case. So do those in a line of SQL that is commented out.
 func restoreWhitespace(statement string) (restored string, closed bool) {
 	replaced := !strings.Contains(statement, "\n")
 	out := make([]byte, 0, len(statement))
@@ -102,6 +114,12 @@ func restoreWhitespace(statement string) (restored string, closed bool) {
 	for i := 0; i < len(statement); i++ {
 		c, rest := statement[i], statement[i:]
 		inString := end == `'` || end == `"`
+		if end == "\n" && replaced {
+			if n := stringInComment(statement, i); n > 0 {
+				out, i = append(out, rest[:n]...), i+n-1
+				continue
+			}
+		}
 		switch {
 		case c == '\\' && len(rest) > 1 && inString, end == "*/" && strings.HasPrefix(rest, end):
 			if !inString {

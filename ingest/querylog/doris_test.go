@@ -12,7 +12,9 @@ func TestDorisKeepsBackslashes(t *testing.T) {
 		`select 1 from u where a = 'O\'Brien' and b = 'D\'Arcy'`:          "",
 		`select "a\"\n", 'C:\\temp\\new' from u`:                          "",
 		`select a,\n\tb -- it's\r\nfrom u where c = '\n' /* '\n */\nor d`: "select a,\n\tb -- it's\r\nfrom u where c = '\\n' /* '\n */\nor d",
-		"select `a\\n`\\nfrom u":                                          "select `a\\n`\nfrom u",
+		`select a\n-- , replace(b, '\n', "%\n") c\nfrom u where m = 'x'`:  "select a\n-- , replace(b, '\\n', \"%\\n\") c\nfrom u where m = 'x'",
+		`select -- ann's\n'x'`:   "select -- ann's\n'x'",
+		"select `a\\n`\\nfrom u": "select `a\\n`\nfrom u",
 	} {
 		if want == "" {
 			want = logged

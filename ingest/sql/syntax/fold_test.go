@@ -11,6 +11,8 @@ func TestFoldLiterals(t *testing.T) {
 		"select trim('x' from 'ann'), * from read_csv('s3://b/k')":   "select trim('?' from '?'), * from read_csv('s3://b/k')",
 		"set search_path = 'eu', public":                             "set search_path = 'eu', public",
 		"do $a$ begin perform 7 from t where b = 'ann'; end $a$":     "do $a$begin perform 0 from t where b = '?'; end$a$",
+		"select ') where a = 'ann' and b = 'bob'":                    "select '?'",
+		"select 'ann', a from t where b = 'bo":                       "select '?', a from t where b =",
 		"alter user ann password 'secret'":                           "alter user ann password '?'",
 	} {
 		if got := FoldLiterals(text, Lookup("postgres")); got != want {

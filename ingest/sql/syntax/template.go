@@ -7,8 +7,8 @@ var unknownDialect = &Dialect{DoubleQuotedStrings: true, BackslashEscapes: true,
 
 // Template returns a text with its literals replaced by ? and without comments, so that all executions of a statement
 // have the same template and no value in it. Lists of literals after IN, and rows of literals after the first in
-// VALUES, are shortened to one, because their number varies. If a literal has no end, the template stops before it. If d
-// is nil, everything in quotes is taken for a literal.
+// VALUES, are shortened to one, because their number varies. If a literal has no end, the template stops before it, or
+// where quotes seem to have got out of step. If d is nil, everything in quotes is taken for a literal.
 func Template(text string, d *Dialect) string {
 	return template(text, d, func(*lexer, int) string { return "?" })
 }
@@ -64,6 +64,10 @@ func template(text string, d *Dialect, literal func(l *lexer, i int) string) str
 			}
 		}
 		last = int(l.toks[i].end)
+		// If a quote is missing, what seems to follow a string without a break may be the inside of the next one.
+		if len(l.errors) > 0 && t.kind == tString && last < len(text) && !strings.ContainsRune(" \t\r\n,;:|)]", rune(text[last])) {
+			break
+		}
 	}
 	if cap(l.toks) > 1<<20 {
 		l.toks = nil
