@@ -23,6 +23,9 @@ const (
 	iteratedFilter = "__iterated"
 	// timesFilter takes the place of the operator *, which repeats strings.
 	timesFilter = "__times"
+	// powerFilter and percentFilter take that of ** and %. The engine makes a float of a power of integers, and formats no string.
+	powerFilter   = "__power"
+	percentFilter = "__percent"
 )
 
 // An instrumenter changes the tree of one template.
@@ -140,8 +143,13 @@ func withCharge(e nodes.Expression) nodes.Expression {
 	case *nodes.Call, *nodes.GetSlice, *nodes.List, *nodes.Tuple, *nodes.Dict:
 		return filtered(e, builtFilter)
 	case *nodes.BinaryExpression:
-		if n.Operator.Token.Type == tokens.Multiply {
+		switch n.Operator.Token.Type {
+		case tokens.Multiply:
 			return filtered(n.Left, timesFilter, n.Right)
+		case tokens.Power:
+			return filtered(n.Left, powerFilter, n.Right)
+		case tokens.Modulo:
+			return filtered(n.Left, percentFilter, n.Right)
 		}
 		return filtered(e, builtFilter)
 	}

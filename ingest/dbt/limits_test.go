@@ -37,6 +37,8 @@ func TestTemplatesEndAtALimit(t *testing.T) {
 		"list_doubles":         {"{% set x = [1] %}" + repeat("{% set x = [x, x] %}", 60), value},
 		"string_doubles":       {long + repeat("{% with x = x ~ x %}", 10) + repeat("{% endwith %}", 10), value},
 		"repeat":               {"{{ 'a' * 99999999999 }}", value},
+		"power":                {"{{ 'a' * 10 ** 11 }}", value},
+		"percent":              {"{{ '%9999999999s' % 'a' }}", value},
 		"replace":              {long + "{{ x | replace('a', x) }}", value},
 		"replace_method":       {long + "{{ x.replace('', x) }}", value},
 		"join":                 {long + "{{ x | join(x) }}", value},
@@ -80,6 +82,13 @@ func TestWideModelsAreWithinTheBudget(t *testing.T) {
 		{%- set text.all = text.all ~ ', sum(column_' ~ i ~ ')' %}{% endfor %}select {{ list | join(', ') }}{{ text.all }}`
 	if n := compileModel(t, template, ""); n.Problem != "" || strings.Count(n.CompiledCode, "column_499") != 2 {
 		t.Errorf("got %.80q with the problem %q", n.CompiledCode, n.Problem)
+	}
+}
+
+func TestOperatorsAreThoseOfJinja(t *testing.T) {
+	const template = `{{ 10 ** 3 }} {{ 2 ** -1 }} {{ range(2 ** 1) | length }} {{ 7 % 4 }} {{ 'a_%s' % 'b' }} {{ '%s_%d' % ('c', 1) }}`
+	if n := compileModel(t, template, ""); n.CompiledCode != "1000 0.5 2 3 a_b c_1" {
+		t.Errorf("got %q with the problem %q", n.CompiledCode, n.Problem)
 	}
 }
 
