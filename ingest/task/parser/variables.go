@@ -22,18 +22,32 @@ func (r *result) replace(uses *regexp.Regexp, text string, value func(use string
 	})
 }
 
+// maxVariableDepth is how deep variables in the values of others are replaced, as in Hive.
+const maxVariableDepth = 40
+
 // expand replaces the variables in a text that have a value, and leaves the others. Secrets have none.
-func (r *reader) expand(text string) string {
+func (r *reader) expand(text string) string { return r.expandAt(0, text, map[string]string{}) }
+
+// expandAt is expand for a text within some values. done has the values that were expanded.
+func (r *reader) expandAt(depth int, text string, done map[string]string) string {
 	return r.result.replace(variable, text, func(use string) string {
 		match := variable.FindStringSubmatch(use)
 		name := match[1] + match[3]
 		if shell.IsSecret(name) {
 			return withoutDefault(use, name, match[2])
 		}
-		if value, ok := r.variables[name]; ok {
+		value, ok := r.variables[name]
+		if !ok {
+			return cmp.Or(match[2], use)
+		}
+		if depth == maxVariableDepth || !strings.Contains(value, "${") {
 			return value
 		}
-		return cmp.Or(match[2], use)
+		if _, ok := done[name]; !ok {
+			done[name] = use // within its own value it stays
+			done[name] = r.expandAt(depth+1, value, done)
+		}
+		return done[name]
 	})
 }
 
