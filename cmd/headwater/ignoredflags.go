@@ -56,7 +56,7 @@ var flagScopes = map[string][]flagScope{
 		return len(l.args) > 2 || l.isVerb("rules", "announcements")
 	}}},
 	"tag": {
-		{"limit", "show and --dry-run", func(l commandLine) bool { return l.is("show") || l.has("dry-run") }},
+		{"limit", "show and --dry-run", func(l commandLine) bool { return !l.is("rule", "starter") || l.has("dry-run") }}, // others refuse it
 		{"region process", "a node", func(l commandLine) bool {
 			return len(l.args) > 2 || len(l.args) == 2 && strings.ContainsAny(l.args[1], ".#")
 		}},

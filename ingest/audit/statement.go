@@ -73,7 +73,7 @@ func (c *catalog) analyze(in database, text string) *analysis {
 		t.add(s)
 	}
 	if a.TimedOut && len(result.statements) > 0 {
-		result.statements[len(result.statements)-1].problem = "its analysis took too long"
+		result.statements[len(result.statements)-1].problem = "its analysis took too long, or exceeds a limit on its columns or flows"
 	}
 	return result
 }

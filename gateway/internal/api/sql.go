@@ -99,7 +99,7 @@ func (s *session) analyze(ctx context.Context, v view.View, x script) (*derive.T
 	trace := s.options.SQL.TraceContext(ctx, x.subject, x.content, derived, schemas.columns)
 	if trace.Analysis().TimedOut {
 		return nil, nil, &clientError{code: codeTimeout, message: "the analysis of the SQL of " + truncate(x.subject.Name) +
-			" ran out of time"}
+			" ran out of time, or exceeds a limit on its columns or flows"}
 	}
 	return trace, schemas.gaps, schemas.err
 }
