@@ -62,10 +62,16 @@ func TestOnlyTaggedColumnStaysHiddenWhenDropped(t *testing.T) {
 	for _, table := range []string{"by_editor", "by_producer"} {
 		report(table, "")
 		for who, want := range map[string]bool{"admin": true, "reader": false} {
-			code, out, log := runCommand(as(who, "why", "postgres://db:5432", "d.s."+table)...)
-			if code != 0 || strings.Contains(out, "illness") != want {
-				t.Errorf("%s asks why of %s: exit code %d: %s%s", who, table, code, out, log)
+			for _, command := range []string{"why", "tag show"} {
+				code, out, log := runCommand(as(who, append(strings.Fields(command), "postgres://db:5432", "d.s."+table)...)...)
+				if code != 0 || strings.Contains(out, "illness") != want {
+					t.Errorf("%s runs %s for %s: exit code %d: %s%s", who, command, table, code, out, log)
+				}
 			}
+		}
+		succeeds(t, as("admin", "tag", "stop", "pii", "postgres://db:5432", "d.s."+table+"#illness")...)
+		if _, out, log := runCommand(as("admin", "tag", "show", "pii")...); log != "" || strings.Contains(out, table) {
+			t.Errorf("after tag stop: %s%s", out, log)
 		}
 	}
 }

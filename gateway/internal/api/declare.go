@@ -73,6 +73,9 @@ func (s *session) parseChange(ctx context.Context, v view.View, prefix string, i
 	isFlow := c.Kind == graph.FlowDeclaration
 	// What a withdrawn declaration was about may be gone. For a restricted editor it may also be hidden.
 	mayLack := (create && isFlow && c.Action == graph.Declare || c.Action == graph.Withdraw) && len(s.denied) == 0
+	if c.Kind == graph.TagDeclaration && c.Action == graph.Remove && len(s.denied) == 0 {
+		mayLack = s.hasColumnTags(ctx, v, *in.Of)
+	}
 	if c.Of, c.OfAliases, err = s.findEnd(ctx, v, prefix+"of", *in.Of, isFlow, mayLack); err != nil {
 		return c, err
 	}
@@ -95,6 +98,17 @@ func (s *session) parseChange(ctx context.Context, v view.View, prefix string, i
 		return c, badInput("%s%v", prefix, err)
 	}
 	return c, nil
+}
+
+// hasColumnTags reports whether a NodeRef names a column with tags of its own. It may have been dropped, and then is no node.
+func (s *session) hasColumnTags(ctx context.Context, v view.View, ref NodeRef) bool {
+	column := deref(ref.Column)
+	if column == "" {
+		return false
+	}
+	ref.Column, ref.Kind = nil, new(NodeKindDatastore)
+	store, _, err := s.findNode(ctx, v, "of", ref, 0) // findEnd reports the error
+	return err == nil && slices.ContainsFunc(store.Facts.Tags, func(t graph.Tag) bool { return strings.EqualFold(t.Column, column) })
 }
 
 // findEnd returns the name of a node, and the other names of its data store. With mayLack, it returns the name in the NodeRef if

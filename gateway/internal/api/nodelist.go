@@ -83,7 +83,11 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 		if err != nil {
 			return nil, nil, err
 		}
-		gaps = g
+		if gaps = g; len(nodes) < len(needed) && s.options.Tags.Governs() {
+			if err := l.loadDroppedColumns(ctx, needed); err != nil {
+				return nil, nil, err
+			}
+		}
 	}
 	if s.options.Tags != nil && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
 		gaps = append(gaps, l.loadTags(ctx)...)

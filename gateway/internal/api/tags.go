@@ -148,6 +148,27 @@ func (v *sharedView) showsMark(id graph.ID, m *tags.Mark) bool {
 	return node == id && source == m.Source
 }
 
+// loadDroppedColumns adds the columns among ids of which only a tag is left. They count as deleted since their data store last changed.
+func (l *nodeList) loadDroppedColumns(ctx context.Context, ids []graph.ID) error {
+	missing := slices.DeleteFunc(slices.Clone(ids), func(id graph.ID) bool { return !id.IsColumn() || l.nodes.get(id) != nil })
+	if missing = graph.SortedSet(missing); len(missing) == 0 {
+		return nil
+	}
+	_, err := l.view.Nodes(ctx, dataStoresOf(missing), 0, func(store view.Node) error { // the list has the gaps already
+		for _, t := range store.Facts.Tags {
+			id := store.ID.Column(t.Column)
+			if _, ok := slices.BinarySearchFunc(missing, id, graph.ID.Compare); ok && l.nodes.get(id) == nil {
+				l.nodes.put(&view.Node{
+					ID: id, Name: store.Name.Of(t.Column), Column: &graph.Field{Path: t.Column}, Facts: graph.Facts{Kind: store.Facts.Kind},
+					Updated: store.Updated, Deleted: cmp.Or(store.Deleted, store.Updated),
+				})
+			}
+		}
+		return nil
+	})
+	return err
+}
+
 // Tagged implements the GraphQL field Query.tagged.
 func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int, after *string) (*Tagged, error) {
 	if _, err := checkFirst(&first, 0); err != nil {
