@@ -8,6 +8,8 @@ trap 'kill $(jobs -p) 2>/dev/null || true; rm -rf "$work"' EXIT
 # Most of a run on a fresh machine is compiling and linking. Debugging information and Pebble's zstd in C, which headwater does not
 # use, are left out.
 export GOFLAGS="$(go env GOFLAGS) -buildvcs=false -tags=pebblegozstd -gcflags=all=-dwarf=false"
+# The compiler, the linters and the tests spend less time on garbage.
+export GOGC=400 GOMEMLIMIT=4GiB
 
 step() { printf 'ci: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"; }
 

@@ -22,7 +22,7 @@ import (
 )
 
 // The reference of commands is written from here too: go generate comes to this package after those with generated code.
-//go:generate go test -count=1 -run ^TestReferenceOf . ../cmd/headwater -generate
+//go:generate go test -count=1 -vet=off -run ^TestReferenceOf . ../cmd/headwater -generate
 
 // A table collects the rows of a reference, each with the commands that it applies to.
 type table map[[5]string][]string
