@@ -2,7 +2,6 @@ package dbt
 
 import (
 	"errors"
-	"math"
 	"reflect"
 	"regexp"
 	"slices"
@@ -137,49 +136,7 @@ func (r *renderer) filters() *exec.FilterSet {
 			return in
 		}
 	}
-	all[timesFilter] = func(_ *exec.Evaluator, left *exec.Value, a *exec.VarArgs) *exec.Value {
-		switch right := a.First(); {
-		case left.IsError():
-			return left
-		case left.IsFloat() || right.IsFloat():
-			return exec.AsValue(left.Float() * right.Float())
-		case left.IsString():
-			r.budget.Allocate(budget.Product(length(left), right.Integer()))
-			return exec.AsValue(strings.Repeat(left.String(), max(0, right.Integer())))
-		default:
-			return exec.AsValue(left.Integer() * right.Integer())
-		}
-	}
-	all[powerFilter] = func(_ *exec.Evaluator, left *exec.Value, a *exec.VarArgs) *exec.Value {
-		const exact = 1 << 53 // a float has all integers up to it
-		right := a.First()
-		switch power := math.Pow(left.Float(), right.Float()); {
-		case left.IsError():
-			return left
-		case left.IsInteger() && right.IsInteger() && right.Integer() >= 0 && math.Abs(power) <= exact:
-			return exec.AsValue(int(power))
-		default:
-			return exec.AsValue(power)
-		}
-	}
-	all[percentFilter] = func(e *exec.Evaluator, left *exec.Value, a *exec.VarArgs) *exec.Value {
-		switch right := a.First(); {
-		case left.IsError():
-			return left
-		case left.IsString():
-			if right.IsList() {
-				a = exec.NewVarArgs()
-				for i := range right.Len() {
-					a.Args = append(a.Args, right.Index(i))
-				}
-			}
-			return all["format"](e, left, a)
-		case right.Integer() == 0:
-			return exec.AsValue(errors.New("modulo by zero"))
-		default:
-			return exec.AsValue(left.Integer() % right.Integer())
-		}
-	}
+	all[timesFilter], all[powerFilter], all[percentFilter] = operator(r.times), operator(power), operator(r.percent)
 	return set
 }
 

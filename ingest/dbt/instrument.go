@@ -149,7 +149,7 @@ func withCharge(e nodes.Expression) nodes.Expression {
 		case tokens.Power:
 			return filtered(n.Left, powerFilter, n.Right)
 		case tokens.Modulo:
-			return filtered(n.Left, percentFilter, n.Right)
+			return filtered(filtered(n.Left, percentFilter, n.Right), builtFilter)
 		}
 		return filtered(e, builtFilter)
 	}

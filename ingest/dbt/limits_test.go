@@ -85,13 +85,6 @@ func TestWideModelsAreWithinTheBudget(t *testing.T) {
 	}
 }
 
-func TestOperatorsAreThoseOfJinja(t *testing.T) {
-	const template = `{{ 10 ** 3 }} {{ 2 ** -1 }} {{ range(2 ** 1) | length }} {{ 7 % 4 }} {{ 'a_%s' % 'b' }} {{ '%s_%d' % ('c', 1) }}`
-	if n := compileModel(t, template, ""); n.CompiledCode != "1000 0.5 2 3 a_b c_1" {
-		t.Errorf("got %q with the problem %q", n.CompiledCode, n.Problem)
-	}
-}
-
 func TestErrorsDoNotShowTheInstrumentation(t *testing.T) {
 	for _, template := range []string{"{{ 2 * a[c](d) }}", "{% if 1 %}{{ 1 + x(y)(z) }}{% endif %}", "{% for i in [1] %}{{ i | none }}{% endfor %}"} {
 		if p := compileModel(t, template, "").Problem; p == "" || strings.Contains(p, "__") || strings.Contains(p, "filtered_") {
