@@ -3,7 +3,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 work=$(mktemp -d)
-trap 'kill $(jobs -p) 2>/dev/null || true; rm -rf "$work"' EXIT
+trap 'for job in $(jobs -p); do kill -- -$job || kill $job || true; done 2>/dev/null; rm -rf "$work"' EXIT
 
 # Most of a run on a fresh machine is compiling and linking. Debugging information and Pebble's zstd in C, which headwater does not
 # use, are left out.
