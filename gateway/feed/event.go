@@ -95,9 +95,8 @@ type Node struct {
 	// Updated is when what is reported about the node last changed.
 	Updated time.Time `json:"updated,omitzero"`
 	Deleted time.Time `json:"deleted,omitzero"`
-
-	// droppedTags are those of columns that it no longer has. They still propagate.
-	droppedTags []graph.Tag
+	// DroppedColumns are those that it no longer has and whose tags remain. They have only a path and tags.
+	DroppedColumns []Column `json:"droppedColumns,omitempty"`
 }
 
 // A Tag is a key with an optional value.
@@ -200,8 +199,9 @@ func newNode(n *view.Node, columns bool) *Node {
 			delete(tags, strings.ToLower(node.Columns[i].Path))
 		}
 		for _, t := range f.Tags {
-			if tags[strings.ToLower(t.Column)] != nil {
-				node.droppedTags = append(node.droppedTags, t)
+			if path := strings.ToLower(t.Column); tags[path] != nil {
+				node.DroppedColumns = append(node.DroppedColumns, Column{Path: t.Column, Tags: tags[path]})
+				delete(tags, path)
 			}
 		}
 	}
@@ -225,11 +225,14 @@ func (n *Node) View() *view.Node {
 	}
 	for i, c := range n.Columns {
 		node.Facts.Columns[i] = graph.Field{Path: c.Path, Type: c.Type, Description: c.Description, Ordinal: c.Position}
-		for _, t := range c.Tags {
-			node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})
+	}
+	for _, columns := range [...][]Column{n.Columns, n.DroppedColumns} {
+		for _, c := range columns {
+			for _, t := range c.Tags {
+				node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})
+			}
 		}
 	}
-	node.Facts.Tags = append(node.Facts.Tags, n.droppedTags...)
 	return node
 }
 
