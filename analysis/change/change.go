@@ -13,6 +13,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 )
 
 // A Kind says what has changed.
@@ -151,7 +152,7 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 			})
 		}
 	}
-	a, b := &was.Facts, &now.Facts
+	a, b, platform := &was.Facts, &now.Facts, view.DefaultPlatform(now.Name.Namespace)
 	old := make(map[string]*graph.Field, len(a.Columns))
 	for i := range a.Columns {
 		old[strings.ToLower(a.Columns[i].Path)] = &a.Columns[i]
@@ -159,13 +160,13 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 	var schema, descriptions, added, removed, retyped, described, harmed []string
 	for _, c := range b.Columns {
 		path := strings.ToLower(c.Path)
-		schema, descriptions = append(schema, path, c.Type), append(descriptions, c.Description)
+		schema, descriptions = append(schema, path, columntype.Canonical(platform, c.Type)), append(descriptions, c.Description)
 		o := old[path]
 		if delete(old, path); o == nil {
 			added = append(added, c.Path)
 			continue
 		}
-		if o.Type != "" && c.Type != "" && !strings.EqualFold(o.Type, c.Type) {
+		if columntype.Differ(platform, o.Type, c.Type) {
 			retyped, harmed = append(retyped, fmt.Sprintf("%s (%s to %s)", c.Path, o.Type, c.Type)), append(harmed, path)
 		}
 		if o.Description != c.Description {

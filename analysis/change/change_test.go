@@ -33,7 +33,7 @@ func TestCompareFacts(t *testing.T) {
 	was := graph.Facts{Tags: []graph.Tag{{Name: "tier", Value: "gold"}}, Columns: []graph.Field{{Path: "ID", Type: "int"}, {Path: "email"}, {Path: "n", Type: "INT"}}}
 	now := graph.Facts{
 		Description: "Users", Tags: []graph.Tag{{Name: "pii", Column: "mail"}},
-		Columns: []graph.Field{{Path: "id", Type: "bigint"}, {Path: "mail"}, {Path: "n", Type: "int"}},
+		Columns: []graph.Field{{Path: "id", Type: "bigint"}, {Path: "mail"}, {Path: "n", Type: "integer"}},
 	}
 	want := []string{
 		"lost the column email; changed the type of the column id (int to bigint); got the column mail",

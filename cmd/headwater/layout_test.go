@@ -79,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/runs":       {"graph", "graph/codec", "ingest"},
 	"analysis/health":   {"graph", "graph/view", "ingest", "ingest/runs"},
 	"analysis/upstream": {"graph", "graph/view"},
-	"analysis/change":   {"graph", "graph/plan", "graph/view", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
 	"analysis/deadline": {"analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
@@ -101,6 +101,7 @@ var layout = map[string][]string{
 	"gateway/reports":  {"gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
 	// Patterns with *.
 	"internal/wildcard":        {},
+	"internal/columntype":      {},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
 	"internal/retry": {},
@@ -126,7 +127,7 @@ var layout = map[string][]string{
 	"region/bus":          {"graph", "graph/plan"},
 	"region/bus/embedded": {"graph", "region/bus"},
 	"region/bus/kafka":    {"broker", "graph", "region/bus"},
-	"region/cdc":          {"graph", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
+	"region/cdc":          {"internal/columntype", "graph", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
 	"region/forward":      {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
 	"region/standby":      {"graph", "region/log", "region/term", "internal/retry"},
 	"region/term":         {},

@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 )
 
 // schemaChanges returns the edits that change the schema of a node. The first schema of a data store is no change, and
@@ -20,18 +21,18 @@ func schemaChanges(ctx context.Context, r view.Reader, edits []plan.EditedSchema
 		if slices.Contains(edits[:i], edit) {
 			continue // the lineage that is derived from a job's SQL repeats its outputs
 		}
-		before, err := schemaAt(ctx, r, edit.Node, edit.From-1)
+		before, _, err := schemaAt(ctx, r, edit.Node, edit.From-1)
 		if err != nil {
 			return nil, err
 		}
 		if len(before) == 0 {
 			continue
 		}
-		after, err := schemaAt(ctx, r, edit.Node, edit.From)
+		after, platform, err := schemaAt(ctx, r, edit.Node, edit.From)
 		if err != nil {
 			return nil, err
 		}
-		if c := compareSchemas(before, after); len(c.Added)+len(c.Removed)+len(c.Retyped) > 0 {
+		if c := compareSchemas(platform, before, after); len(c.Added)+len(c.Removed)+len(c.Retyped) > 0 {
 			c.Node, c.From = edit.Node, edit.From
 			changes = append(changes, c)
 		}
@@ -39,21 +40,21 @@ func schemaChanges(ctx context.Context, r view.Reader, edits []plan.EditedSchema
 	return changes, nil
 }
 
-// schemaAt returns the schema of a data store at a time.
-func schemaAt(ctx context.Context, r view.Reader, node graph.ID, at int64) (columns []graph.Field, _ error) {
+// schemaAt returns the schema of a data store at a time, and its platform.
+func schemaAt(ctx context.Context, r view.Reader, node graph.ID, at int64) (columns []graph.Field, platform string, _ error) {
 	v, err := r.View(ctx, view.At{AsOf: time.Unix(0, at)})
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	_, err = v.Nodes(ctx, []graph.ID{node}, 0, func(n view.Node) error {
-		columns = n.Facts.Columns
+		columns, platform = n.Facts.Columns, view.DefaultPlatform(n.Name.Namespace)
 		return nil
 	})
-	return columns, errors.Join(err, v.Close())
+	return columns, platform, errors.Join(err, v.Close())
 }
 
-// compareSchemas returns the difference between two schemas. Case is ignored, and so is a type that one does not have.
-func compareSchemas(before, after []graph.Field) (c SchemaChange) {
+// compareSchemas returns the difference between two schemas. The case of names and the spelling of types are ignored.
+func compareSchemas(platform string, before, after []graph.Field) (c SchemaChange) {
 	types := make(map[string]string, len(before))
 	for _, f := range before {
 		types[strings.ToLower(f.Path)] = f.Type
@@ -64,7 +65,7 @@ func compareSchemas(before, after []graph.Field) (c SchemaChange) {
 		kept[path] = true
 		if old, ok := types[path]; !ok {
 			c.Added = append(c.Added, f)
-		} else if old != "" && f.Type != "" && !strings.EqualFold(old, f.Type) {
+		} else if columntype.Differ(platform, old, f.Type) {
 			c.Retyped = append(c.Retyped, RetypedColumn{f.Path, f.Type, old})
 		}
 	}
