@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"headwater/internal/usertext"
@@ -213,9 +214,19 @@ func ReadFrom(prefix string, read func(path string) ([]byte, error)) (*Artifacts
 		if err := json.Unmarshal(b, f.to); err != nil {
 			return nil, fmt.Errorf("%s is not an artifact of dbt: %w", path, err)
 		}
+		if f.name == "run_results.json" && onlyCompiled(b) {
+			a.Results.Results = nil
+		}
 	}
 	if a.Manifest.Nodes == nil {
 		return nil, fmt.Errorf("%s is not a manifest of dbt: it has no nodes", prefix+"manifest.json")
 	}
 	return a, nil
+}
+
+// onlyCompiled reports whether results are those of a command that builds and tests nothing. It calls each node that it has compiled a
+// success.
+func onlyCompiled(results []byte) bool {
+	var r struct{ Args struct{ Which string } }
+	return json.Unmarshal(results, &r) == nil && slices.Contains([]string{"compile", "generate", "show"}, r.Args.Which)
 }

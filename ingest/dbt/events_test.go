@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 func TestDatasetEvent(t *testing.T) {
@@ -49,5 +50,24 @@ func TestDatasetEvent(t *testing.T) {
 	}
 	if strings.Contains(events[1], "eventType") || !strings.Contains(events[2], `"eventType":"FAIL"`) {
 		t.Errorf("a model that failed: %s\n%s", events[1], events[2])
+	}
+}
+
+func TestCompilingIsNoRun(t *testing.T) {
+	for which, want := range map[string]bool{"build": true, "retry": true, "": true, "generate": false, "compile": false} {
+		files := fstest.MapFS{
+			"manifest.json": {Data: []byte(`{"nodes": {"model.p.m": {"resource_type": "model", "name": "m"},
+				"test.p.t": {"resource_type": "test", "name": "t", "attached_node": "model.p.m"}}}`)},
+			"run_results.json": {Data: []byte(`{"args": {"which": "` + which + `"},
+				"results": [{"unique_id": "model.p.m", "status": "success"}, {"unique_id": "test.p.t", "status": "success"}]}`)},
+		}
+		a, err := ReadFrom("", files.ReadFile)
+		if err != nil {
+			t.Fatal(err)
+		}
+		events, err := a.Events("postgres://db:5432", "dbt")
+		if text := string(events); err != nil || strings.Contains(text, "COMPLETE") != want || strings.Contains(text, `"success"`) != want {
+			t.Errorf("%q: %v: %s", which, err, events)
+		}
 	}
 }
