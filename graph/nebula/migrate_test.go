@@ -66,12 +66,12 @@ func loadFirstLayout(t *testing.T, o *Options) *graphtest.History {
 	}
 	h := graphtest.NewHistory(0)
 	for _, batch := range recorded.Batches {
-		deltas := make([]graph.Delta, len(batch))
-		for i := range batch {
-			deltas[i], err = graph.DecodeDelta(batch[i])
+		for _, encoded := range batch {
+			d, err := graph.DecodeDelta(encoded)
 			must(t, err)
+			graphtest.Feed(t, h.Model, d)
+			h.Model.ForgetScopes()
 		}
-		graphtest.Feed(t, h.Model, deltas...)
 	}
 	return h
 }

@@ -129,7 +129,7 @@ func (c *Contribution) fold(hashes []uint64) (*graph.Content, error) {
 
 // contentHash returns Run.ContentHash for a run whose parts have been loaded.
 func (c *Contribution) contentHash(run *Run) (uint64, error) {
-	if !run.effective() || len(run.Parts) == 0 {
+	if !run.ready() || len(run.Parts) == 0 {
 		return 0, nil
 	}
 	whole, err := c.fold(run.hashes(Forever))

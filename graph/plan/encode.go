@@ -40,6 +40,9 @@ const (
 	runSaidBefore // its content hash is that of the run before
 	runSaidPart   // its content hash is that of its first part
 	runHasParent
+	runIsSilent
+	runHasLineage
+	runIsMuted
 )
 
 func codeRecord(c *codec.Coder, r *Record) {
@@ -75,13 +78,19 @@ func codeRun(c *codec.Coder, r, before *Run) {
 	}{{runStreaming, r.Streaming}, {runDeletes, r.Deletes}, {runCompleted, r.Complete != 0}, {runFailed, r.Failed != 0 || r.FailState != 0},
 		{runIsUUID, codec.ParseUUID(&id, r.ID)}, {runSameParts, len(r.Parts) > 0 && samePartHashes(r.Parts, before.Parts)},
 		{runSaidBefore, r.ContentHash == before.ContentHash}, {runSaidPart, len(r.Parts) > 0 && r.ContentHash == r.Parts[0].Hash},
-		{runHasParent, r.Parent != 0}} {
+		{runHasParent, r.Parent != 0}, {runIsSilent, r.Scope == ScopeSilent}, {runHasLineage, r.Scope == ScopeLineage},
+		{runIsMuted, r.Muted}} {
 		if f.is {
 			flags |= f.bit
 		}
 	}
 	if codec.Small(c, &flags); c.Decoding() {
-		r.Streaming, r.Deletes = flags&runStreaming != 0, flags&runDeletes != 0
+		r.Streaming, r.Deletes, r.Muted = flags&runStreaming != 0, flags&runDeletes != 0, flags&runIsMuted != 0
+		if flags&runIsSilent != 0 {
+			r.Scope = ScopeSilent
+		} else if flags&runHasLineage != 0 {
+			r.Scope = ScopeLineage
+		}
 	}
 	if flags&runIsUUID != 0 {
 		c.UUID(&r.ID)

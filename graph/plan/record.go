@@ -49,8 +49,11 @@ type Run struct {
 	Deletes bool
 	Parts   []Part // sorted by (Last, Hash)
 	// ContentHash is the hash of the content that the parts fold to, 0 for an empty one. It is set once the run is
-	// effective.
+	// effective, or would be if it were not muted.
 	ContentHash uint64
+	// Muted is set if the run does not count because of its scope and that of an earlier one.
+	Scope Scope `json:",omitempty"`
+	Muted bool  `json:",omitempty"`
 }
 
 // A Part is a content that events of the run reported, identified by its hash, with the times of the first and the last
@@ -91,9 +94,11 @@ func (r *Run) State() graph.RunState {
 	return graph.Started
 }
 
-// effective reports whether the graph shows what the run reports: a batch run once it is complete, a streaming run at
-// once.
-func (r *Run) effective() bool {
+// effective reports whether the graph shows what the run reports.
+func (r *Run) effective() bool { return r.ready() && !r.Muted }
+
+// ready reports whether a run has got far enough to count: a batch run once it is complete, a streaming run at once.
+func (r *Run) ready() bool {
 	return r.Deletes || r.ID == "" || r.Streaming || r.Complete > 0 && r.Complete >= r.Failed
 }
 
@@ -108,12 +113,15 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	i := slices.IndexFunc(r.Runs, is)
 	if i < 0 {
 		i = len(r.Runs)
-		r.Runs = append(r.Runs, Run{ID: d.Run, Start: d.Time, End: d.Time, Deletes: deletes})
+		r.Runs = append(r.Runs, Run{ID: d.Run, Start: d.Time, End: d.Time, Deletes: deletes, Scope: scopeOf(d)})
 	}
 	run := &r.Runs[i]
 	run.Start, run.End = min(run.Start, d.Time), max(run.End, d.Time)
 	run.Streaming = run.Streaming || d.Content.Streaming
 	run.Parent = max(run.Parent, hashParent(d))
+	if scopeOf(d) == ScopeLineage {
+		run.Scope = ScopeLineage
+	}
 	switch d.State {
 	case graph.Completed:
 		run.Complete = max(run.Complete, d.Time)
@@ -128,6 +136,7 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	slices.SortFunc(r.Runs, func(a, b Run) int {
 		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID))
 	})
+	r.mute()
 	return &r.Runs[slices.IndexFunc(r.Runs, is)]
 }
 
@@ -177,14 +186,20 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 		return
 	}
 	floor := len(r.Runs) - maxRuns
-	runs := r.Runs[:0:0]
+	kept := make([]bool, len(r.Runs))
 	for i := range r.Runs {
 		expired := r.Runs[i].End <= horizon && i != len(r.Runs)-1
-		if begins[i] || i >= floor && !expired {
+		kept[i] = begins[i] || i >= floor && !expired
+	}
+	r.keepMuting(kept)
+	runs := r.Runs[:0:0]
+	for i := range r.Runs {
+		if kept[i] {
 			runs = append(runs, r.Runs[i])
 		}
 	}
 	r.Runs = runs
+	r.mute()
 }
 
 // LastRun returns the newest run that has an ID, or nil.
@@ -201,7 +216,8 @@ func (r *Record) LastRun() *Run {
 func (r *Record) equal(o *Record) bool {
 	return slices.EqualFunc(r.Runs, o.Runs, func(a, b Run) bool {
 		return a.ID == b.ID && a.Start == b.Start && a.End == b.End && a.Complete == b.Complete && a.Failed == b.Failed &&
-			a.FailState == b.FailState && a.Streaming == b.Streaming && a.Parent == b.Parent && a.Deletes == b.Deletes && a.ContentHash == b.ContentHash && slices.Equal(a.Parts, b.Parts)
+			a.FailState == b.FailState && a.Streaming == b.Streaming && a.Parent == b.Parent && a.Deletes == b.Deletes && a.ContentHash == b.ContentHash &&
+			a.Scope == b.Scope && a.Muted == b.Muted && slices.Equal(a.Parts, b.Parts)
 	})
 }
 
@@ -212,7 +228,7 @@ func (r *Record) Expires(horizon int64) bool {
 }
 
 // position returns the index of d's run, or len(r.Runs) if it is new. plain is false if d or an existing run is a special
-// case: a deletion, streaming, or not part of a run.
+// case: a deletion, streaming, muted, or not part of a run.
 func (r *Record) position(d *graph.Delta) (at int, plain bool) {
 	if len(r.Runs) == 0 || d.Run == "" || d.State == graph.Deleting || d.Task != graph.Report || d.Content.Streaming {
 		return 0, false
@@ -227,7 +243,7 @@ func (r *Record) position(d *graph.Delta) (at int, plain bool) {
 			at = i
 		}
 	}
-	return at, true
+	return at, !r.mayMute(d, at)
 }
 
 // repeats reports whether d, whose content has the hash part, changes nothing but the record: its run is the newest,

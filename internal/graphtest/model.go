@@ -140,6 +140,21 @@ func (m *Model) Apply(_ context.Context, b plan.Batch) error {
 	return nil
 }
 
+// ForgetScopes leaves the runs as 25457b2 and earlier releases have stored them: without whether they have named datasets.
+func (m *Model) ForgetScopes() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for k, r := range m.records {
+		r.Runs = slices.Clone(r.Runs)
+		for i := range r.Runs {
+			r.Runs[i].Scope, r.Runs[i].Muted = plan.ScopeUnknown, false
+		}
+		m.records[k] = r
+	}
+	m.rows = nil
+	clear(m.contributions)
+}
+
 // observe records observed facets and partitions.
 func (m *Model) observe(s graph.Observation, at int64) error {
 	id := s.Name.ID()
