@@ -26,5 +26,6 @@ allowed_skips() {
   echo "$work/skips"
 }
 
-# vet is a step of its own.
+# vet is a step of its own. With the race detector, a larger heap costs more than it saves.
 test_flags=(-json -vet=off -timeout 40m)
+race_flags=(-exec 'env -u GOGC')
