@@ -157,10 +157,10 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 	for i := range a.Columns {
 		old[strings.ToLower(a.Columns[i].Path)] = &a.Columns[i]
 	}
-	var schema, descriptions, added, removed, retyped, described, harmed []string
+	var descriptions, added, removed, retyped, described, harmed []string
 	for _, c := range b.Columns {
 		path := strings.ToLower(c.Path)
-		schema, descriptions = append(schema, path, columntype.Canonical(platform, c.Type)), append(descriptions, c.Description)
+		descriptions = append(descriptions, c.Description)
 		o := old[path]
 		if delete(old, path); o == nil {
 			added = append(added, c.Path)
@@ -178,7 +178,11 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 			removed, harmed = append(removed, c.Path), append(harmed, path)
 		}
 	}
-	if len(a.Columns) > 0 && len(b.Columns) > 0 { // otherwise one of the schemas is not known
+	if known := len(a.Columns) > 0 && len(b.Columns) > 0; known && len(removed)+len(retyped)+len(added) > 0 {
+		var schema []string
+		for _, c := range b.Columns {
+			schema = append(schema, strings.ToLower(c.Path), columntype.Canonical(platform, c.Type))
+		}
 		add(Schema, schema, harmed, list("lost the column", removed), list("changed the type of the column", retyped), list("got the column", added))
 	}
 	add(Tags, b.Tags, nil, list("lost the tag", missingTags(a.Tags, b.Tags)), list("got the tag", missingTags(b.Tags, a.Tags)))
