@@ -51,9 +51,9 @@ type Run struct {
 	// ContentHash is the hash of the content that the parts fold to, 0 for an empty one. It is set once the run is
 	// effective, or would be if it were not muted.
 	ContentHash uint64
+	Scope       Scope `json:",omitempty"`
 	// Muted is set if the run does not count because of its scope and that of an earlier one.
-	Scope Scope `json:",omitempty"`
-	Muted bool  `json:",omitempty"`
+	Muted bool `json:",omitempty"`
 }
 
 // A Part is a content that events of the run reported, identified by its hash, with the times of the first and the last
@@ -236,7 +236,7 @@ func (r *Record) position(d *graph.Delta) (at int, plain bool) {
 	at = len(r.Runs)
 	for i := range r.Runs {
 		run := &r.Runs[i]
-		if run.Streaming || run.Deletes {
+		if run.Streaming || run.Deletes || run.Muted {
 			return 0, false
 		}
 		if run.ID == d.Run {

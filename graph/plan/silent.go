@@ -50,11 +50,8 @@ func (r *Record) mute() {
 	}
 }
 
-// mayMute reports whether a run is muted, or may be once a delta is added to the one at an index, or as a new one.
+// mayMute reports whether a delta may leave its run muted, which is the one at an index, or a new one.
 func (r *Record) mayMute(d *graph.Delta, at int) bool {
-	if slices.ContainsFunc(r.Runs, func(run Run) bool { return run.Muted }) {
-		return true
-	}
 	if d.State != graph.Completed || scopeOf(d) != ScopeSilent || at < len(r.Runs) && r.Runs[at].Scope != ScopeSilent {
 		return false
 	}

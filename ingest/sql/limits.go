@@ -74,10 +74,15 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 	return err == nil
 }
 
+// cutAtLimit ends the analysis at a statement that has exceeded a limit.
+func (r *resolver) cutAtLimit(at *Statement, exceeded error) {
+	r.cut(at, "the script "+exceeded.Error()+"; the lineage of the rest is missing")
+}
+
 // checkColumns abandons the statement and the rest of the script, as checkDeadline does, if there is no room for another column.
 func (r *resolver) checkColumns() {
 	if err := budget.SQLColumns.Check(len(r.columns) + 1); err != nil && r.current != nil && r.done != nil {
-		r.cut(r.current, "the script "+err.Error()+"; the lineage of the rest is missing")
+		r.cutAtLimit(r.current, err)
 		panic(err)
 	}
 }
@@ -103,7 +108,7 @@ func (r *resolver) allowFlows(at *Statement, o *Output, sources depSet) bool {
 	}
 	err := budget.SQLFlows.Check(r.flowBytes - allowed)
 	if err != nil {
-		r.cut(at, "the script "+err.Error()+"; the lineage of the rest is missing")
+		r.cutAtLimit(at, err)
 	}
 	return err == nil
 }
