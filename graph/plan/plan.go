@@ -130,8 +130,9 @@ func (s *State) planRepeat(old *Contribution, d *graph.Delta) Planned {
 	k := s.info(d)
 	next := *old
 	run := next.Record.add(d, k.hash)
-	if run.effective() && run.ContentHash == 0 && len(run.Parts) > 0 {
-		n := len(next.Record.Runs) - 1 // the index of the run, which is the newest
+	n := len(next.Record.Runs) - 1 // the index of the run, which is the newest
+	counted := n < len(old.Record.Runs) && old.Record.Runs[n].effective()
+	if run.effective() && !counted && len(run.Parts) > 0 {
 		run.ContentHash = next.Record.effectiveBefore(n).ContentHash
 	}
 	if k.dropRun >= 0 {

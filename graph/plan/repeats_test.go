@@ -91,3 +91,17 @@ func TestRepeatChangesRecordOnly(t *testing.T) {
 		t.Errorf("only %d deltas repeated", repeated)
 	}
 }
+
+// Such a report has a part, and yet no content.
+func TestRepeatedRunThatOnlyDeletesFactsChangesNothing(t *testing.T) {
+	deletes := graph.Delta{Subject: silentJob, Origin: "test", Run: "later", Time: 100, State: graph.Completed}
+	deletes.Content.Facts.Deleted = []string{graph.FactLineage}
+	for _, before := range [][]graph.Delta{nil, night(0, "a")} {
+		var job storedJob
+		job.add(t, append(before, deletes)...)
+		once := string(job.record)
+		if job.add(t, deletes); string(job.record) != once || job.reads(t) != "" {
+			t.Errorf("after %d events, repeating it changes the record", len(before))
+		}
+	}
+}
