@@ -28,6 +28,8 @@ type Content struct {
 	Processes []ProcessFlow
 	// Declaration is set if the content is what a person has declared.
 	Declaration *Declaration `json:",omitempty"`
+	// JobAlias is set in contributions of JoinOrigin, which report nothing else.
+	JobAlias *JobAlias `json:",omitempty"`
 }
 
 // A Database is where SQL runs: it says which data stores the tables of the SQL are.
@@ -239,6 +241,7 @@ func (c *Content) add(ids *IDCache, next *Content) {
 	}
 	c.Facts.add(next.Facts)
 	c.Streaming, c.Declaration = c.Streaming || next.Streaming, cmp.Or(next.Declaration, c.Declaration)
+	c.JobAlias = cmp.Or(next.JobAlias, c.JobAlias)
 	if !next.Parent.IsZero() {
 		c.Parent = next.Parent
 	}

@@ -15,11 +15,15 @@ const (
 	OwnerDeclaration
 	DescriptionDeclaration
 	TagDeclaration
+	// JobDeclaration says that the processes Of and From are one job, or with the action Remove that they are not. If it removes and has no
+	// From, Of is a job of its own.
+	JobDeclaration
 )
 
 func (k DeclarationKind) String() string {
 	return map[DeclarationKind]string{
 		FlowDeclaration: "FLOW", OwnerDeclaration: "OWNER", DescriptionDeclaration: "DESCRIPTION", TagDeclaration: "TAG",
+		JobDeclaration: "JOB",
 	}[k]
 }
 

@@ -86,6 +86,9 @@ const (
 	Rebind
 	// SetRemovals replaces the removals of what Origin reports for Subject by Removals.
 	SetRemovals
+	// Retire makes what Origin reports for Subject history from Time on, because other reports have overtaken it. It replaces an
+	// earlier Retire, and only takes that back if Time is 0.
+	Retire
 )
 
 // A Delta is what one message reports about one subject, or a task of the region's own.

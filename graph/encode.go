@@ -98,6 +98,8 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = rebindState
 	case SetRemovals:
 		state = removalsState
+	case Retire:
+		state = retireState
 	case RederiveUsers:
 		subject, state = Name{Kind: DataStoreKind, Column: d.Node.String()}, rederiveState
 	}
@@ -105,7 +107,7 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	c.String(&d.Origin)
 	c.String(&d.Run)
 	codec.Small(c, &state)
-	if state >= hasParentRun && state < removalsState {
+	if state >= hasParentRun && state < retireState {
 		c.String(&d.ParentRun)
 		state &^= hasParentRun
 	}
@@ -134,6 +136,7 @@ func codeDelta(c *codec.Coder, d *Delta) {
 // In the binary form a delta's task is a special value of its state, and the node of RederiveUsers is the column of an
 // otherwise empty subject.
 const (
+	retireState   = 251
 	removalsState = 252
 	rebindState   = 253
 	rederiveState = 254
@@ -153,6 +156,8 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = Rebind
 	case state == removalsState:
 		d.Task = SetRemovals
+	case state == retireState:
+		d.Task = Retire
 	case state != rederiveState:
 		d.State = RunState(state)
 	case subject.Kind == ProcessKind:
@@ -172,6 +177,7 @@ const (
 	databaseFlag
 	writableFlag
 	declarationFlag
+	joinFlag
 )
 
 func codeContent(c *codec.Coder, v *Content) {
@@ -189,8 +195,11 @@ func codeContent(c *codec.Coder, v *Content) {
 	if v.Declaration != nil {
 		flags |= declarationFlag
 	}
+	if v.JobAlias != nil {
+		flags |= joinFlag
+	}
 	if codec.Small(c, &flags); c.Decoding() {
-		if flags > streamingFlag|databaseFlag|writableFlag|declarationFlag {
+		if flags > streamingFlag|databaseFlag|writableFlag|declarationFlag|joinFlag {
 			c.Fail()
 		}
 		v.Streaming = flags&streamingFlag != 0
@@ -207,6 +216,13 @@ func codeContent(c *codec.Coder, v *Content) {
 	}
 	if flags&declarationFlag != 0 {
 		codeDeclaration(c, &v.Declaration)
+	}
+	if flags&joinFlag != 0 {
+		if c.Decoding() {
+			v.JobAlias = &JobAlias{}
+		}
+		CodeName(c, &v.JobAlias.Job)
+		c.String(&v.JobAlias.Evidence)
 	}
 	codec.List(c, &v.Reads, 1, codeDataset)
 	codec.List(c, &v.Writes, 1, codeDataset)

@@ -7,7 +7,7 @@ func (c *Content) Equal(o *Content) bool {
 	return c.Streaming == o.Streaming && c.Parent == o.Parent && c.SQL == o.SQL && c.Dialect == o.Dialect && c.Database == o.Database && c.Facts.Equal(&o.Facts) &&
 		slices.Equal(c.Writable, o.Writable) &&
 		slices.EqualFunc(c.Reads, o.Reads, Dataset.equal) && slices.EqualFunc(c.Writes, o.Writes, Dataset.equal) &&
-		slices.Equal(c.Processes, o.Processes) &&
+		slices.Equal(c.Processes, o.Processes) && (c.JobAlias == o.JobAlias || c.JobAlias != nil && o.JobAlias != nil && *c.JobAlias == *o.JobAlias) &&
 		(c.Declaration == o.Declaration || c.Declaration != nil && o.Declaration != nil && *c.Declaration == *o.Declaration)
 }
 

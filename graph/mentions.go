@@ -40,6 +40,9 @@ func (c *Content) EachName(subject Name, f func(n Name, writes bool)) {
 	}
 	name(subject, false)
 	name(c.Parent, false)
+	if c.JobAlias != nil {
+		name(c.JobAlias.Job, false)
+	}
 	for _, list := range [...]struct {
 		datasets []Dataset
 		writes   bool

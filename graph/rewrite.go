@@ -88,6 +88,9 @@ func (w *rewriting) content(c Content) Content {
 	if d := c.Declaration; d != nil {
 		c.Declaration = &Declaration{d.Kind, d.Action, w.name(d.Of), w.name(d.From), w.text(d.Value), d.Who, w.text(d.Why)}
 	}
+	if j := c.JobAlias; j != nil {
+		c.JobAlias = &JobAlias{w.name(j.Job), w.text(j.Evidence)}
+	}
 	return c
 }
 

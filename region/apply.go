@@ -37,12 +37,18 @@ func (n *Node) Run(ctx context.Context) error {
 	examining, stopExamining := context.WithCancel(ctx)
 	background.Go(func() { n.maintainRemovals(examining) })
 	if n.options.Lifetimes {
-		background.Go(func() { n.examineLifetimes(examining) })
+		background.Go(func() { n.keepExamining(examining, n.suspects.suspects, "examining reused names", n.examine) })
+	}
+	if n.options.Jobs {
+		background.Go(func() { n.joinJobs(examining) })
 	}
 	err := n.apply(ctx)
 	stopExamining()
 	close(stop)
 	background.Wait()
+	if err == nil && n.options.Jobs {
+		err = n.saveExamined()
+	}
 	if err != nil {
 		return err
 	}
@@ -184,6 +190,9 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b plan.Batch, curso
 	}
 	if n.options.Lifetimes {
 		n.suspects.note(&b)
+	}
+	if n.options.Jobs {
+		n.noteJobs(&b)
 	}
 	n.removals.note(&b)
 	n.Stats.Batches.Add(1)

@@ -18,7 +18,7 @@ func (r backgroundReader) View(ctx context.Context, at view.At) (view.View, erro
 	if err != nil {
 		return nil, err
 	}
-	paced := pacedView{View: v, stored: v, node: r.node}
+	paced := pacedView{View: view.JoinJobs(v), stored: v, node: r.node}
 	if r.node.redactViews {
 		paced.View = redactedView{v}
 	}

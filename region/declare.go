@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"headwater/graph"
@@ -45,6 +46,10 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 	}
 	if err == nil && len(targets) > 0 {
 		receipt, err = n.updateRemovals(ctx, targets, now)
+	}
+	if err == nil && slices.ContainsFunc(list, func(d graph.Declaration) bool { return d.Kind == graph.JobDeclaration }) {
+		n.WaitExamined(ctx)
+		receipt = n.Receipt()
 	}
 	return receipt, err
 }

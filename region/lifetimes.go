@@ -5,8 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"sync"
-	"time"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -14,9 +12,7 @@ import (
 	"headwater/region/lifetime"
 )
 
-// A suspicion is a reason to examine the lifetimes of a name. Higher ones include the lower.
-type suspicion uint8
-
+// The reasons to examine the lifetimes of a name.
 const (
 	// newWriter only matters if the name has another one. For a process, it applies to the names that this uses.
 	newWriter suspicion = iota + 1
@@ -26,43 +22,19 @@ const (
 	related
 )
 
-const (
-	// maxNameUsers is how many contributions a name may have for its lifetimes to be told apart.
-	maxNameUsers = 2000
-	// examineBatch is how many names are examined in one view.
-	examineBatch = 1000
-	// examinePause is how many times as long as it has worked the examination rests, so that it leaves the cores to intake.
-	examinePause = 9
-)
+// maxNameUsers is how many contributions a name may have for its lifetimes to be told apart.
+const maxNameUsers = 2000
 
-// suspects are the names whose lifetimes wait to be examined. They are not stored: after a crash the log brings most of
+// nameSuspects are the names whose lifetimes wait to be examined. They are not stored: after a crash the log brings most of
 // them back, and the next run of their jobs the rest.
-type suspects struct {
-	wake chan struct{}
-
-	mu    sync.Mutex // guards the fields below
-	names map[graph.ID]suspicion
-	// contested are names that have had bindings since the node started. A new reader of one may need a binding, too.
+type nameSuspects struct {
+	*suspects
+	// contested are names that have had bindings since the node started. A new reader of one may need a binding, too. mu guards it.
 	contested map[graph.ID]bool
-	// examining counts the names that have been taken, and whose conclusions may not be readable yet.
-	examining int
-}
-
-func newSuspects() *suspects {
-	return &suspects{wake: make(chan struct{}, 1), names: map[graph.ID]suspicion{}, contested: map[graph.ID]bool{}}
-}
-
-// add adds a name. s.mu is held.
-func (s *suspects) add(name graph.ID, why suspicion) {
-	s.names[name] = max(s.names[name], why)
-	select {
-	case s.wake <- struct{}{}:
-	default: // a wake-up is pending already
-	}
 }
 
 // note adds the names that a batch, which has been written, may have given another meaning.
-func (s *suspects) note(b *plan.Batch) {
+func (s *nameSuspects) note(b *plan.Batch) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i := range b.Refreshes {
@@ -83,6 +55,11 @@ func (s *suspects) note(b *plan.Batch) {
 		if !c.History {
 			continue
 		}
+		for _, e := range c.Aliases {
+			if e.From.Kind() == graph.ProcessKind { // the names of one job write one table
+				s.add(e.From, newWriter)
+			}
+		}
 		if len(c.Index) == 0 && c.Key.Subject.Kind() == graph.ProcessKind { // a first run has completed what it had announced
 			s.add(c.Key.Subject, newWriter)
 		}
@@ -98,70 +75,6 @@ func (s *suspects) note(b *plan.Batch) {
 				s.add(e.Node, newWriter)
 			}
 		}
-	}
-}
-
-// take removes some of the names.
-func (s *suspects) take() map[graph.ID]suspicion {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	taken := map[graph.ID]suspicion{}
-	for name, why := range s.names {
-		if taken[name] = why; len(taken) == examineBatch {
-			break
-		}
-	}
-	for name := range taken {
-		delete(s.names, name)
-	}
-	s.examining = len(taken)
-	return taken
-}
-
-// Unexamined returns how many names wait to be examined for whether several tables have had them.
-func (n *Node) Unexamined() int {
-	n.suspects.mu.Lock()
-	defer n.suspects.mu.Unlock()
-	return len(n.suspects.names) + n.suspects.examining
-}
-
-// examineLifetimes examines suspects until ctx ends.
-func (n *Node) examineLifetimes(ctx context.Context) {
-	for failed := false; ; {
-		var rested <-chan time.Time
-		wake := n.suspects.wake
-		if names := n.suspects.take(); len(names) > 0 {
-			began := time.Now()
-			deltas, err := n.examine(ctx, names)
-			pause := examinePause * time.Since(began)
-			if err == nil && len(deltas) > 0 {
-				if _, err = n.log.Append(ctx, [][]graph.Delta{deltas}); err == nil {
-					err = n.WaitApplied(ctx, n.Receipt()) // the next conclusions build on these
-				}
-			}
-			if err != nil && ctx.Err() == nil {
-				if !failed {
-					n.options.Log.Warn("examining reused names failed; trying again", "region", n.options.Region, "err", err)
-				}
-				n.suspects.addAll(names)
-				pause = time.Second
-			}
-			failed, wake, rested = err != nil, nil, time.After(pause)
-		}
-		select {
-		case <-wake:
-		case <-rested:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-func (s *suspects) addAll(names map[graph.ID]suspicion) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for name, why := range names {
-		s.add(name, why)
 	}
 }
 
@@ -319,9 +232,9 @@ func hasSeveralWriters(ctx context.Context, v view.View, name graph.ID) (several
 	_, err = v.Flows(ctx, []graph.ID{name}, q, func(flows []view.Flow) error {
 		for _, f := range flows {
 			if first.IsZero() {
-				first = f.To
+				first = f.Contribution.Subject
 			}
-			several = several || f.To != first
+			several = several || f.Contribution.Subject != first
 		}
 		return nil
 	})

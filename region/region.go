@@ -78,6 +78,8 @@ type Options struct {
 	Partitions func(subject graph.Name, c *graph.Content) []graph.Observation
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
+	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken.
+	Jobs bool
 	// Derive derives lineage from reported SQL. If nil, none is derived.
 	Derive Deriver
 	// Standbys, unless nil, copy the log. If Replicated is set, Append waits until one of them has the events.
@@ -166,7 +168,8 @@ type Node struct {
 	ruledNames  sync.Map // IDs of the names that naming rules have been applied to
 	derivations derivations
 	waiting     waitingJobs
-	suspects    *suspects
+	suspects    nameSuspects
+	jobSuspects *suspects
 	removals    *removalTracker
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
@@ -191,7 +194,11 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, errors.New("region: Options.Region is empty")
 	}
 	o.defaults()
-	n := &Node{options: o, store: store, log: l, moved: make(chan struct{}), suspects: newSuspects(), removals: newRemovalTracker()}
+	n := &Node{options: o, store: store, log: l, moved: make(chan struct{}), removals: newRemovalTracker()}
+	n.suspects, n.jobSuspects = nameSuspects{newSuspects(), map[graph.ID]bool{}}, newSuspects()
+	if o.Jobs {
+		n.jobSuspects.examining = 1 // until joinJobs knows whether it must begin with all
+	}
 	n.stateTurn = make(chan struct{}, 1)
 	mark, err := store.Applied(context.Background())
 	if err != nil {
@@ -346,8 +353,9 @@ func (n *Node) Delete(ctx context.Context, name graph.Name) (ingest.Receipt, err
 			return nil
 		})
 	} else {
-		_, err = v.Contributions(ctx, []graph.ID{name.ID()}, func(s plan.Version) error {
-			deltas = append(deltas, graph.Delta{Subject: s.Record.Subject, Origin: s.Record.Origin, State: graph.Deleting, Time: now})
+		_, err = view.JoinJobs(v).Contributions(ctx, []graph.ID{name.ID()}, func(s plan.Version) error {
+			origin := s.Record.Key().AsReported().Origin
+			deltas = append(deltas, graph.Delta{Subject: s.ReportedName(), Origin: origin, State: graph.Deleting, Time: now})
 			return nil
 		})
 	}

@@ -146,7 +146,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	jobs := jobname.NewNamer(jobNames, openlineage.Origin, recoveredStore{s})
 	o := region.Options{
 		Region: c.Region, Dir: c.Data, Retention: time.Duration(c.Retention), MinFree: int64(c.MinFree), Rules: c.NamingRules(), Log: logger,
-		Derive: s.deriver, Partitions: s.deriver.Partitions, Name: jobs.Name, Lifetimes: true,
+		Derive: s.deriver, Partitions: s.deriver.Partitions, Name: jobs.Name, Lifetimes: true, Jobs: true,
 	}
 	if s.splicer, err = s.newSplicer(); err != nil {
 		return nil, err

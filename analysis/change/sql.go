@@ -21,10 +21,10 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 	if len(processes) == 0 {
 		return nil, nil, nil
 	}
-	scripts := map[graph.Key]string{}
+	before, after := map[graph.Key]plan.Version{}, map[graph.ID][]plan.Version{}
 	gaps, err = then.Contributions(ctx, processes, func(v plan.Version) error {
 		if v.Content != nil && v.Content.SQL != "" {
-			scripts[v.Record.Key()] = v.Content.SQL
+			before[v.Record.Key()] = v
 		}
 		return nil
 	})
@@ -32,16 +32,27 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 		return nil, nil, err
 	}
 	more, err := now.Contributions(ctx, processes, func(v plan.Version) error {
-		key := v.Record.Key()
-		if was := scripts[key]; was != "" && v.Content != nil && v.Content.SQL != "" && v.Content.SQL != was {
-			if c, changed := compareSQL(ctx, was, v.Content.SQL, v.Content.Dialect); changed {
-				c.Node, c.Time = key.Subject, time.Unix(0, v.From).UTC()
+		if key := v.Record.Key(); v.Content != nil && v.Content.SQL != "" && before[key].Content != nil {
+			after[key.Subject] = append(after[key.Subject], v)
+		}
+		return nil
+	})
+
+	// Several sources report one change, each in its own words and at its own time. Only the best one that knows both times counts.
+	for job, versions := range after {
+		slices.SortFunc(versions, func(a, b plan.Version) int { return plan.CompareTexts(&a, &b) })
+		for _, v := range versions {
+			if v.Authority() != versions[0].Authority() || ctx.Err() != nil {
+				break
+			}
+			c, changed := compareSQL(ctx, before[v.Record.Key()].Content.SQL, v.Content.SQL, v.Content.Dialect)
+			if changed && !slices.ContainsFunc(changes, func(o Change) bool { return o.Node == job && o.Evidence == c.Evidence }) {
+				c.Node, c.Time = job, time.Unix(0, v.From).UTC()
 				changes = append(changes, c)
 			}
 		}
-		return ctx.Err()
-	})
-	return changes, append(gaps, more...), err
+	}
+	return changes, append(gaps, more...), cmp.Or(err, ctx.Err())
 }
 
 // varying matches what a scheduler fills in for each run: UUIDs, dates with or without a time, and Unix times.

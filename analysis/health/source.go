@@ -59,12 +59,22 @@ func (s Source) ask(ctx context.Context, q Question, nodes []*view.Node) ([]Foun
 func (s Source) Histories(ctx context.Context, nodes []*view.Node, from, through time.Time) (map[graph.ID]*runs.History, []view.Gap, error) {
 	found, gaps, err := s.ask(ctx, Question{Topic: Histories, From: from, Through: through}, nodes)
 	histories := make(map[graph.ID]*runs.History, len(found))
+	jobs := map[graph.ID][]*runs.History{}
 	for _, f := range found {
-		id := nodes[f.Index].ID
-		histories[id] = runs.Merge(histories[id], f.History)
+		if n := nodes[f.Index]; isJoined(n) {
+			jobs[n.ID] = append(jobs[n.ID], f.History)
+		} else {
+			histories[n.ID] = runs.Merge(histories[n.ID], f.History)
+		}
+	}
+	for id, parts := range jobs {
+		histories[id] = runs.OfJob(parts)
 	}
 	return histories, gaps, err
 }
+
+// isJoined reports whether a node is a job that has several names.
+func isJoined(n *view.Node) bool { return n.ID.Kind() == graph.ProcessKind && len(n.Aliases) > 0 }
 
 // Problems returns the problems that nodes have at some time from one through another, sorted by their beginning. One that is
 // over only later has no end. While a region is a gap, no data store is late: that region may have written it.
@@ -89,9 +99,9 @@ func (s Source) Problems(ctx context.Context, nodes []*view.Node, declared Decla
 			again[n.ID] = n
 		}
 	}
-	for i := 0; i < len(nodes) && len(declared) > 0; i++ {
-		if _, ok := declared[nodes[i].ID]; ok {
-			again[nodes[i].ID] = nodes[i]
+	for _, n := range nodes { // one name of a job may have its schedule, and another its runs
+		if _, ok := declared[n.ID]; ok || isJoined(n) {
+			again[n.ID] = n
 		}
 	}
 	histories, more, err := s.Histories(ctx, slices.Collect(maps.Values(again)), time.Time{}, until)

@@ -29,7 +29,7 @@ type Loader struct {
 	schemas map[graph.ID][]string
 }
 
-// A report is the newest SQL of a subject, with the contents that were derived from SQL, by origin.
+// A report is the SQL of a subject that counts, with the contents that were derived from SQL, by origin.
 type report struct {
 	plan.Version
 	derived map[string]*graph.Content
@@ -64,7 +64,7 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		}
 		if have := l.reports[id]; isDerived {
 			derived[id][origin] = v.Content
-		} else if have == nil || cmp.Or(cmp.Compare(have.From, v.From), cmp.Compare(have.Record.Origin, origin)) < 0 {
+		} else if have == nil || plan.CompareTexts(&v, &have.Version) < 0 {
 			l.reports[id] = &report{Version: v, derived: derived[id]}
 		}
 		return nil
@@ -110,7 +110,7 @@ func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) 
 		return id
 	}
 	derived := cmp.Or(r.derived[r.Record.Origin], new(graph.Content))
-	trace := l.deriver.TraceContext(ctx, r.Record.Subject, r.Content, derived, func(n graph.Name) (columns []string, known bool) {
+	trace := l.deriver.TraceContext(ctx, r.ReportedName(), r.Content, derived, func(n graph.Name) (columns []string, known bool) {
 		if id := resolve(n, true); failed == nil {
 			columns, failed = l.schema(ctx, id)
 		}

@@ -162,7 +162,7 @@ func (g *fetchedGraph) columnNode(n *regionNode, e *nodeEntry) *regionNode {
 	switch {
 	case e.base == e:
 		return n
-	case e.base == n.entry:
+	case e.base == n.entry || e.id.IsHub():
 		return g.regionNode(n.region, e)
 	}
 	return g.regionNode(n.region, g.entry(e.id.WithBase(n.entry.id)))

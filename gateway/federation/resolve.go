@@ -106,7 +106,7 @@ func (v *federatedView) resolve(e *nodeEntry) *resolution {
 	if e.resolution != nil && e.resolution.epoch == v.epoch {
 		return e.resolution
 	}
-	res := &resolution{epoch: v.epoch, node: e, unaliased: e.id.Kind() != graph.DataStoreKind || v.isUnaliased(e)}
+	res := &resolution{epoch: v.epoch, node: e, unaliased: v.isUnaliased(e)}
 	if !res.unaliased {
 		node, _ := v.resolver.Node(e.id) // AliasTargets has no errors
 		res.node = v.entry(node)
@@ -119,7 +119,7 @@ func (v *federatedView) resolve(e *nodeEntry) *resolution {
 func (v *federatedView) nodeOf(e *nodeEntry) *nodeEntry {
 	base := v.resolve(e.base).node
 	switch {
-	case base == e.base:
+	case base == e.base || e.id.IsHub(): // a hub stays with the name that has reported it
 		return e
 	case e == e.base:
 		return base

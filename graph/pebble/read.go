@@ -197,6 +197,9 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 			if err := emit(name, p); err != nil {
 				return false, err
 			}
+			if p.Rank == plan.RankSelf { // these are few, and their authorities may differ
+				return it.Next(), ctx.Err()
+			}
 			return skipTo(it, next), ctx.Err()
 		})
 		if err != nil {

@@ -286,4 +286,35 @@ type Version struct {
 	Provisional bool
 	// From is since when Content has been valid.
 	From int64
+	// Reported is the name that the producer has used, if that is another name of the job in Record.Subject. Evidence then says why
+	// the two are one. See graph.Key.AsPartOf.
+	Reported graph.Name `json:",omitzero"`
+	Evidence string     `json:",omitempty"`
+}
+
+// ReportedName returns the name that the producer has used for the subject.
+func (v *Version) ReportedName() graph.Name { return cmp.Or(v.Reported, v.Record.Subject) }
+
+// Authority returns that of the contribution.
+func (v *Version) Authority() graph.Authority {
+	if v.Content == nil {
+		return graph.AuthorityOf(v.Record.Origin, "")
+	}
+	return graph.AuthorityOf(v.Record.Origin, v.Content.Facts.Kind)
+}
+
+// textOrder has the authorities on the text of a job, the best first. A catalog has expanded the text of a view, and a log has
+// only single statements, without their values.
+var textOrder = []graph.Authority{graph.ByDefinition, graph.ByRun, graph.ByState, graph.ByObservation}
+
+// CompareTexts orders the versions of one job by whose SQL is the text of the job: the best authority first, and then the newest.
+// dbt's manifest has the text as it was compiled last, so it counts as a run.
+func CompareTexts(a, b *Version) int {
+	rank := func(v *Version) int {
+		if graph.System(v.Record.Origin) == graph.System(graph.ManifestOrigin) {
+			return slices.Index(textOrder, graph.ByRun)
+		}
+		return slices.Index(textOrder, v.Authority())
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(b.From, a.From), cmp.Compare(a.Record.Origin, b.Record.Origin))
 }

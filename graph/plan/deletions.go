@@ -43,7 +43,7 @@ func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
 	for _, c := range writers {
 		for i := range c.Record.Runs {
 			run := &c.Record.Runs[i]
-			if !run.effective() || run.Deletes {
+			if !run.effective() || run.Deletes || c.Record.repeatsDefinition(i) {
 				continue
 			}
 			wrote, drops, err := c.writes(i)
@@ -78,4 +78,13 @@ func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
 		deletions = deletions[n:]
 	}
 	return deletions, nil
+}
+
+// repeatsDefinition reports whether the run at an index is a definition that was read again. That brings back no table.
+func (r *Record) repeatsDefinition(i int) bool {
+	if r.Runs[i].ID != "" || graph.AuthorityOf(r.Origin, "") != graph.ByDefinition {
+		return false
+	}
+	before := r.effectiveBefore(i)
+	return before != nil && !before.Deletes && before.ContentHash == r.Runs[i].ContentHash
 }

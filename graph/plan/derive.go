@@ -72,6 +72,9 @@ func derive(memory *planMemory, subject graph.Name, origin string, c *graph.Cont
 	if c.Declaration != nil {
 		d.addFacts(d.subject, RankDeclared, c.Declaration.Facts())
 	}
+	if c.JobAlias != nil {
+		d.aliases = append(d.aliases, [2]graph.ID{d.subject, memory.ID(c.JobAlias.Job)})
+	}
 	process := subject.Kind == graph.ProcessKind
 	if process {
 		f := c.Facts

@@ -39,7 +39,7 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	info := s.info(d)
 	k := info.key
 	if old == nil {
-		if d.Task == graph.Expire {
+		if d.Task == graph.Expire || d.Task == graph.Retire {
 			return Planned{}, nil
 		}
 		old = &Contribution{Record: Record{Subject: d.Subject, Origin: d.Origin}, memory: &s.memory, loaded: allParts}
@@ -53,9 +53,12 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		next.parts = map[uint64]*storedPart{}
 	}
 	horizon := int64(math.MinInt64)
-	if d.Task == graph.Expire {
+	switch d.Task {
+	case graph.Expire:
 		horizon = d.Time
-	} else {
+	case graph.Retire:
+		next.Record.retire(d.Time)
+	default:
 		part := info.hash
 		if part != 0 {
 			if _, ok := next.parts[part]; !ok {

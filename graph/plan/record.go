@@ -133,11 +133,34 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	if part != 0 {
 		run.addPart(part, d.Time)
 	}
-	slices.SortFunc(r.Runs, func(a, b Run) int {
-		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID))
-	})
+	slices.SortFunc(r.Runs, compareRuns)
 	r.mute()
 	return &r.Runs[slices.IndexFunc(r.Runs, is)]
+}
+
+func compareRuns(a, b Run) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID)) }
+
+// Retires reports whether the run is the one that the task graph.Retire has added.
+func (r *Run) Retires() bool { return r.Deletes && r.ID == graph.RetiredRun }
+
+// RetiredAt returns the time of the last task graph.Retire, or 0. The subject may have been reported again since.
+func (r *Record) RetiredAt() int64 {
+	for i := range r.Runs {
+		if r.Runs[i].Retires() {
+			return r.Runs[i].Start
+		}
+	}
+	return 0
+}
+
+// retire carries out the task graph.Retire.
+func (r *Record) retire(at int64) {
+	r.Runs = slices.DeleteFunc(slices.Clone(r.Runs), func(run Run) bool { return run.Retires() })
+	if at != 0 && len(r.Runs) > 0 {
+		r.Runs = append(r.Runs, Run{ID: graph.RetiredRun, Start: at, End: at, Deletes: true})
+		slices.SortFunc(r.Runs, compareRuns)
+	}
+	r.mute()
 }
 
 // addPart records that an event at a time reported a part.
@@ -205,7 +228,7 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 // LastRun returns the newest run that has an ID, or nil.
 func (r *Record) LastRun() *Run {
 	for i := len(r.Runs) - 1; i >= 0; i-- {
-		if r.Runs[i].ID != "" {
+		if r.Runs[i].ID != "" && !r.Runs[i].Deletes {
 			return &r.Runs[i]
 		}
 	}

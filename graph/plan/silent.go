@@ -29,9 +29,11 @@ func scopeOf(d *graph.Delta) Scope {
 	switch {
 	case derived || d.State == graph.Deleting || d.Subject.Kind != graph.ProcessKind:
 		return ScopeUnknown
-	case len(c.Reads)+len(c.Writes) > 0 || c.SQL != "":
+	case c.SQL != "" || slices.Contains(c.Facts.Deleted, graph.FactLineage) || slices.Contains(c.Facts.Deleted, graph.FactSQL):
 		return ScopeLineage
-	case slices.Contains(c.Facts.Deleted, graph.FactLineage) || slices.Contains(c.Facts.Deleted, graph.FactSQL):
+	case d.Origin == graph.ManifestOrigin: // dbt has not compiled the model this time
+		return ScopeSilent
+	case len(c.Reads)+len(c.Writes) > 0:
 		return ScopeLineage
 	case d.Run != "":
 		return ScopeSilent

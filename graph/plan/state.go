@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"iter"
+	"maps"
 	"slices"
 
 	"headwater/graph"
@@ -125,6 +127,9 @@ func (s *State) PutWriters(node graph.ID, keys []graph.Key) {
 		}
 	}
 }
+
+// Writers returns the contributions that ever wrote or dropped a data store, in any order. They must have been loaded.
+func (s *State) Writers(node graph.ID) iter.Seq[graph.Key] { return maps.Keys(s.writers[node]) }
 
 // info returns what is computed about a delta, computing it on the first call.
 func (s *State) info(d *graph.Delta) *deltaInfo {

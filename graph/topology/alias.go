@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"iter"
 	"slices"
 
 	"headwater/graph"
@@ -32,7 +33,7 @@ func (t *Topology) updateAliases(links view.AliasReader, changed []graph.ID) err
 	queue := make([]graph.ID, 0, len(changed))
 	add := func(ids ...graph.ID) {
 		for _, id := range ids {
-			if id.Kind() == graph.DataStoreKind && !seen[id.Base()] {
+			if !seen[id.Base()] {
 				seen[id.Base()] = true
 				queue = append(queue, id.Base())
 			}
@@ -86,13 +87,12 @@ func (t *Topology) linkedNames(links view.AliasReader, id graph.ID) ([]graph.ID,
 	if p := deletions.At(plan.Forever); p != nil && !p.RenamedTo.IsZero() {
 		linked = append(linked, p.RenamedTo.ID())
 	}
-	if i, ok := findStore(&t.storeIndex, &t.stores, head(id)); ok {
-		if r := ref(t.storeRefs[slotNode].at(i).Load()); r != 0 {
-			b := readResolvedNode(t.arena.slabs, r)
-			linked = append(linked, t.id(b.node))
-			for _, m := range b.members {
-				linked = append(linked, t.id(view.Handle(m)))
-			}
+	name := t.handle(id)
+	if r := ref(t.slotRef(name, slotNode).Load()); r != 0 {
+		b := readResolvedNode(t.arena.slabs, name.Class(), r)
+		linked = append(linked, t.id(b.node))
+		for _, m := range b.members {
+			linked = append(linked, t.id(view.MakeHandle(name.Class(), m)))
 		}
 	}
 	return linked, nil
@@ -100,8 +100,8 @@ func (t *Topology) linkedNames(links view.AliasReader, id graph.ID) ([]graph.ID,
 
 // setNode records what a name resolves to. For the node itself, members are all names that resolve to it.
 func (t *Topology) setNode(id, node graph.ID, members []graph.ID, deleted bool) error {
-	name, base := t.store(head(id)), t.store(head(node))
-	c := t.storeRefs[slotNode].at(name)
+	name, base := t.handle(id), t.handle(node).Index()
+	c := t.slotRef(name, slotNode)
 	old := ref(c.Load())
 	var previous, words []uint32
 	if old != 0 {
@@ -113,7 +113,7 @@ func (t *Topology) setNode(id, node graph.ID, members []graph.ID, deleted bool) 
 			words[1] |= 1
 		}
 		for _, m := range members {
-			words = append(words, t.store(head(m)))
+			words = append(words, t.handle(m).Index())
 		}
 	}
 	if slices.Equal(previous, words) {
@@ -128,10 +128,12 @@ func (t *Topology) setNode(id, node graph.ID, members []graph.ID, deleted bool) 
 		}
 		copy(b, words)
 		t.markSpecial(name)
-		for i := t.stores.at(name).newestColumn.Load(); base != name && i != 0; {
-			column := t.columns.at(i - 1)
-			t.column(base, column.tail)
-			i = column.older
+		if name.Class() == view.DataStoreClass && base != name.Index() {
+			for i := t.stores.at(name.Index()).newestColumn.Load(); i != 0; {
+				column := t.columns.at(i - 1)
+				t.column(base, column.tail)
+				i = column.older
+			}
 		}
 		to = r
 	}
@@ -147,7 +149,7 @@ func (t *Topology) addNodeColumns() {
 	for _, i := range t.newColumns {
 		column := t.columns.at(i)
 		if r := ref(t.storeRefs[slotNode].at(column.base).Load()); r != 0 {
-			if node := readResolvedNode(t.arena.slabs, r).node.Index(); node != column.base {
+			if node := readResolvedNode(t.arena.slabs, view.DataStoreClass, r).node.Index(); node != column.base {
 				t.column(node, column.tail)
 			}
 		}
@@ -156,9 +158,13 @@ func (t *Topology) addNodeColumns() {
 }
 
 // markSpecial records that a name is not plain.
-func (t *Topology) markSpecial(name uint32) {
-	t.special.grow(name>>6 + 1)
-	word := t.special.at(name >> 6)
+func (t *Topology) markSpecial(h view.Handle) {
+	bits, name := &t.special, h.Index()
+	if h.Class() == view.ProcessClass {
+		bits = &t.joined
+	}
+	bits.grow(name>>6 + 1)
+	word := bits.at(name >> 6)
 	if bit := uint64(1) << (name & 63); word.Load()&bit == 0 {
 		word.Or(bit)
 		t.specials++
@@ -178,9 +184,9 @@ func nodeWords(slabs []*[slabWords]uint32, ref uint32) []uint32 {
 }
 
 // readResolvedNode decodes the block of a resolved name.
-func readResolvedNode(slabs []*[slabWords]uint32, ref uint32) resolvedNode {
+func readResolvedNode(slabs []*[slabWords]uint32, class int, ref uint32) resolvedNode {
 	b := nodeWords(slabs, ref)
-	return resolvedNode{node: view.MakeHandle(view.DataStoreClass, b[0]), deleted: b[1]&1 != 0,
+	return resolvedNode{node: view.MakeHandle(class, b[0]), deleted: b[1]&1 != 0,
 		members: b[nodeHeaderWords:]}
 }
 
@@ -194,7 +200,36 @@ func (v *View) resolveName(name uint32) resolvedNode {
 	if r == 0 {
 		return plain
 	}
-	return readResolvedNode(v.slabs, r)
+	return readResolvedNode(v.slabs, view.DataStoreClass, r)
+}
+
+// resolveProcess returns the job that the name of a process resolves to.
+func (v *View) resolveProcess(name uint32) resolvedNode {
+	h := view.MakeHandle(view.ProcessClass, name)
+	if v.isSpecial(h) {
+		if r := ref(v.load(v.slotRef(h, slotNode))); r != 0 {
+			return readResolvedNode(v.slabs, view.ProcessClass, r)
+		}
+	}
+	return resolvedNode{node: h}
+}
+
+// namesOfProcess iterates over the names of a job. A hub has only its own.
+func (v *View) namesOfProcess(node view.Handle) iter.Seq[view.Handle] {
+	return func(yield func(view.Handle) bool) {
+		var members []uint32
+		if node.Class() == view.ProcessClass {
+			members = v.resolveProcess(node.Index()).members
+		}
+		if len(members) == 0 {
+			yield(node)
+		}
+		for _, m := range members {
+			if !yield(view.MakeHandle(view.ProcessClass, m)) {
+				return
+			}
+		}
+	}
 }
 
 // resolveEnd returns the node that one end of a flow resolves to, and whether it is deleted.
@@ -203,6 +238,8 @@ func (v *View) resolveEnd(h view.Handle) (node view.Handle, deleted bool) {
 	switch h.Class() {
 	case view.ColumnClass:
 		name = v.columns.at(name).base
+	case view.ProcessClass:
+		return v.resolveProcess(name).node, false
 	case view.DataStoreClass:
 	default:
 		return h, false

@@ -100,9 +100,12 @@ func (e *expansion) isNewNode(to view.Handle) bool {
 	return !e.bound.IsVisited(to) && !e.bound.IsVisited(base) && e.v.id(base) != e.bound.From.Base()
 }
 
-// isSpecial reports whether a node is a data store that may not be plain.
+// isSpecial reports whether a node is a data store or process that may not be plain.
 func (v *View) isSpecial(h view.Handle) bool {
 	i := h.Index()
+	if h.Class() == view.ProcessClass {
+		return i>>6 < v.joined.n && v.joined.at(i>>6).Load()&(1<<(i&63)) != 0
+	}
 	return h.Class() == view.DataStoreClass && i>>6 < v.special.n && v.special.at(i>>6).Load()&(1<<(i&63)) != 0
 }
 

@@ -20,13 +20,15 @@ import (
 //	origins; data stores, processes: id; columns, hubs: tail, base
 //	contributions: subject, origin
 //	lists: handle, slot, number of flows; each run: n, n × to, n × by, n × 16-bit meta
-//	names that are not plain: index, node, members<<1 | deleted, members
+//	names that are not plain: handle, node, members<<1 | deleted, members
 //	CRC-32C checksum of everything before
 //
 // Strings are stored as their length and bytes, padded to a word. Lists and names end with endMarker.
 const (
 	magic  = 0x70743148 // "H1tp"
-	format = 1
+	format = 2
+	// oldestFormat differs only in that all of its processes are plain.
+	oldestFormat = 1
 )
 
 // ErrCheckpoint is wrapped by errors about a file that is not a checkpoint, is damaged, or belongs to another region.
@@ -68,13 +70,16 @@ func (v *View) Save(w io.Writer, region string, mark graph.Mark) error {
 	}
 	v.eachList(s.list(v))
 	s.word(endMarker)
-	for i := range v.stores.n {
-		if !v.isSpecial(view.MakeHandle(view.DataStoreClass, i)) {
-			continue
-		}
-		if r := ref(v.load(v.storeRefs[slotNode].at(i))); r != 0 {
-			s.word(i)
-			s.words(nodeWords(v.slabs, r))
+	for class, n := range [...]uint32{view.DataStoreClass: v.stores.n, view.ProcessClass: v.processes.n} {
+		for i := range n {
+			h := view.MakeHandle(class, i)
+			if !v.isSpecial(h) {
+				continue
+			}
+			if r := ref(v.load(v.slotRef(h, slotNode))); r != 0 {
+				s.word(uint32(h))
+				s.words(nodeWords(v.slabs, r))
+			}
 		}
 	}
 	s.word(endMarker)
@@ -182,7 +187,7 @@ func Load(file io.ReadSeeker, region string) (*Topology, graph.Mark, error) {
 	}
 	t := New()
 	l := checkpointReader{r: bufio.NewReaderSize(file, 1<<20), t: t}
-	if l.word() != magic || l.word() != format {
+	if first, second := l.word(), l.word(); first != magic || second < oldestFormat || second > format {
 		return nil, graph.Mark{}, fmt.Errorf("%w: unknown format", ErrCheckpoint)
 	}
 	if savedRegion := l.text(); savedRegion != region {
@@ -381,7 +386,7 @@ func (l *checkpointReader) readAliases() {
 		if l.err != nil {
 			return
 		}
-		t.markSpecial(i)
-		t.storeRefs[slotNode].at(i).Store(uint64(ref))
+		t.markSpecial(view.Handle(i))
+		t.slotRef(view.Handle(i), slotNode).Store(uint64(ref))
 	}
 }

@@ -204,7 +204,13 @@ func (e *expansion) expandNode(from view.Handle) error {
 		return nil
 	}
 	if class >= view.ProcessClass {
-		return e.expandList(from, v.slotRef(from, e.slot))
+		from, _ = v.resolveEnd(from)
+		for name := range v.namesOfProcess(from) {
+			if err := e.expandList(from, v.slotRef(name, e.slot)); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
 	base := v.Base(from).Index()
 	n := v.resolveName(base)

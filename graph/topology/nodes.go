@@ -38,10 +38,10 @@ type (
 		id           [16]byte
 		newestColumn atomic.Uint32 // 1 + index of the newest column, 0 for none
 	}
-	// A process has references for its uses (down and up), control flows (down and up) and facts. See processSlot.
+	// A process has references for its uses (down and up), control flows (down and up), facts and node. See processSlot.
 	process struct {
 		id   [16]byte
-		refs [5]versionedRef
+		refs [6]versionedRef
 	}
 	// A child is a column of a data store or a hub of a process. Its ID is that of its base with tail in the column
 	// part.
@@ -251,6 +251,8 @@ func processSlot(slot int) int {
 		return slot - slotUseDown
 	case slotFacts:
 		return 4
+	case slotNode:
+		return 5
 	}
 	return slot - slotControlDown + 2
 }

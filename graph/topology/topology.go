@@ -57,9 +57,10 @@ type Topology struct {
 	arena arena
 	flows int // counts downstream entries only, so each flow once
 
-	// special marks data stores that are or were an alias, the target of one, or deleted. All versions share it: bits
-	// are only ever set, and the versioned reference in slotNode decides.
+	// special marks data stores, and joined processes, that are or were an alias, the target of one, or deleted. All versions share
+	// them: bits are only ever set, and the versioned reference in slotNode decides.
 	special      array[atomic.Uint64]
+	joined       array[atomic.Uint64]
 	specials     int    // number of bits set
 	aliasVersion uint32 // last version that changed an alias or a deletion
 	// building is the version under construction, which references written by the batch carry.
@@ -100,7 +101,7 @@ func New() *Topology {
 
 // snapshot returns a view of the current contents under the given version.
 func (t *Topology) snapshot(version uint32) *View {
-	return &View{t: t, version: version, tables: t.tables, special: t.special, plain: t.specials == 0,
+	return &View{t: t, version: version, tables: t.tables, special: t.special, joined: t.joined, plain: t.specials == 0,
 		aliasVersion: t.aliasVersion, slabs: t.arena.slabs}
 }
 
@@ -164,7 +165,7 @@ func (t *Topology) Stats() Stats {
 	s := Stats{
 		DataStores: int(t.stores.n), Columns: int(t.columns.n), Processes: int(t.processes.n), Hubs: int(t.hubs.n),
 		Contributions: int(t.contributions.n), Flows: t.flows,
-		NodeBytes: t.stores.bytes() + t.columns.bytes() + t.processes.bytes() + t.hubs.bytes() + t.special.bytes() +
+		NodeBytes: t.stores.bytes() + t.columns.bytes() + t.processes.bytes() + t.hubs.bytes() + t.special.bytes() + t.joined.bytes() +
 			t.storeIndex.bytes() + t.processIndex.bytes() + t.columnIndex.bytes() + t.hubIndex.bytes(),
 		FlowBytes: t.contributions.bytes() + t.contributionIndex.bytes() + t.arena.bytes(),
 	}

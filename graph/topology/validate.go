@@ -51,7 +51,12 @@ func (v *View) listValid(l view.ListRead, then uint32) bool {
 	slot := slotOf(l.Layer, l.Dir)
 	unchanged := func(c *versionedRef) bool { return version(v.load(c)) <= then }
 	if class >= view.ProcessClass {
-		return unchanged(v.slotRef(l.Node, slot))
+		for name := range v.namesOfProcess(l.Node) {
+			if !unchanged(v.slotRef(name, slot)) {
+				return false
+			}
+		}
+		return true
 	}
 	base := v.Base(l.Node).Index()
 	members := []uint32{base}

@@ -13,6 +13,7 @@ type View struct {
 	version uint32
 	tables
 	special      array[atomic.Uint64]
+	joined       array[atomic.Uint64]
 	plain        bool   // no name is special
 	aliasVersion uint32 // last version that changed an alias or a deletion
 	slabs        []*[slabWords]uint32
@@ -36,8 +37,11 @@ func (v *View) Handle(id graph.ID) (view.Handle, bool) {
 		return view.MakeHandle(view.ColumnClass, i), ok
 	default:
 		p, ok := findProcess(&v.t.processIndex, &v.processes, head(id))
-		if !ok || class == view.ProcessClass {
-			return view.MakeHandle(view.ProcessClass, p), ok
+		if !ok {
+			return 0, false
+		}
+		if class == view.ProcessClass {
+			return v.resolveProcess(p).node, true
 		}
 		i, ok := findChild(&v.t.hubIndex, &v.hubs, p, tail(id))
 		return view.MakeHandle(view.HubClass, i), ok
@@ -72,29 +76,38 @@ func (v *View) Containers() *view.ContainerIndex { return v.t.containers }
 
 // Resolve returns the node or column that an ID resolves to, whether or not it has any flows.
 func (v *View) Resolve(id graph.ID) graph.ID {
-	if id.Kind() != graph.DataStoreKind || v.plain {
-		return id
-	}
-	name, ok := findStore(&v.t.storeIndex, &v.stores, head(id))
+	n, ok := v.resolveID(id)
 	if !ok {
 		return id
 	}
-	return id.WithBase(v.id(v.resolveName(name).node))
+	return id.WithBase(v.id(n.node))
+}
+
+// resolveID returns the node of a data store, of a column's data store or of a process. It may return false for a plain name.
+func (v *View) resolveID(id graph.ID) (resolvedNode, bool) {
+	switch {
+	case v.plain || id.IsHub():
+	case id.Kind() == graph.DataStoreKind:
+		if name, ok := findStore(&v.t.storeIndex, &v.stores, head(id)); ok {
+			return v.resolveName(name), true
+		}
+	case v.joined.n > 0:
+		if name, ok := findProcess(&v.t.processIndex, &v.processes, head(id)); ok {
+			return v.resolveProcess(name), true
+		}
+	}
+	return resolvedNode{}, false
 }
 
 // NamesOf lists all names that resolve to a node, itself included.
 func (v *View) NamesOf(node graph.ID) []graph.ID {
-	name, ok := findStore(&v.t.storeIndex, &v.stores, head(node))
-	if !ok || node.Kind() != graph.DataStoreKind {
-		return []graph.ID{node}
-	}
-	n := v.resolveName(name)
+	n, _ := v.resolveID(node)
 	if len(n.members) == 0 {
 		return []graph.ID{node}
 	}
 	ids := make([]graph.ID, len(n.members))
 	for i, m := range n.members {
-		ids[i] = v.id(view.MakeHandle(view.DataStoreClass, m))
+		ids[i] = v.id(view.MakeHandle(n.node.Class(), m))
 	}
 	return ids
 }

@@ -67,7 +67,7 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	}
 	err = v.rows.Contributions(ctx, keys, func(contribution *plan.Contribution) error {
 		began, changed, err := contribution.Changed()
-		if err != nil || changed == 0 {
+		if err != nil || changed == 0 || contribution.Record.Origin == graph.JoinOrigin {
 			return err
 		}
 		if !ok || began < first {
@@ -79,7 +79,7 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	if err != nil || !ok {
 		return c, false, err
 	}
-	deleted, err := v.deleted(ctx, v.rows, node)
+	deleted, err := v.deleted(ctx, v.rows, node, names)
 	switch {
 	case deleted != 0:
 		c.Kind = ChangeDeleted

@@ -8,7 +8,15 @@ import (
 	"headwater/graph/plan"
 )
 
-func (v *rowView) Contributions(ctx context.Context, subjects []graph.ID, each func(plan.Version) error) ([]Gap, error) {
+func (v *rowView) Contributions(ctx context.Context, subjects []graph.ID, emit func(plan.Version) error) ([]Gap, error) {
+	if v.jobs {
+		return nil, v.jobContributions(ctx, subjects, emit)
+	}
+	return nil, v.contributions(ctx, subjects, emit)
+}
+
+// contributions calls each with the contributions of all names of the subjects, as they are stored.
+func (v *rowView) contributions(ctx context.Context, subjects []graph.ID, each func(plan.Version) error) error {
 	emit := func(c plan.Version) error {
 		if isDropped(c.Record.Origin) {
 			return nil
@@ -19,7 +27,7 @@ func (v *rowView) Contributions(ctx context.Context, subjects []graph.ID, each f
 	for _, s := range subjects {
 		names, err := v.names(s.Base())
 		if err != nil {
-			return nil, err
+			return err
 		}
 		for _, n := range names {
 			keys = append(keys, graph.Key{Subject: n})
@@ -28,7 +36,7 @@ func (v *rowView) Contributions(ctx context.Context, subjects []graph.ID, each f
 	slices.SortFunc(keys, graph.Key.Compare)
 	keys = slices.Compact(keys)
 	if v.topology == nil || v.remote() {
-		return nil, v.rows.Contributions(ctx, keys, func(c *plan.Contribution) error {
+		return v.rows.Contributions(ctx, keys, func(c *plan.Contribution) error {
 			contributions, err := c.At(v.at)
 			if err != nil {
 				return err
@@ -38,10 +46,10 @@ func (v *rowView) Contributions(ctx context.Context, subjects []graph.ID, each f
 	}
 	for _, k := range keys {
 		if err := v.contributionsOf(ctx, k, emit); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return nil, nil
+	return nil
 }
 
 // contributionsOf calls emit with the contributions of a subject. Contents are cached for as long as they are valid;

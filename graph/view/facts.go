@@ -26,9 +26,10 @@ func compareFacts(a, b ReportedFacts) int {
 }
 
 // MergeFacts merges the facts reported about one node, in any order. Each fact is taken from the report with the
-// highest precedence. Tags are joined; so are columns if only readers report them, since a reader may have read only
-// some. Declared facts are left to [Node.ApplyDeclared].
+// highest precedence, unless another is the authority on it: see [applyAuthorities]. Tags are joined; so are columns if only readers
+// report them, since a reader may have read only some. Declared facts are left to [Node.ApplyDeclared].
 func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
+	pieces = withoutStatements(pieces)
 	slices.SortFunc(pieces, compareFacts)
 	tags := map[[2]string]bool{}
 	columns := map[string]bool{}
@@ -71,6 +72,7 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 			}
 		}
 	}
+	applyAuthorities(&f, pieces)
 	for i := range pieces {
 		if p := &pieces[i]; isDropped(p.Contribution.Origin) {
 			for _, t := range p.Facts.Tags {

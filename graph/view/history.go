@@ -16,6 +16,8 @@ type NameHistory struct {
 	IDs  []graph.ID
 	// Contributions are those that mention one of IDs, with the others of their subjects.
 	Contributions []*plan.Contribution
+	// Jobs has the job of each of their subjects that is another name of one.
+	Jobs map[graph.ID]graph.ID
 }
 
 // ErrNoHistory means that a name has too many users to be read, or that the view is not that of a store.
@@ -59,5 +61,43 @@ func HistoryOf(ctx context.Context, v View, name graph.ID, limit int) (h NameHis
 		h.Contributions = append(h.Contributions, c)
 		return ctx.Err()
 	})
+	h.Jobs = map[graph.ID]graph.ID{}
+	for _, c := range h.Contributions {
+		if id := c.Record.Subject.ID(); c.Record.Origin == graph.JoinOrigin && err == nil {
+			h.Jobs[id], err = v.Resolve(ctx, id)
+		}
+	}
 	return h, err
+}
+
+// StoredContributions returns the contributions of one name, with all that they have reported.
+func StoredContributions(ctx context.Context, v View, subject graph.ID) (all []*plan.Contribution, err error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return nil, ErrNoHistory
+	}
+	err = own.rows.Contributions(ctx, []graph.Key{{Subject: subject}}, func(c *plan.Contribution) error {
+		all = append(all, c)
+		return ctx.Err()
+	})
+	return all, err
+}
+
+// StoredRecords calls emit with the records of one name.
+func StoredRecords(ctx context.Context, v View, subject graph.ID, emit func(*plan.Record) error) error {
+	own, ok := v.(*rowView)
+	if !ok {
+		return ErrNoHistory
+	}
+	return own.rows.Records(ctx, subject, emit)
+}
+
+// StoredFacet returns the latest facet of one name, whichever node that resolves to, or nil.
+func StoredFacet(ctx context.Context, v View, name graph.ID, facet string) ([]byte, error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return nil, ErrNoHistory
+	}
+	facets, err := own.rows.Observed(ctx, name)
+	return facets[facet], err
 }

@@ -41,3 +41,19 @@ func NodeNamesOf(ctx context.Context, v View, node graph.ID) (NodeNames, error) 
 	})
 	return s, err
 }
+
+// NodesOf returns the nodes of those names that exist. Unlike View.Resolve, it asks the regions behind a gateway.
+func NodesOf(ctx context.Context, v View, names []graph.ID) (map[graph.ID]graph.ID, []Gap, error) {
+	nodes := make(map[graph.ID]graph.ID, len(names))
+	if len(names) == 0 {
+		return nodes, nil, nil
+	}
+	gaps, err := v.Nodes(ctx, graph.SortedSet(slices.Clone(names)), 0, func(n Node) error {
+		nodes[n.ID] = n.ID
+		for _, alias := range n.Aliases {
+			nodes[alias.ID()] = n.ID
+		}
+		return nil
+	})
+	return nodes, gaps, err
+}

@@ -237,7 +237,7 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 	}
 	k.facts, k.updated = MergeFacts(pieces)
 	var err error
-	if k.deleted, err = v.deleted(ctx, engine, base); err != nil {
+	if k.deleted, err = v.deleted(ctx, engine, base, names); err != nil {
 		return nil, err
 	}
 	k.addDefaults()
@@ -303,8 +303,8 @@ func addObserved(ctx context.Context, engine RowReader, node *Node, names []grap
 	return nil
 }
 
-// deleted returns when a node was deleted, or 0 if it exists.
-func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID) (int64, error) {
+// deleted returns when a node with some names was deleted, or 0 if it exists.
+func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (int64, error) {
 	if base.Kind() == graph.DataStoreKind {
 		deletions, err := engine.Deletions(base)
 		if err != nil {
@@ -316,18 +316,23 @@ func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID) 
 		return 0, nil
 	}
 	var deleted int64
-	alive := false
-	err := engine.Records(ctx, base, func(r *plan.Record) error {
-		if graph.IsDeclaration(r.Origin) { // an owner keeps no process alive
+	for _, name := range names {
+		err := engine.Records(ctx, name, func(r *plan.Record) error {
+			if graph.IsDeclaration(r.Origin) || r.Origin == graph.JoinOrigin { // an owner keeps no process alive
+				return nil
+			}
+			at := r.DeletedAt()
+			if at == 0 || at > v.at {
+				return errEnough
+			}
+			deleted = max(deleted, at)
 			return nil
+		})
+		if errors.Is(err, errEnough) {
+			return 0, nil
+		} else if err != nil {
+			return 0, err
 		}
-		at := r.DeletedAt()
-		alive = alive || at == 0 || at > v.at
-		deleted = max(deleted, at)
-		return nil
-	})
-	if alive {
-		deleted = 0
 	}
-	return deleted, err
+	return deleted, nil
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // An AliasReader reads the aliases that contributions report. An alias leads from one name to another name of the same
-// data store. Names are passed as IDs.
+// data store or job. Names are passed as IDs.
 type AliasReader interface {
 	// AliasTargets returns the names that from is an alias of.
 	AliasTargets(from graph.ID) ([]graph.ID, error)
@@ -45,7 +45,7 @@ func NewResolver(aliases AliasReader, asOf int64) *Resolver {
 // Node returns the node that id resolves to. A column resolves to the same column of the node that its data store
 // resolves to.
 func (r *Resolver) Node(id graph.ID) (graph.ID, error) {
-	if id.Kind() != graph.DataStoreKind {
+	if id.IsHub() {
 		return id, nil
 	}
 	base := id.Base()
@@ -60,8 +60,8 @@ func (r *Resolver) Node(id graph.ID) (graph.ID, error) {
 // targets returns the names that id is an alias of or was renamed to.
 func (r *Resolver) targets(id graph.ID) ([]graph.ID, error) {
 	targets, err := r.aliases.AliasTargets(id)
-	if err != nil {
-		return nil, err
+	if err != nil || id.Kind() != graph.DataStoreKind {
+		return targets, err
 	}
 	deletions, err := r.aliases.Deletions(id)
 	if err != nil {
@@ -149,7 +149,7 @@ func (s *aliasSearch) closeCycle(from int) error {
 
 // NamesOf returns the names that resolve to a node, itself included, sorted. node must not be a column.
 func (r *Resolver) NamesOf(node graph.ID) ([]graph.ID, error) {
-	if node.Kind() != graph.DataStoreKind {
+	if node.IsHub() {
 		return []graph.ID{node}, nil
 	}
 	if names, ok := r.names[node]; ok {

@@ -116,6 +116,8 @@ type rowView struct {
 	// topology, unless nil, has the flows and aliases of rows. cache is nil without it.
 	topology Topology
 	cache    RowCache
+	// jobs is set by JoinJobs.
+	jobs bool
 
 	mu       sync.Mutex // guards the fields below
 	resolver *Resolver
@@ -144,6 +146,9 @@ func (readOnlyCache) Cache(uint64, any, int) {}
 func (v *rowView) Handles() HandleGraph {
 	if v.topology == nil {
 		return nil
+	}
+	if v.jobs {
+		return jobTopology{v.topology}
 	}
 	return v.topology
 }
@@ -181,9 +186,6 @@ func (v *rowView) names(id graph.ID) ([]graph.ID, error) {
 
 // resolveEnd resolves an end of a flow, and reports whether the node is deleted.
 func (v *rowView) resolveEnd(id graph.ID) (node graph.ID, deleted bool, err error) {
-	if id.Kind() != graph.DataStoreKind {
-		return id, false, nil
-	}
 	if v.topology != nil {
 		node = v.topology.Resolve(id)
 		return node, v.topology.Deleted(node), nil
@@ -227,6 +229,9 @@ func (v *rowView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, e
 		if err != nil {
 			return err
 		}
+		if by, err = v.keyOf(ctx, by); err != nil {
+			return err
+		}
 		batch = batch[:0]
 		for _, t := range to {
 			if f.CoarseOnly && !t.Coarse || f.Kinds != 0 && t.Kinds != 0 && t.Kinds&f.Kinds == 0 {
@@ -248,7 +253,7 @@ func (v *rowView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, e
 
 // hops is Flows over the topology.
 func (v *rowView) hops(ctx context.Context, frontier []graph.ID, f FlowQuery, emit func([]Flow) error) ([]Gap, error) {
-	t := v.topology
+	t := v.Handles()
 	handles := make([]Handle, 0, len(frontier))
 	for _, id := range frontier {
 		if h, ok := t.Handle(id); ok {

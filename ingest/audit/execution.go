@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"hash/crc32"
 	"slices"
@@ -25,6 +26,8 @@ import (
 type execution struct {
 	querylog.Query
 	Hash uint64
+	// DbtNode is the model that dbt has named in a comment, if any.
+	DbtNode string `json:",omitempty"`
 }
 
 // database returns where the query runs.
@@ -107,6 +110,12 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 			continue
 		}
 		script, temporaries := s.script(done)
+		if direct := withoutSwap(done.text, slices.Concat(temporaries, done.makes)); direct == "" {
+			continue
+		} else if direct != done.text {
+			done = last(t.statements(e.database(), direct))
+			script, temporaries = s.script(done)
+		}
 		if len(script) != len(done.text) || len(statements) > 1 {
 			done = last(t.statements(e.database(), script))
 		}
@@ -182,10 +191,18 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 			name += " from " + strings.Join(ruled[:min(len(ruled), maxNamed)], ", ")
 		}
 	}
+	subject := graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
 	t.result.Deltas = append(t.result.Deltas, graph.Delta{
-		Subject: graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name},
-		Origin:  Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
+		Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
+		Observed: []graph.Observation{{Name: subject, Facets: e.facets()}},
 	})
+}
+
+// facets returns those of the process of a query.
+func (e *execution) facets() []byte {
+	facet := querylog.Facet{User: fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(e.User))), DbtNode: e.DbtNode}
+	facets, _ := json.Marshal(map[string]querylog.Facet{querylog.FacetName: facet}) // it has only strings
+	return facets
 }
 
 // maxNamed is how many temporary tables the name of a process has.

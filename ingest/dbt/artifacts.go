@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"time"
 
@@ -26,6 +27,8 @@ type Artifacts struct {
 	Results  Results
 	// manifest is the text of Manifest.
 	manifest []byte
+	// messages are those of the nodes that have failed, by ID.
+	messages map[string]string
 }
 
 // A Manifest is dbt's manifest.json, in any version since 1.0.
@@ -214,8 +217,8 @@ func ReadFrom(prefix string, read func(path string) ([]byte, error)) (*Artifacts
 		if err := json.Unmarshal(b, f.to); err != nil {
 			return nil, fmt.Errorf("%s is not an artifact of dbt: %w", path, err)
 		}
-		if f.name == "run_results.json" && onlyCompiled(b) {
-			a.Results.Results = nil
+		if f.name == "run_results.json" {
+			a.readOutcome(b)
 		}
 	}
 	if a.Manifest.Nodes == nil {
@@ -224,9 +227,30 @@ func ReadFrom(prefix string, read func(path string) ([]byte, error)) (*Artifacts
 	return a, nil
 }
 
-// onlyCompiled reports whether results are those of a command that builds and tests nothing. It calls each node that it has compiled a
-// success.
-func onlyCompiled(results []byte) bool {
-	var r struct{ Args struct{ Which string } }
-	return json.Unmarshal(results, &r) == nil && slices.Contains([]string{"compile", "generate", "show"}, r.Args.Which)
+// readOutcome reads what Results lacks: the errors, and the command. One that builds and tests nothing calls each node that it has
+// compiled a success, so its results are dropped.
+func (a *Artifacts) readOutcome(results []byte) {
+	var r struct {
+		Args    struct{ Which string }
+		Results []struct {
+			ID      string `json:"unique_id"`
+			Status  string
+			Message any
+		}
+	}
+	if json.Unmarshal(results, &r) != nil {
+		return
+	}
+	if slices.Contains([]string{"compile", "generate", "show"}, r.Args.Which) {
+		a.Results.Results = nil
+	}
+	a.messages = map[string]string{}
+	for _, result := range r.Results {
+		if message, _ := result.Message.(string); result.Status == "error" {
+			a.messages[result.ID] = errorHeading.ReplaceAllString(message, "$1: ")
+		}
+	}
 }
+
+// errorHeading matches the first line of an error, which only repeats the model. Messages show one line.
+var errorHeading = regexp.MustCompile(`^(\w+ Error) in \w+ .*\n\s*`)

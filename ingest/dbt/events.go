@@ -11,10 +11,8 @@ import (
 	"github.com/google/uuid"
 
 	"headwater/ingest/dashboard"
+	"headwater/ingest/openlineage"
 )
-
-// producer identifies headwater in the events.
-const producer = "urn:headwater:dbt"
 
 // An event is an OpenLineage event.
 type event struct {
@@ -31,7 +29,8 @@ type event struct {
 
 type (
 	run struct {
-		RunID string `json:"runId"`
+		RunID  string `json:"runId"`
+		Facets object `json:"facets,omitempty"`
 	}
 	job struct {
 		Namespace string         `json:"namespace"`
@@ -113,7 +112,7 @@ func isTable(n *Node) bool {
 }
 
 func (c *converter) add(e event) {
-	e.Producer, e.SchemaURL = producer, "https://openlineage.io/spec/2-0-2/OpenLineage.json"
+	e.Producer, e.SchemaURL = openlineage.ManifestProducer, "https://openlineage.io/spec/2-0-2/OpenLineage.json"
 	c.events = append(c.events, e)
 }
 
@@ -136,12 +135,14 @@ func (c *converter) addTest(id string, n *Node) {
 	if of == "" && len(n.DependsOn.Nodes) > 0 {
 		of = n.DependsOn.Nodes[0]
 	}
-	assertion := object{"assertion": cmp.Or(n.TestMetadata.Name, n.Name)}
+	assertion := object{"assertion": cmp.Or(n.TestMetadata.Name, n.Name), "name": n.Name}
 	if n.ColumnName != "" {
 		assertion["column"] = n.ColumnName
 	}
 	if status, ran := c.status[id]; ran && status != "skipped" {
-		assertion["success"] = status == "pass" || status == "success"
+		if assertion["success"] = status == "pass" || status == "success"; status == "warn" {
+			assertion["severity"] = "warn"
+		}
 	}
 	c.tests[of] = append(c.tests[of], assertion)
 }
@@ -264,6 +265,8 @@ func (c *converter) addJob(id string, n *Node) {
 	}
 	if sql := cmp.Or(n.CompiledCode, n.CompiledSQL); sql != "" && n.Language != "python" {
 		j.Facets["sql"] = object{"query": sql, "dialect": c.Manifest.Metadata.AdapterType}
+	} else if n.Language == "python" { // otherwise it is only not compiled this time
+		j.Facets["sql"] = object{"_deleted": true}
 	}
 	e := event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &j, Inputs: c.inputs(n.DependsOn), Outputs: []dataset{c.table(n)}}
 	status, ran := c.status[id]
@@ -272,13 +275,17 @@ func (c *converter) addJob(id string, n *Node) {
 	}
 	c.add(e)
 	if ran && status == "error" {
-		c.add(event{EventType: "FAIL", EventTime: c.ended[id], Run: c.run(id), Job: &job{Namespace: j.Namespace, Name: j.Name}})
+		failed := c.run(id)
+		if message := c.messages[id]; message != "" {
+			failed.Facets = object{"errorMessage": object{"message": message, "programmingLanguage": "SQL"}}
+		}
+		c.add(event{EventType: "FAIL", EventTime: c.ended[id], Run: failed, Job: &job{Namespace: j.Namespace, Name: j.Name}})
 	}
 }
 
 // run returns the run of a node in the last invocation of dbt. It has the same ID each time.
 func (c *converter) run(id string) *run {
-	return &run{uuid.NewSHA1(uuid.NameSpaceURL, []byte(c.Results.Metadata.InvocationID+"/"+id)).String()}
+	return &run{RunID: uuid.NewSHA1(uuid.NameSpaceURL, []byte(c.Results.Metadata.InvocationID+"/"+id)).String()}
 }
 
 // inputs returns the tables and metrics that a node depends on, also those behind ephemeral models.

@@ -38,7 +38,7 @@ func Check(d *graph.Declaration) error {
 	}
 	isFlow, isOwner := d.Kind == graph.FlowDeclaration, d.Kind == graph.OwnerDeclaration
 	switch {
-	case d.Kind < graph.FlowDeclaration || d.Kind > graph.TagDeclaration || d.Action > graph.Withdraw:
+	case d.Kind < graph.FlowDeclaration || d.Kind > graph.JobDeclaration || d.Action > graph.Withdraw:
 		return errors.New("kind: the declaration is of a kind that this version does not know")
 	case len(d.Why) > maxText || !utf8.ValidString(d.Why):
 		return fmt.Errorf("why: must be text of at most %d bytes", maxText)
@@ -46,6 +46,8 @@ func Check(d *graph.Declaration) error {
 		return fmt.Errorf("value: must be text of at most %d bytes", maxText)
 	case isFlow:
 		return checkFlow(d)
+	case d.Kind == graph.JobDeclaration:
+		return checkJob(d)
 	case !d.From.IsZero():
 		return errors.New("from: only a flow has one")
 	case d.Kind == graph.TagDeclaration && (d.Tag().Name == "" || len(d.Value) > maxTag || strings.ContainsFunc(d.Value, unicode.IsControl)):
@@ -78,6 +80,22 @@ func checkFlow(d *graph.Declaration) error {
 	return nil
 }
 
+func checkJob(d *graph.Declaration) error {
+	switch {
+	case d.From.IsZero() && d.Action == graph.Declare:
+		return errors.New("from: must be the process whose name the job keeps")
+	case d.Of.Kind != graph.ProcessKind || !d.From.IsZero() && (d.From.Kind != graph.ProcessKind || d.From.Check() != nil):
+		return errors.New("of, from: only processes can be one job")
+	case d.Value != "":
+		return errors.New("value: a job has none; give the reason as why")
+	case d.From == d.Of:
+		return errors.New("from: is the same name")
+	case !d.From.IsZero() && d.From.Region != d.Of.Region:
+		return errors.New("from: the names of one job must be in one region")
+	}
+	return nil
+}
+
 // flowOrigin begins the origins of declarations about flows.
 const flowOrigin = graph.DeclarationOrigin + "flow-"
 
@@ -91,6 +109,8 @@ func Origin(d *graph.Declaration, resolve func(graph.Name) graph.ID) string {
 	switch d.Kind {
 	case graph.FlowDeclaration:
 		prefix, about = flowOrigin, resolve(d.From).String()
+	case graph.JobDeclaration: // it is about names, so they are not resolved
+		prefix, about = graph.DeclarationOrigin+"job-", d.Of.ID().String()+d.From.ID().String()
 	case graph.OwnerDeclaration:
 		prefix, about = graph.DeclarationOrigin+"owner-", strings.ToLower(d.Value)
 	case graph.TagDeclaration:

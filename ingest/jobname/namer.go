@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/openlineage"
 )
 
 // A Namer names jobs as NewDecoder does, but takes two names for one job only on evidence:
@@ -43,7 +44,14 @@ func NewNamer(rules []Rule, origin string, reader view.Reader) *Namer {
 func (n *Namer) Name(ctx context.Context, deltas []graph.Delta) []graph.Delta {
 	for i := range len(deltas) {
 		d := &deltas[i]
-		if d.Subject.Kind != graph.ProcessKind || d.Origin != n.origin || d.State == graph.Deleting {
+		if d.Subject.Kind != graph.ProcessKind || graph.System(d.Origin) != n.origin || d.State == graph.Deleting {
+			continue
+		}
+		other := func(job graph.Name) graph.Name { return n.Of(ctx, job) }
+		if d.Origin != n.origin {
+			if d.Origin == graph.ManifestOrigin || d.Origin == openlineage.OriginDescribed { // they tell nothing about the family
+				renameTo(d, other(d.Subject), false, other)
+			}
 			continue
 		}
 		subject, hasID, inFamily := n.varies(d.Subject)
@@ -52,7 +60,6 @@ func (n *Namer) Name(ctx context.Context, deltas []graph.Delta) []graph.Delta {
 		if inFamily {
 			subject, replaced, repeated = n.subject(ctx, d, subject, hasID)
 		}
-		other := func(job graph.Name) graph.Name { return n.Of(ctx, job) }
 		renameTo(d, subject, inFamily, other)
 		for _, earlier := range repeated {
 			renameTo(&earlier, subject, inFamily, other)

@@ -26,6 +26,8 @@ type event struct {
 	inputs, outputs      datasetList
 	// forwarded is set if the producer is Forwarder.
 	forwarded bool
+	// manifest is set if it is ManifestProducer.
+	manifest bool
 	// dataset is the dataset that is being read.
 	dataset dataset
 	// rawFacets holds the uninterpreted facets of all nodes. Each node has a span of it, and so has each group of the
@@ -56,7 +58,8 @@ func (e *event) read() {
 		case "eventTime":
 			e.eventTime = r.untyped()
 		case "producer":
-			e.forwarded = r.untyped().s == Forwarder
+			producer := r.untyped().s
+			e.forwarded, e.manifest = producer == Forwarder, producer == ManifestProducer
 		case "run":
 			e.readPart(partRun, e.readRun)
 		case "job":
@@ -253,6 +256,11 @@ func (e *event) jobDeltas() []graph.Delta {
 		e.addFault(partJob, false, &fault{path: "$.job.facets.lineage", offset: e.job.lineageAt,
 			reason: "inputs of another job are ignored; send them as inputs in an event of that job"})
 	}
+	if e.manifest {
+		d.Origin = graph.ManifestOrigin
+	} else if !e.present[partRun] && onlyDescribes(&d.Content) {
+		d.Origin = OriginDescribed
+	}
 	deltas := []graph.Delta{d}
 	for i := range d.Content.Reads {
 		if delta, ok := takeInputLineage(&d.Content.Reads[i]); ok {
@@ -264,6 +272,12 @@ func (e *event) jobDeltas() []graph.Delta {
 	}
 	deltas[0].Observed = e.observations(d.Subject, &e.inputs, &e.outputs)
 	return deltas
+}
+
+// onlyDescribes reports whether a content says nothing about lineage, not even that there is none.
+func onlyDescribes(c *graph.Content) bool {
+	return len(c.Reads)+len(c.Writes)+len(c.Processes) == 0 && c.SQL == "" &&
+		!slices.Contains(c.Facts.Deleted, graph.FactLineage) && !slices.Contains(c.Facts.Deleted, graph.FactSQL)
 }
 
 // takeInputLineage moves the lineage of an input into a delta of its own, because it describes the dataset and not the

@@ -32,6 +32,12 @@ const Origin = "openlineage"
 // not replace each other.
 const OriginInputs = Origin + "/inputs"
 
+// OriginDescribed is the origin of job events that name no dataset. They describe a job, and must not replace its lineage.
+const OriginDescribed = Origin + "/described"
+
+// ManifestProducer is the producer of the events that headwater makes from dbt's artifacts. Their jobs have graph.ManifestOrigin.
+const ManifestProducer = "urn:headwater:dbt"
+
 // Forwarder is the producer of the events that headwater forwards. Their deltas have OriginForwarded, so that they are not
 // forwarded again, and do not replace what the same jobs report directly.
 const (

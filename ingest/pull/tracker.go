@@ -10,6 +10,7 @@ import (
 	"maps"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -190,6 +191,9 @@ func (t *Tracker) Remove(ctx context.Context, name string) (result ingest.Applie
 	}
 	now := time.Now()
 	events := t.deletions(name, old.lacking(nil, nil), now)
+	for _, deltas := range events {
+		deltas[0].Run = graph.RemovedRun + strconv.FormatInt(now.UnixNano(), 36)
+	}
 	if err := t.options.Admit(ctx, events); err != nil {
 		return result, err
 	}

@@ -211,6 +211,7 @@ func (h *History) fold(kind graph.Kind, events []event) {
 		h.Plan = Plan{}
 	}
 	h.sort()
+	h.joinEnds()
 	h.markBackfills()
 }
 

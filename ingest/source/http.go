@@ -277,7 +277,15 @@ func (h *HTTP) append(r *http.Request, wait bool, decoded []ingest.Decoded) (ing
 	if err := h.options.Sink.WaitApplied(ctx, receipt); err != nil {
 		return receipt, &notAppliedError{receipt, err}
 	}
+	h.waitExamined(ctx)
 	return receipt, nil
+}
+
+// waitExamined gives a sink that joins jobs in the background a moment to do so.
+func (h *HTTP) waitExamined(ctx context.Context) {
+	if sink, ok := h.options.Sink.(interface{ WaitExamined(context.Context) }); ok {
+		sink.WaitExamined(ctx)
+	}
 }
 
 // maxEvents is the maximum number of events in a batch; maxListed is how many failed events, and how many warnings, a

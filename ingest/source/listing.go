@@ -102,6 +102,7 @@ func (h *HTTP) settle(ctx context.Context, receipt ingest.Receipt) error {
 		if err := h.options.Sink.WaitApplied(ctx, receipt); err != nil {
 			return err
 		}
+		h.waitExamined(ctx)
 		last, err := h.options.Sink.Append(ctx, nil)
 		if err != nil || last == receipt {
 			break

@@ -41,7 +41,7 @@ func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
 	processes, changed := slices.SortedFunc(maps.Keys(mentions), graph.ID.Compare), map[graph.ID]int64{}
 	_, err = v.Contributions(ctx, processes, func(c plan.Version) error {
 		_, isDerived := graph.SourceOrigin(c.Record.Origin)
-		if id := c.Record.Subject.ID(); c.Content != nil && !isDerived && !graph.IsDeclaration(c.Record.Origin) {
+		if id := c.ReportedName().ID(); c.Content != nil && !isDerived && !graph.IsDeclaration(c.Record.Origin) {
 			changed[id] = max(changed[id], c.From)
 		}
 		return nil

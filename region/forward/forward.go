@@ -173,7 +173,8 @@ func (f *Forwarder) forward(ctx context.Context, subject graph.ID) error {
 		revision = mark.Revision
 	}
 	_, err = v.Contributions(ctx, []graph.ID{subject}, func(version plan.Version) error {
-		// The view adds the contributions of a data store's other names, which are subjects of their own.
+		// The view adds the contributions of a node's other names, which are subjects of their own.
+		version.Record.Subject, version.Record.Origin = version.ReportedName(), version.Record.Key().AsReported().Origin
 		if !isForwarded(version.Record.Origin) && version.Record.Subject.ID() == subject {
 			versions = append(versions, version)
 		}

@@ -157,7 +157,7 @@ func (t *timeline) join() {
 			unknown := o.sparseFrom != 0 && o.sparseFrom <= last.end && last.end < o.writes[0].start && end.at-last.end > maxStaging
 			next := o.lastWrite()
 			echo := !end.dropped && o.kind != u.kind && last.end <= next.end && next.end-last.end < maxEcho && last.sharesInput(next)
-			if unknown || echo {
+			if unknown || echo || o.job == u.job {
 				t.unite(t.at(last.end), t.at(next.end))
 			}
 		}

@@ -43,6 +43,8 @@ type user struct {
 	contributions []*plan.Contribution
 	// names are those by which it knows the table.
 	names []graph.Name
+	// job is the same for the names of one job.
+	job graph.ID
 	// kind is that of the process. pipeline is the same for the tasks of a DAG or an application.
 	kind, pipeline string
 	// declared is set if it has no runs that end, and current if it still mentions the name.
@@ -109,7 +111,7 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 		if _, derived := graph.SourceOrigin(k.Origin); derived || c.Record.DeletedAt() != 0 {
 			continue
 		}
-		u := &user{contributions: []*plan.Contribution{c}}
+		u := &user{contributions: []*plan.Contribution{c}, job: cmp.Or(h.Jobs[k.Subject], k.Subject)}
 		if derived := byKey[graph.Key{Subject: k.Subject, Origin: graph.DerivedOrigin(k.Origin)}]; derived != nil {
 			u.contributions = append(u.contributions, derived)
 		}

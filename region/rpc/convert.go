@@ -120,6 +120,9 @@ func contributionMessage(v *plan.Version) *pb.Contribution {
 	record := v.Record
 	record.Bindings, record.Removals = nil, nil // they are applied already, and earlier versions can't decode them
 	m := &pb.Contribution{Record: plan.AppendRecord(nil, &record), Provisional: v.Provisional, From: v.From}
+	if !v.Reported.IsZero() {
+		m.Reported, m.Evidence = nameMessage(v.Reported), v.Evidence
+	}
 	if v.Content != nil {
 		m.Content = graph.AppendContent(nil, v.Content)
 	}
@@ -127,7 +130,10 @@ func contributionMessage(v *plan.Version) *pb.Contribution {
 }
 
 func parseContribution(m *pb.Contribution) (v plan.Version, err error) {
-	v = plan.Version{Provisional: m.Provisional, From: m.From}
+	v = plan.Version{Provisional: m.Provisional, From: m.From, Evidence: m.Evidence}
+	if m.Reported != nil {
+		v.Reported = parseName(m.Reported)
+	}
 	if v.Record, err = plan.DecodeRecord(m.Record); err != nil || m.Content == nil {
 		return v, err
 	}

@@ -70,6 +70,9 @@ func (s *session) parseChange(ctx context.Context, v view.View, prefix string, i
 		return c, err
 	}
 	c.Kind, c.Action, c.Value, c.Why = in.Kind, in.Action, strings.TrimSpace(deref(in.Value)), strings.TrimSpace(deref(in.Why))
+	if c.Kind == graph.JobDeclaration {
+		return c, s.parseJobChange(ctx, v, prefix, in, &c)
+	}
 	isFlow := c.Kind == graph.FlowDeclaration
 	// What a withdrawn declaration was about may be gone. For a restricted editor it may also be hidden.
 	mayLack := (create && isFlow && c.Action == graph.Declare || c.Action == graph.Withdraw) && len(s.denied) == 0
@@ -98,6 +101,32 @@ func (s *session) parseChange(ctx context.Context, v view.View, prefix string, i
 		return c, badInput("%s%v", prefix, err)
 	}
 	return c, nil
+}
+
+// parseJobChange sets the names of a declaration about a job. They stay as they are given, since they may be one node already.
+func (s *session) parseJobChange(ctx context.Context, v view.View, prefix string, in *DeclarationInput, c *declared.Change) (err error) {
+	find := func(arg string, ref NodeRef) (graph.Name, error) {
+		if ref.ID == nil && ref.Kind == nil {
+			ref.Kind = new(NodeKindProcess)
+		}
+		own, aliases, err := s.findEnd(ctx, v, prefix+arg, ref, false, false)
+		for _, alias := range aliases {
+			if deref(ref.ID) == alias.ID().String() || deref(ref.Namespace) == alias.Namespace && deref(ref.Name) == alias.Name {
+				return alias, err
+			}
+		}
+		return own, err
+	}
+	if c.Of, err = find("of", *in.Of); err == nil && in.From != nil {
+		c.From, err = find("from", *in.From)
+	}
+	if err != nil {
+		return err
+	}
+	if err := declared.Check(&c.Declaration); err != nil {
+		return badInput("%s%v", prefix, err)
+	}
+	return nil
 }
 
 // hasColumnTags reports whether a NodeRef names a column with tags of its own. It may have been dropped, and then is no node.

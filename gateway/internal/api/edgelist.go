@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -82,12 +83,20 @@ func (f *flowSource) Provisional() bool { return f.contributor.provisional }
 // Declaration implements the GraphQL field FlowSource.declaration.
 func (f *flowSource) Declaration() *declaration { return f.contributor.declaration }
 
+// Authority implements the GraphQL field FlowSource.authority.
+func (f *flowSource) Authority() *Authority { return optional(f.contributor.authority) }
+
+// Since implements the GraphQL field FlowSource.since.
+func (f *flowSource) Since() Time { return f.contributor.since }
+
 // A contributor is a contribution that reports edges of an answer.
 type contributor struct {
 	origin      string
 	process     *process // nil if the contribution is a data store's, or the process is not selected
 	provisional bool
 	declaration *declaration
+	authority   Authority
+	since       Time
 	// flows are the sources whose details have to be loaded.
 	flows []*flowSource
 	// script is the one that the flows were derived from, if they were.
@@ -161,14 +170,15 @@ func (e *edgeList) load(ctx context.Context, nodes *nodeTable) ([]view.Gap, erro
 	more, err := e.view.Contributions(ctx, subjects, func(v plan.Version) error {
 		key := v.Record.Key()
 		if c := e.contributors[key]; c != nil && v.Content != nil {
-			c.provisional, c.declaration = v.Provisional, declarationOf(&v)
+			c.provisional, c.declaration, c.since = v.Provisional, declarationOf(&v), Time(v.From)
+			c.authority = cmp.Or(c.authority, authorityOf(&v))
 			if e.expressions || e.customKinds {
 				e.addDetails(c, e.session.details.get(v.Content))
 			}
 		}
 		key.Origin = graph.DerivedOrigin(key.Origin)
-		if c := e.contributors[key]; c != nil && e.operators {
-			c.script = script{v.Record.Subject, v.Record.Origin, v.Content}
+		if c := e.contributors[key]; c != nil {
+			c.script, c.authority = script{v.ReportedName(), v.Record.Origin, v.Content}, authorityOf(&v)
 		}
 		return nil
 	})
@@ -187,7 +197,7 @@ func (e *edgeList) addSources() (subjects []graph.ID) {
 	}
 	e.sources = e.session.memory.allocSources(n)
 	e.contributors = map[graph.Key]*contributor{}
-	all := e.provisional || e.expressions
+	all := e.provisional || e.expressions || e.selection.at("sources").has("authority", "since")
 	for i := range e.edges {
 		edge := &e.edges[i]
 		for _, src := range edge.Sources {

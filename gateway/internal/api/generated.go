@@ -530,6 +530,11 @@ enum DeclarationKind {
   columns do not get the tag from rules or flows, and do not pass it on.
   """
   TAG
+  """
+  That two processes are one job: ` + "`" + `of` + "`" + ` becomes another name of ` + "`" + `from` + "`" + `. Removing it keeps the two apart, and without ` + "`" + `from` + "`" + ` it
+  makes ` + "`" + `of` + "`" + ` a job of its own. Names count as they are given, even if they are one node already.
+  """
+  JOB
 }
 
 "What to do with a flow, an owner, a description or a tag."
@@ -550,7 +555,7 @@ input DeclarationInput {
   action: DeclarationAction! = DECLARE
   "The node that has the owner, the description or the tag, or that the flow leads to."
   of: NodeRef!
-  "The data store or column where the flow begins."
+  "The data store or column where the flow begins, or the other process of a job."
   from: NodeRef
   "The owner, the text of the description, or the tag as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   value: String
@@ -566,7 +571,7 @@ type Declaration {
   removed: Boolean! @filtered
   "The column that has the description or the tag, or that the flow leads to. It is null for the node as a whole."
   column: String @filtered
-  "The data store where the flow begins, or null if this is no flow."
+  "The data store where the flow begins, or the other process of a job. Otherwise it is null."
   from: ReportedName @filtered
   "The column of ` + "`" + `from` + "`" + ` where the flow begins, if any."
   fromColumn: String @filtered
@@ -819,6 +824,8 @@ type DataStore implements Node {
   producers: [Process!]! @filtered @cost(times: "10")
   "The processes that read from the data store."
   consumers: [Process!]! @filtered @cost(times: "10")
+  "The sources that describe the data store, and the processes that do so when they write it."
+  reportedBy: [NodeSource!]! @filtered @cost(times: "10")
 }
 
 "A column of a data store. Its region, namespace, name, owners and times are those of the data store."
@@ -902,7 +909,7 @@ type Process implements Node {
   kind: String! @filtered
   "The process that this process is a part of, if any, such as the DAG of a task."
   parent: Process @filtered
-  "The SQL or other code that the process runs, as it was last reported, if known."
+  "The SQL or other code that the process runs, if known: that of its definition, or else as it was last reported."
   sql: String @filtered
   "The dialect of ` + "`" + `sql` + "`" + `, for example ` + "`" + `spark` + "`" + ` or ` + "`" + `trino` + "`" + `, if known."
   dialect: String @filtered
@@ -929,6 +936,8 @@ type Process implements Node {
   so far.
   """
   provisional: Boolean! @filtered
+  "The sources that report the job, each under its own name. All these names and their IDs resolve to this process."
+  reportedBy: [NodeSource!]! @filtered @cost(times: "10")
 }
 
 """
@@ -3254,6 +3263,64 @@ type FlowSource {
   provisional: Boolean! @filtered
   "Who declared the flow and when, or null if a producer reports it."
   declaration: Declaration @filtered
+  "What kind of source reports the flow. Two kinds that report it confirm each other."
+  authority: Authority @filtered
+  "Since when the source has reported what it does now. The flow itself may be older."
+  since: DateTime @filtered
+}
+
+"A kind of source. Where sources disagree, each fact is taken from the kind that knows it best."
+enum Authority {
+  "A person."
+  DECLARATION
+  "The catalog of a database, or a schema registry. It knows what exists, with its columns and types."
+  STATE
+  "A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone."
+  DEFINITION
+  "Events. They know that and when a job ran, and what it read and wrote."
+  RUN
+  "A query log or traces. They know that a statement ran."
+  OBSERVATION
+}
+
+"Something that a source can report about a node."
+enum Fact {
+  "The kind of a data store or process."
+  KIND
+  "The columns of a data store."
+  COLUMNS
+  "The description."
+  DESCRIPTION
+  "The owners."
+  OWNERS
+  "Tags."
+  TAGS
+  "The text of a process."
+  SQL
+  "What a process reads and writes."
+  LINEAGE
+  "The runs of a process."
+  RUNS
+}
+
+"What one source reports about a node."
+type NodeSource {
+  "The system, as in FlowSource."
+  origin: String! @filtered
+  "What kind of source it is."
+  authority: Authority! @filtered
+  "Its own name for the node, or that of the process whose output the data store is."
+  name: ReportedName! @filtered
+  "Why ` + "`" + `name` + "`" + ` is a name of this job, or null if it is the job's own."
+  evidence: String @filtered
+  "What it reports now. That is nothing once it has deleted the node, or other reports have overtaken it."
+  facts: [Fact!]! @filtered
+  "Those of ` + "`" + `facts` + "`" + ` for which the node has another source's value."
+  overruled: [Fact!]! @filtered
+  "Since when it has reported what it does now."
+  since: DateTime @filtered
+  "Since when it has been history, or null."
+  until: DateTime @filtered
 }
 
 "An operator that a flow passes."
@@ -4441,6 +4508,8 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 		return ec.fieldContext_DataStore_producers(ctx, field)
 	case "consumers":
 		return ec.fieldContext_DataStore_consumers(ctx, field)
+	case "reportedBy":
+		return ec.fieldContext_DataStore_reportedBy(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type DataStore", field.Name)
 }
@@ -4653,6 +4722,10 @@ func (ec *executionContext) childFields_FlowSource(ctx context.Context, field gr
 		return ec.fieldContext_FlowSource_provisional(ctx, field)
 	case "declaration":
 		return ec.fieldContext_FlowSource_declaration(ctx, field)
+	case "authority":
+		return ec.fieldContext_FlowSource_authority(ctx, field)
+	case "since":
+		return ec.fieldContext_FlowSource_since(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type FlowSource", field.Name)
 }
@@ -5027,6 +5100,28 @@ func (ec *executionContext) childFields_NodeHealth(ctx context.Context, field gr
 	return nil, fmt.Errorf("no field named %q was found under type NodeHealth", field.Name)
 }
 
+func (ec *executionContext) childFields_NodeSource(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "origin":
+		return ec.fieldContext_NodeSource_origin(ctx, field)
+	case "authority":
+		return ec.fieldContext_NodeSource_authority(ctx, field)
+	case "name":
+		return ec.fieldContext_NodeSource_name(ctx, field)
+	case "evidence":
+		return ec.fieldContext_NodeSource_evidence(ctx, field)
+	case "facts":
+		return ec.fieldContext_NodeSource_facts(ctx, field)
+	case "overruled":
+		return ec.fieldContext_NodeSource_overruled(ctx, field)
+	case "since":
+		return ec.fieldContext_NodeSource_since(ctx, field)
+	case "until":
+		return ec.fieldContext_NodeSource_until(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NodeSource", field.Name)
+}
+
 func (ec *executionContext) childFields_Notification(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "key":
@@ -5341,6 +5436,8 @@ func (ec *executionContext) childFields_Process(ctx context.Context, field graph
 		return ec.fieldContext_Process_lastRun(ctx, field)
 	case "provisional":
 		return ec.fieldContext_Process_provisional(ctx, field)
+	case "reportedBy":
+		return ec.fieldContext_Process_reportedBy(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Process", field.Name)
 }
@@ -13582,6 +13679,38 @@ func (ec *executionContext) fieldContext_DataStore_consumers(_ context.Context, 
 	return fc, nil
 }
 
+func (ec *executionContext) _DataStore_reportedBy(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DataStore_reportedBy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ReportedBy(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NodeSource) graphql.Marshaler {
+			return ec.marshalNNodeSource2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeSourceᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DataStore_reportedBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "DataStore",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NodeSource(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _DayRange_from(ctx context.Context, field graphql.CollectedField, obj *DayRange) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -15448,6 +15577,52 @@ func (ec *executionContext) fieldContext_FlowSource_declaration(_ context.Contex
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _FlowSource_authority(ctx context.Context, field graphql.CollectedField, obj *flowSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowSource_authority(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Authority(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Authority) graphql.Marshaler {
+			return ec.marshalOAuthority2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowSource_authority(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowSource", field, true, false, "Authority")
+}
+
+func (ec *executionContext) _FlowSource_since(ctx context.Context, field graphql.CollectedField, obj *flowSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_FlowSource_since(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Since(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v Time) graphql.Marshaler {
+			return ec.marshalODateTime2headwaterᚋgatewayᚋinternalᚋapiᚐTime(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_FlowSource_since(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("FlowSource", field, true, false, "DateTime")
 }
 
 func (ec *executionContext) _Gap_region(ctx context.Context, field graphql.CollectedField, obj *view.Gap) (ret graphql.Marshaler) {
@@ -19914,6 +20089,199 @@ func (ec *executionContext) fieldContext_NodeHealth_problems(_ context.Context, 
 	return fc, nil
 }
 
+func (ec *executionContext) _NodeSource_origin(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_origin(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Origin, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_origin(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "String")
+}
+
+func (ec *executionContext) _NodeSource_authority(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_authority(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Authority, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v Authority) graphql.Marshaler {
+			return ec.marshalNAuthority2headwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_authority(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "Authority")
+}
+
+func (ec *executionContext) _NodeSource_name(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NodeSource",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NodeSource_evidence(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_evidence(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Evidence, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_evidence(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "String")
+}
+
+func (ec *executionContext) _NodeSource_facts(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_facts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Facts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []Fact) graphql.Marshaler {
+			return ec.marshalNFact2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFactᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_facts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "Fact")
+}
+
+func (ec *executionContext) _NodeSource_overruled(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_overruled(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Overruled, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []Fact) graphql.Marshaler {
+			return ec.marshalNFact2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFactᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_overruled(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "Fact")
+}
+
+func (ec *executionContext) _NodeSource_since(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_since(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Since, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_since(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _NodeSource_until(ctx context.Context, field graphql.CollectedField, obj *NodeSource) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NodeSource_until(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Until, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_NodeSource_until(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NodeSource", field, false, false, "DateTime")
+}
+
 func (ec *executionContext) _Notification_key(ctx context.Context, field graphql.CollectedField, obj *Notification) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -22588,6 +22956,38 @@ func (ec *executionContext) _Process_provisional(ctx context.Context, field grap
 }
 func (ec *executionContext) fieldContext_Process_provisional(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Process", field, true, false, "Boolean")
+}
+
+func (ec *executionContext) _Process_reportedBy(ctx context.Context, field graphql.CollectedField, obj *process) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Process_reportedBy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ReportedBy(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NodeSource) graphql.Marshaler {
+			return ec.marshalNNodeSource2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeSourceᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Process_reportedBy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Process",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NodeSource(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _Query_node(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
@@ -34805,6 +35205,11 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._DataStore_consumers(ctx, field, obj)
 				})
+		case "reportedBy":
+			out.Values[i] = ec._DataStore_reportedBy(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
 		default:
 			panic("unknown field " + strconv.Quote(field.Name))
 		}
@@ -35475,6 +35880,16 @@ func (ec *executionContext) _FlowSource(ctx context.Context, sel ast.SelectionSe
 			}
 		case "declaration":
 			out.Values[i] = ec._FlowSource_declaration(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "authority":
+			out.Values[i] = ec._FlowSource_authority(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "since":
+			out.Values[i] = ec._FlowSource_since(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
@@ -37053,6 +37468,74 @@ func (ec *executionContext) _NodeHealth(ctx context.Context, sel ast.SelectionSe
 	return out
 }
 
+var nodeSourceImplementors = []string{"NodeSource"}
+
+func (ec *executionContext) _NodeSource(ctx context.Context, sel ast.SelectionSet, obj *NodeSource) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, nodeSourceImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NodeSource")
+		case "origin":
+			out.Values[i] = ec._NodeSource_origin(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "authority":
+			out.Values[i] = ec._NodeSource_authority(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "name":
+			out.Values[i] = ec._NodeSource_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "evidence":
+			out.Values[i] = ec._NodeSource_evidence(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "facts":
+			out.Values[i] = ec._NodeSource_facts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "overruled":
+			out.Values[i] = ec._NodeSource_overruled(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "since":
+			out.Values[i] = ec._NodeSource_since(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "until":
+			out.Values[i] = ec._NodeSource_until(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var notificationImplementors = []string{"Notification"}
 
 func (ec *executionContext) _Notification(ctx context.Context, sel ast.SelectionSet, obj *Notification) graphql.Marshaler {
@@ -38067,6 +38550,11 @@ func (ec *executionContext) _Process(ctx context.Context, sel ast.SelectionSet, 
 			}
 		case "provisional":
 			out.Values[i] = ec._Process_provisional(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
+		case "reportedBy":
+			out.Values[i] = ec._Process_reportedBy(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
@@ -41781,6 +42269,16 @@ func (ec *executionContext) marshalNAuditEntry2ᚖheadwaterᚋgatewayᚋinternal
 	return ec._AuditEntry(ctx, sel, v)
 }
 
+func (ec *executionContext) unmarshalNAuthority2headwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx context.Context, v any) (Authority, error) {
+	var res Authority
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNAuthority2headwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx context.Context, sel ast.SelectionSet, v Authority) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) marshalNBackfill2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐbackfillPlan(ctx context.Context, sel ast.SelectionSet, v *backfillPlan) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "Backfill!")
@@ -42377,12 +42875,14 @@ var (
 		"OWNER":       graph.OwnerDeclaration,
 		"DESCRIPTION": graph.DescriptionDeclaration,
 		"TAG":         graph.TagDeclaration,
+		"JOB":         graph.JobDeclaration,
 	}
 	marshalNDeclarationKind2headwaterᚋgraphᚐDeclarationKind = map[graph.DeclarationKind]string{
 		graph.FlowDeclaration:        "FLOW",
 		graph.OwnerDeclaration:       "OWNER",
 		graph.DescriptionDeclaration: "DESCRIPTION",
 		graph.TagDeclaration:         "TAG",
+		graph.JobDeclaration:         "JOB",
 	}
 )
 
@@ -42554,6 +43054,46 @@ func (ec *executionContext) marshalNExcludedFlow2ᚖheadwaterᚋgatewayᚋintern
 		return graphql.Null
 	}
 	return ec._ExcludedFlow(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNFact2headwaterᚋgatewayᚋinternalᚋapiᚐFact(ctx context.Context, v any) (Fact, error) {
+	var res Fact
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNFact2headwaterᚋgatewayᚋinternalᚋapiᚐFact(ctx context.Context, sel ast.SelectionSet, v Fact) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNFact2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFactᚄ(ctx context.Context, v any) ([]Fact, error) {
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]Fact, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNFact2headwaterᚋgatewayᚋinternalᚋapiᚐFact(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalNFact2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFactᚄ(ctx context.Context, sel ast.SelectionSet, v []Fact) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNFact2headwaterᚋgatewayᚋinternalᚋapiᚐFact(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
 }
 
 func (ec *executionContext) marshalNFinding2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐFindingᚄ(ctx context.Context, sel ast.SelectionSet, v []*Finding) graphql.Marshaler {
@@ -43436,6 +43976,30 @@ func (ec *executionContext) unmarshalNNodeRef2ᚕᚖheadwaterᚋgatewayᚋintern
 func (ec *executionContext) unmarshalNNodeRef2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeRef(ctx context.Context, v any) (*NodeRef, error) {
 	res, err := ec.unmarshalInputNodeRef(ctx, v)
 	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNodeSource2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeSourceᚄ(ctx context.Context, sel ast.SelectionSet, v []*NodeSource) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNodeSource2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeSource(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNodeSource2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeSource(ctx context.Context, sel ast.SelectionSet, v *NodeSource) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NodeSource!")
+		return graphql.Null
+	}
+	return ec._NodeSource(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNNotification2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNotificationᚄ(ctx context.Context, sel ast.SelectionSet, v []*Notification) graphql.Marshaler {
@@ -45118,6 +45682,22 @@ func (ec *executionContext) marshalOAffectedUsage2ᚖheadwaterᚋgatewayᚋinter
 		return graphql.Null
 	}
 	return ec._AffectedUsage(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalOAuthority2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx context.Context, v any) (*Authority, error) {
+	if v == nil {
+		return nil, nil
+	}
+	var res = new(Authority)
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalOAuthority2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐAuthority(ctx context.Context, sel ast.SelectionSet, v *Authority) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return v
 }
 
 func (ec *executionContext) unmarshalOBackfillFilter2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐBackfillFilter(ctx context.Context, v any) (*BackfillFilter, error) {

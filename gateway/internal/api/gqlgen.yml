@@ -102,6 +102,7 @@ models:
       OWNER: {value: headwater/graph.OwnerDeclaration}
       DESCRIPTION: {value: headwater/graph.DescriptionDeclaration}
       TAG: {value: headwater/graph.TagDeclaration}
+      JOB: {value: headwater/graph.JobDeclaration}
   DeclarationAction:
     model: headwater/graph.DeclarationAction
     enum_values:

@@ -207,7 +207,7 @@ type DeclarationInput struct {
 	Action graph.DeclarationAction `json:"action"`
 	// The node that has the owner, the description or the tag, or that the flow leads to.
 	Of *NodeRef `json:"of"`
-	// The data store or column where the flow begins.
+	// The data store or column where the flow begins, or the other process of a job.
 	From *NodeRef `json:"from"`
 	// The owner, the text of the description, or the tag as `name` or `name=value`.
 	Value *string `json:"value"`
@@ -489,6 +489,26 @@ type NodeRef struct {
 	Column *string `json:"column"`
 	// Default: COLUMN if `column` is set, otherwise DATASTORE or PROCESS, whichever exists.
 	Kind *NodeKind `json:"kind"`
+}
+
+// What one source reports about a node.
+type NodeSource struct {
+	// The system, as in FlowSource.
+	Origin string `json:"origin"`
+	// What kind of source it is.
+	Authority Authority `json:"authority"`
+	// Its own name for the node, or that of the process whose output the data store is.
+	Name *ReportedName `json:"name"`
+	// Why `name` is a name of this job, or null if it is the job's own.
+	Evidence *string `json:"evidence"`
+	// What it reports now. That is nothing once it has deleted the node, or other reports have overtaken it.
+	Facts []Fact `json:"facts"`
+	// Those of `facts` for which the node has another source's value.
+	Overruled []Fact `json:"overruled"`
+	// Since when it has reported what it does now.
+	Since *string `json:"since"`
+	// Since when it has been history, or null.
+	Until *string `json:"until"`
 }
 
 // A message for one receiver. Its texts are plain, without markup.
@@ -1449,6 +1469,59 @@ type WriteRecord struct {
 	Rows *float64 `json:"rows"`
 }
 
+// A kind of source. Where sources disagree, each fact is taken from the kind that knows it best.
+type Authority string
+
+const (
+	// A person.
+	AuthorityDeclaration Authority = "DECLARATION"
+	// The catalog of a database, or a schema registry. It knows what exists, with its columns and types.
+	AuthorityState Authority = "STATE"
+	// A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone.
+	AuthorityDefinition Authority = "DEFINITION"
+	// Events. They know that and when a job ran, and what it read and wrote.
+	AuthorityRun Authority = "RUN"
+	// A query log or traces. They know that a statement ran.
+	AuthorityObservation Authority = "OBSERVATION"
+)
+
+var AllAuthority = []Authority{
+	AuthorityDeclaration,
+	AuthorityState,
+	AuthorityDefinition,
+	AuthorityRun,
+	AuthorityObservation,
+}
+
+func (e Authority) IsValid() bool {
+	switch e {
+	case AuthorityDeclaration, AuthorityState, AuthorityDefinition, AuthorityRun, AuthorityObservation:
+		return true
+	}
+	return false
+}
+
+func (e Authority) String() string {
+	return string(e)
+}
+
+func (e *Authority) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Authority(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Authority", str)
+	}
+	return nil
+}
+
+func (e Authority) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
 // How far a task is for one deadline.
 type ChainTaskState string
 
@@ -1687,6 +1760,68 @@ func (e *DueBasis) UnmarshalGQL(v any) error {
 }
 
 func (e DueBasis) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// Something that a source can report about a node.
+type Fact string
+
+const (
+	// The kind of a data store or process.
+	FactKind Fact = "KIND"
+	// The columns of a data store.
+	FactColumns Fact = "COLUMNS"
+	// The description.
+	FactDescription Fact = "DESCRIPTION"
+	// The owners.
+	FactOwners Fact = "OWNERS"
+	// Tags.
+	FactTags Fact = "TAGS"
+	// The text of a process.
+	FactSQL Fact = "SQL"
+	// What a process reads and writes.
+	FactLineage Fact = "LINEAGE"
+	// The runs of a process.
+	FactRuns Fact = "RUNS"
+)
+
+var AllFact = []Fact{
+	FactKind,
+	FactColumns,
+	FactDescription,
+	FactOwners,
+	FactTags,
+	FactSQL,
+	FactLineage,
+	FactRuns,
+}
+
+func (e Fact) IsValid() bool {
+	switch e {
+	case FactKind, FactColumns, FactDescription, FactOwners, FactTags, FactSQL, FactLineage, FactRuns:
+		return true
+	}
+	return false
+}
+
+func (e Fact) String() string {
+	return string(e)
+}
+
+func (e *Fact) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Fact(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Fact", str)
+	}
+	return nil
+}
+
+func (e Fact) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

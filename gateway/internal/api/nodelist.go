@@ -8,6 +8,7 @@ import (
 
 	"headwater/analysis/tags"
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 )
 
@@ -30,6 +31,8 @@ type nodeList struct {
 	processes map[graph.ID]*processDetails
 	// declarations has those of each data store and process, if they are selected.
 	declarations map[graph.ID][]*declaration
+	// reports has the contributions that describe each data store and process, if they are selected.
+	reports map[graph.ID][]plan.Version
 	// partitions has what the history of runs says about those of each data store, by name, if that is selected.
 	partitions map[graph.ID]map[string]Partition
 	// tags has the propagated tags, if tags are selected.
@@ -111,6 +114,13 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	}
 	if sel.has("declarations") {
 		g, err := l.loadDeclarations(ctx)
+		if err != nil {
+			return nil, nil, err
+		}
+		gaps = append(gaps, g...)
+	}
+	if sel.has("reportedBy") {
+		g, err := l.loadReports(ctx)
 		if err != nil {
 			return nil, nil, err
 		}

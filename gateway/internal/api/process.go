@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -117,13 +118,21 @@ func (p process) Parent(ctx context.Context) (*process, error) {
 }
 
 func (p process) parent(ctx context.Context) (*relatedNodes, error) {
-	r, err := p.list.loadRelated(ctx, "parent", func(_ context.Context, idsOf relatedIDs) ([]view.Gap, error) {
-		for id, details := range p.list.processes {
+	r, err := p.list.loadRelated(ctx, "parent", func(ctx context.Context, idsOf relatedIDs) ([]view.Gap, error) {
+		var names []graph.ID
+		for _, details := range p.list.processes {
 			if !details.parent.IsZero() {
-				idsOf[id] = []graph.ID{details.parent.ID()}
+				names = append(names, details.parent.ID())
 			}
 		}
-		return nil, nil
+		// A parent may be known by another name, even as the job itself.
+		jobs, gaps, err := view.NodesOf(ctx, p.list.view, names)
+		for id, details := range p.list.processes {
+			if name := details.parent.ID(); !details.parent.IsZero() && jobs[name] != id {
+				idsOf[id] = []graph.ID{cmp.Or(jobs[name], name)}
+			}
+		}
+		return gaps, err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("parent of %s: %w", p.Node.Name, err)
@@ -149,8 +158,8 @@ func (p process) writes(ctx context.Context) (*relatedNodes, error) {
 	return p.uses(ctx, "writes", true, graph.Downstream)
 }
 
-// processDetails is what the contributions of all origins report about one process. Where several report a value, the
-// newest counts.
+// processDetails is what the contributions of all origins report about one process. Of their texts the best counts (see
+// plan.CompareTexts), and of other values the newest.
 type processDetails struct {
 	lastRun *plan.Run
 	// final is set if a contribution comes from a completed run, and provisional if one does not.
@@ -158,7 +167,7 @@ type processDetails struct {
 
 	sql, dialect string
 	script       script // the one with sql
-	sqlSince     reportedSince
+	sqlVersion   *plan.Version
 	// scripts are those of all contributions, by origin. A service has one for each of its APIs.
 	scripts map[string]script
 	// overruled are the contents with lineage that does not count.
@@ -214,10 +223,20 @@ func (l *nodeList) loadProcessDetails(ctx context.Context) ([]view.Gap, error) {
 	})
 }
 
+// isLater reports whether a run is newer than another. A log, or dbt's results, only report a moment of a run that another source
+// has from its start.
+func isLater(run, other *plan.Run) bool {
+	isMomentOf := func(a, b *plan.Run) bool {
+		return a.ID != b.ID && a.Start == a.End && b.Start < b.End && b.Start <= a.Start && a.End <= b.End+int64(time.Second)
+	}
+	if isMomentOf(run, other) || isMomentOf(other, run) {
+		return isMomentOf(other, run)
+	}
+	return cmp.Or(cmp.Compare(run.Start, other.Start), cmp.Compare(run.End, other.End), cmp.Compare(run.ID, other.ID)) > 0
+}
+
 func (d *processDetails) add(v *plan.Version) {
-	if run := v.Record.LastRun(); run != nil && (d.lastRun == nil || cmp.Or(
-		cmp.Compare(run.Start, d.lastRun.Start), cmp.Compare(run.End, d.lastRun.End),
-		cmp.Compare(run.ID, d.lastRun.ID)) > 0) {
+	if run := v.Record.LastRun(); run != nil && (d.lastRun == nil || isLater(run, d.lastRun)) {
 		d.lastRun = run
 	}
 	if v.Content == nil || v.Content.Declaration != nil {
@@ -230,13 +249,13 @@ func (d *processDetails) add(v *plan.Version) {
 	}
 	since := reportedSince{v.From, v.Record.Origin}
 	if v.Content.SQL != "" {
-		s := script{v.Record.Subject, v.Record.Origin, v.Content}
+		s := script{v.ReportedName(), v.Record.Origin, v.Content}
 		if d.scripts == nil {
 			d.scripts = map[string]script{}
 		}
 		d.scripts[v.Record.Origin] = s
-		if d.sql == "" || d.sqlSince.before(since) {
-			d.sql, d.dialect, d.script, d.sqlSince = v.Content.SQL, v.Content.Dialect, s, since
+		if d.sql == "" || plan.CompareTexts(v, d.sqlVersion) < 0 {
+			d.sql, d.dialect, d.script, d.sqlVersion = v.Content.SQL, v.Content.Dialect, s, v
 		}
 	}
 	if !v.Content.Parent.IsZero() && (d.parent.IsZero() || d.parentSince.before(since)) {

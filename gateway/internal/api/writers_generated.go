@@ -641,6 +641,8 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return writeRelated(ctx, f, (*dataStore).producers, newProcessWriter(ctx, f.Selections))
 	case "consumers":
 		return writeRelated(ctx, f, (*dataStore).consumers, newProcessWriter(ctx, f.Selections))
+	case "reportedBy":
+		return writeField(f, (*dataStore).ReportedBy, each(newNodeSourceWriter(ctx, f.Selections).write))
 	}
 	panic("no field DataStore." + f.Name) // unreachable: such a query is invalid
 }
@@ -843,6 +845,10 @@ func flowSourceField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return func(w *jsonWriter, v *flowSource) { w.bool(v.Provisional()) }
 	case "declaration":
 		return orNull(writeField(f, (*flowSource).Declaration, pointerOrNull(newDeclarationWriter(ctx, f.Selections).write)))
+	case "authority":
+		return func(w *jsonWriter, v *flowSource) { w.authority(v.Authority()) }
+	case "since":
+		return func(w *jsonWriter, v *flowSource) { w.time(v.Since()) }
 	}
 	panic("no field FlowSource." + f.Name) // unreachable: such a query is invalid
 }
@@ -1127,6 +1133,34 @@ func nodeHealthField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field NodeHealth." + f.Name) // unreachable: such a query is invalid
 }
 
+// newNodeSourceWriter returns a writer of the selected fields of NodeSource.
+func newNodeSourceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NodeSource] {
+	return newObjectWriter(ctx, selected, nodeSourceImplementors, nodeSourceField)
+}
+
+// nodeSourceField returns the writer of one selected field of NodeSource.
+func nodeSourceField(ctx context.Context, f graphql.CollectedField) fieldWriter[*NodeSource] {
+	switch f.Name {
+	case "origin":
+		return func(w *jsonWriter, v *NodeSource) { w.string(v.Origin) }
+	case "authority":
+		return func(w *jsonWriter, v *NodeSource) { writeEnum(w, &v.Authority) }
+	case "name":
+		return writeField(f, func(v *NodeSource) *ReportedName { return v.Name }, newReportedNameWriter(ctx, f.Selections).write)
+	case "evidence":
+		return func(w *jsonWriter, v *NodeSource) { w.optionalString(v.Evidence) }
+	case "facts":
+		return func(w *jsonWriter, v *NodeSource) { w.facts(v.Facts) }
+	case "overruled":
+		return func(w *jsonWriter, v *NodeSource) { w.facts(v.Overruled) }
+	case "since":
+		return func(w *jsonWriter, v *NodeSource) { w.optionalString(v.Since) }
+	case "until":
+		return func(w *jsonWriter, v *NodeSource) { w.optionalString(v.Until) }
+	}
+	panic("no field NodeSource." + f.Name) // unreachable: such a query is invalid
+}
+
 // newOperatorWriter returns a writer of the selected fields of Operator.
 func newOperatorWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Operator] {
 	return newObjectWriter(ctx, selected, operatorImplementors, operatorField)
@@ -1363,6 +1397,8 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 		return orNull(writeField(f, (*process).LastRun, pointerOrNull(newRunWriter(ctx, f.Selections).write)))
 	case "provisional":
 		return func(w *jsonWriter, v *process) { w.bool(v.Provisional()) }
+	case "reportedBy":
+		return writeField(f, (*process).ReportedBy, each(newNodeSourceWriter(ctx, f.Selections).write))
 	}
 	panic("no field Process." + f.Name) // unreachable: such a query is invalid
 }

@@ -34,6 +34,8 @@ var leafMethods = map[string]string{
 	"[]headwater/gateway/internal/api.NodeID":     "ids",
 	"headwater/gateway/internal/api.ImpactEffect": "effect",
 	"headwater/gateway/internal/api.ImpactCause":  "cause",
+	"*headwater/gateway/internal/api.Authority":   "authority",
+	"[]headwater/gateway/internal/api.Fact":       "facts",
 }
 
 // fieldWriter returns the statements that return the writer of a field.

@@ -1551,10 +1551,13 @@ type Contribution struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// record and content are in the binary form of stores, whose first byte is its version. Content is absent if nothing is
 	// valid.
-	Record        []byte `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
-	Content       []byte `protobuf:"bytes,2,opt,name=content,proto3,oneof" json:"content,omitempty"`
-	Provisional   bool   `protobuf:"varint,3,opt,name=provisional,proto3" json:"provisional,omitempty"`
-	From          int64  `protobuf:"varint,4,opt,name=from,proto3" json:"from,omitempty"`
+	Record      []byte `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
+	Content     []byte `protobuf:"bytes,2,opt,name=content,proto3,oneof" json:"content,omitempty"`
+	Provisional bool   `protobuf:"varint,3,opt,name=provisional,proto3" json:"provisional,omitempty"`
+	From        int64  `protobuf:"varint,4,opt,name=from,proto3" json:"from,omitempty"`
+	// reported is the name that the producer has used, if that is another name of the record's subject.
+	Reported      *Name  `protobuf:"bytes,5,opt,name=reported,proto3" json:"reported,omitempty"`
+	Evidence      string `protobuf:"bytes,6,opt,name=evidence,proto3" json:"evidence,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1615,6 +1618,20 @@ func (x *Contribution) GetFrom() int64 {
 		return x.From
 	}
 	return 0
+}
+
+func (x *Contribution) GetReported() *Name {
+	if x != nil {
+		return x.Reported
+	}
+	return nil
+}
+
+func (x *Contribution) GetEvidence() string {
+	if x != nil {
+		return x.Evidence
+	}
+	return ""
 }
 
 type SearchRequest struct {
@@ -3963,12 +3980,14 @@ const file_region_proto_rawDesc = "" +
 	"\x15ContributionsResponse\x124\n" +
 	"\x05state\x18\x01 \x01(\v2\x1e.headwater.region.v1.ViewStateR\x05state\x12,\n" +
 	"\x04gaps\x18\x02 \x03(\v2\x18.headwater.region.v1.GapR\x04gaps\x12G\n" +
-	"\rcontributions\x18\x03 \x03(\v2!.headwater.region.v1.ContributionR\rcontributions\"\x87\x01\n" +
+	"\rcontributions\x18\x03 \x03(\v2!.headwater.region.v1.ContributionR\rcontributions\"\xda\x01\n" +
 	"\fContribution\x12\x16\n" +
 	"\x06record\x18\x01 \x01(\fR\x06record\x12\x1d\n" +
 	"\acontent\x18\x02 \x01(\fH\x00R\acontent\x88\x01\x01\x12 \n" +
 	"\vprovisional\x18\x03 \x01(\bR\vprovisional\x12\x12\n" +
-	"\x04from\x18\x04 \x01(\x03R\x04fromB\n" +
+	"\x04from\x18\x04 \x01(\x03R\x04from\x125\n" +
+	"\breported\x18\x05 \x01(\v2\x19.headwater.region.v1.NameR\breported\x12\x1a\n" +
+	"\bevidence\x18\x06 \x01(\tR\bevidenceB\n" +
 	"\n" +
 	"\b_content\"\xc9\x02\n" +
 	"\rSearchRequest\x12-\n" +
@@ -4264,74 +4283,75 @@ var file_region_proto_depIdxs = []int32{
 	1,  // 23: headwater.region.v1.ContributionsResponse.state:type_name -> headwater.region.v1.ViewState
 	3,  // 24: headwater.region.v1.ContributionsResponse.gaps:type_name -> headwater.region.v1.Gap
 	20, // 25: headwater.region.v1.ContributionsResponse.contributions:type_name -> headwater.region.v1.Contribution
-	0,  // 26: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
-	1,  // 27: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 28: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
-	0,  // 29: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 30: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 31: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
-	25, // 32: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
-	8,  // 33: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
-	8,  // 34: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
-	0,  // 35: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
-	1,  // 36: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 37: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
-	28, // 38: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
-	0,  // 39: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
-	1,  // 40: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 41: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
-	31, // 42: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
-	0,  // 43: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
-	33, // 44: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
-	34, // 45: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
-	1,  // 46: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 47: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
-	36, // 48: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
-	9,  // 49: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
-	37, // 50: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
-	56, // 51: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
-	40, // 52: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
-	41, // 53: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
-	8,  // 54: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
-	45, // 55: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
-	46, // 56: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
-	8,  // 57: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
-	8,  // 58: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
-	2,  // 59: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	2,  // 60: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	4,  // 61: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
-	6,  // 62: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
-	15, // 63: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
-	18, // 64: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
-	21, // 65: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
-	23, // 66: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
-	26, // 67: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
-	29, // 68: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
-	32, // 69: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
-	38, // 70: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
-	42, // 71: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
-	44, // 72: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
-	48, // 73: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
-	50, // 74: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
-	5,  // 75: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
-	7,  // 76: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
-	16, // 77: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
-	19, // 78: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
-	22, // 79: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
-	24, // 80: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
-	27, // 81: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
-	30, // 82: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
-	35, // 83: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
-	39, // 84: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
-	43, // 85: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
-	47, // 86: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
-	49, // 87: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
-	51, // 88: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
-	75, // [75:89] is the sub-list for method output_type
-	61, // [61:75] is the sub-list for method input_type
-	61, // [61:61] is the sub-list for extension type_name
-	61, // [61:61] is the sub-list for extension extendee
-	0,  // [0:61] is the sub-list for field type_name
+	8,  // 26: headwater.region.v1.Contribution.reported:type_name -> headwater.region.v1.Name
+	0,  // 27: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
+	1,  // 28: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 29: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
+	0,  // 30: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 31: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 32: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
+	25, // 33: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
+	8,  // 34: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
+	8,  // 35: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
+	0,  // 36: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
+	1,  // 37: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 38: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
+	28, // 39: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
+	0,  // 40: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
+	1,  // 41: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 42: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
+	31, // 43: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
+	0,  // 44: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
+	33, // 45: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
+	34, // 46: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
+	1,  // 47: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 48: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
+	36, // 49: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
+	9,  // 50: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
+	37, // 51: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
+	56, // 52: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
+	40, // 53: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
+	41, // 54: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
+	8,  // 55: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
+	45, // 56: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
+	46, // 57: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
+	8,  // 58: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
+	8,  // 59: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
+	2,  // 60: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	2,  // 61: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	4,  // 62: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
+	6,  // 63: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
+	15, // 64: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
+	18, // 65: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
+	21, // 66: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
+	23, // 67: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
+	26, // 68: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
+	29, // 69: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
+	32, // 70: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
+	38, // 71: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
+	42, // 72: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
+	44, // 73: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
+	48, // 74: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
+	50, // 75: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
+	5,  // 76: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
+	7,  // 77: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
+	16, // 78: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
+	19, // 79: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
+	22, // 80: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
+	24, // 81: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
+	27, // 82: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
+	30, // 83: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
+	35, // 84: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
+	39, // 85: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
+	43, // 86: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
+	47, // 87: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
+	49, // 88: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
+	51, // 89: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
+	76, // [76:90] is the sub-list for method output_type
+	62, // [62:76] is the sub-list for method input_type
+	62, // [62:62] is the sub-list for extension type_name
+	62, // [62:62] is the sub-list for extension extendee
+	0,  // [0:62] is the sub-list for field type_name
 }
 
 func init() { file_region_proto_init() }

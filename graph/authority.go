@@ -1,0 +1,44 @@
+package graph
+
+import "strings"
+
+// An Authority says what a source knows best. Where sources disagree, each fact is taken from the one that is the authority on it,
+// whichever reported last.
+type Authority uint8
+
+const (
+	// ByRun is that of events: they know that and when a job ran, and what it read and wrote. It is also that of unknown origins.
+	ByRun Authority = iota
+	// ByDefinition is that of files, tasks, dashboards and dbt's manifest: they know a job's text, owner and description, and that it is
+	// gone.
+	ByDefinition
+	// ByState is that of the catalog of a database and of a schema registry: they know what exists, and its columns.
+	ByState
+	// ByObservation is that of logs and traces: they know that a statement ran, but not whose it is, or whether it recurs.
+	ByObservation
+	// ByDeclaration is that of people.
+	ByDeclaration
+)
+
+var authorityNames = [...]string{"RUN", "DEFINITION", "STATE", "OBSERVATION", "DECLARATION"}
+
+func (a Authority) String() string { return authorityNames[a] }
+
+// ManifestOrigin is the origin of the jobs in dbt's artifacts. They have the names of dbt's OpenLineage events, and must not replace these.
+const ManifestOrigin = "openlineage/dbt"
+
+// AuthorityOf returns the authority of a contribution, given its origin and the kind that it reports for its subject.
+func AuthorityOf(origin, kind string) Authority {
+	_, origin = splitMember(origin)
+	switch system, rest, _ := strings.Cut(origin, "/"); {
+	case system == "declared":
+		return ByDeclaration
+	case system == "querylog", system == "trace":
+		return ByObservation
+	case system == "metadata" && (rest == "by-catalog" || rest == "by-schema-registry"), system == "task" && strings.HasSuffix(kind, "VIEW"):
+		return ByState
+	case system == "task", system == "dashboard", strings.HasPrefix(origin, "metadata/by-scan-"), strings.HasPrefix(origin, ManifestOrigin):
+		return ByDefinition
+	}
+	return ByRun
+}

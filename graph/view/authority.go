@@ -1,0 +1,101 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+)
+
+// authority returns that of the report.
+func (p *ReportedFacts) authority() graph.Authority {
+	if p.Contribution.Subject.Kind() == graph.ProcessKind && p.Rank != plan.RankSelf {
+		return graph.AuthorityOf(p.Contribution.Origin, "") // the kind is that of a data store
+	}
+	return graph.AuthorityOf(p.Contribution.Origin, p.Facts.Kind)
+}
+
+// ofProcess reports whether the facts are about a process.
+func (p *ReportedFacts) ofProcess() bool {
+	return p.Rank == plan.RankSelf && p.Contribution.Subject.Kind() == graph.ProcessKind
+}
+
+// withoutStatements removes what a log says about the statements of a job, if another source describes the job. It reuses the list.
+func withoutStatements(pieces []ReportedFacts) []ReportedFacts {
+	isStatement := func(p ReportedFacts) bool {
+		return !p.Alias.IsZero() && p.ofProcess() && p.authority() == graph.ByObservation
+	}
+	if slices.ContainsFunc(pieces, func(p ReportedFacts) bool { return p.ofProcess() && !isStatement(p) }) {
+		return slices.DeleteFunc(pieces, isStatement)
+	}
+	return pieces
+}
+
+// applyAuthorities replaces merged facts by those of the sources that know them best. pieces are in the order of their precedence.
+//
+//   - The catalog of a database has the kind and the columns of a table.
+//   - A definition has the description and the owners, also for columns. The owner in a catalog is a role, and counts last.
+//   - A job has the kind that goes with its name.
+func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
+	if len(pieces) < 2 {
+		return
+	}
+	var state, definitions, others []*graph.Facts
+	var ownKind string
+	for i := range pieces {
+		p := &pieces[i]
+		if p.Rank > plan.RankWriter || isDropped(p.Contribution.Origin) {
+			continue
+		}
+		if p.ofProcess() && p.Alias.IsZero() {
+			ownKind = cmp.Or(ownKind, p.Facts.Kind)
+		}
+		switch p.authority() {
+		case graph.ByState:
+			state = append(state, &p.Facts)
+		case graph.ByDefinition:
+			definitions = append(definitions, &p.Facts)
+		default:
+			others = append(others, &p.Facts)
+		}
+	}
+	f.Kind = cmp.Or(ownKind, f.Kind)
+	if len(state)+len(definitions) == 0 {
+		return
+	}
+
+	// The best report comes last, and so has the last word.
+	for _, reported := range slices.Backward(state) {
+		f.Kind = cmp.Or(ownKind, reported.Kind, f.Kind)
+		if len(reported.Columns) > 0 {
+			f.Columns = slices.Clone(reported.Columns)
+		}
+	}
+	for _, reported := range slices.Backward(slices.Concat(definitions, others)) {
+		if len(reported.Owners) > 0 {
+			f.Owners = reported.Owners
+		}
+	}
+	for _, reported := range slices.Backward(slices.Concat(definitions, state, others)) {
+		f.Description = cmp.Or(reported.Description, f.Description)
+		describeColumns(f.Columns, reported.Columns)
+	}
+}
+
+// describeColumns gives columns the descriptions that another list has for them.
+func describeColumns(columns, described []graph.Field) {
+	var descriptions map[string]string
+	for _, c := range described {
+		if c.Description != "" {
+			if descriptions == nil {
+				descriptions = map[string]string{}
+			}
+			descriptions[strings.ToLower(c.Path)] = c.Description
+		}
+	}
+	for i := 0; i < len(columns) && descriptions != nil; i++ {
+		columns[i].Description = cmp.Or(descriptions[strings.ToLower(columns[i].Path)], columns[i].Description)
+	}
+}

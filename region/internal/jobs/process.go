@@ -1,0 +1,379 @@
+package jobs
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/ingest/derive"
+	"headwater/ingest/querylog"
+)
+
+// A class says what kind of source has named a process. People use the names of the first ones.
+type class uint8
+
+const (
+	// scheduledClass is for what a scheduler or a tool such as dbt runs.
+	scheduledClass class = iota
+	definedClass
+	// engineClass is for what Spark or Trino runs. Such names are made from the query.
+	engineClass
+	viewClass
+	statementClass
+)
+
+// A process is all that is reported under one name. Once it is deleted or retired, it has what was reported last.
+type process struct {
+	id           graph.ID
+	name         graph.Name
+	class        class
+	system, kind string
+	// short is the name of its model, file or task, without what leads there.
+	short string
+	// isDbt is set for a model, and for a statement that dbt has marked. user is who has run a statement.
+	isDbt bool
+	user  string
+
+	reports []*report
+	// outputs are those of all reports, and tables their sorted keys. everWritten adds those of earlier versions.
+	outputs             map[graph.ID]*output
+	tables, everWritten []graph.ID
+	// runs are the ones that are still known. Some before forgetsBefore are not.
+	runs          []period
+	forgetsBefore int64
+	// first and last are the times of its oldest and newest events. deleted is when its last report was deleted, or 0.
+	first, last, deleted int64
+
+	// What editors have decided: that it is another name of confirmed, that it is not the job of dismissed, or that it stays apart.
+	confirmed graph.Name
+	dismissed []graph.ID
+	apart     bool
+	decided   int64
+
+	// alias is the one that is stored, since aliasTime. link is the one that has been concluded, or nil.
+	alias     graph.JobAlias
+	aliasTime int64
+	link      *link
+}
+
+// A period is that of a run.
+type period struct{ start, end int64 }
+
+// A report is what one origin reports about a process, together with what is derived from that.
+type report struct {
+	authority graph.Authority
+	// records are its own, and those that carry its lineage over to renamed tables.
+	records []*plan.Record
+	outputs map[graph.ID]*output
+	history history
+	// runs are the starts of those that have completed, the oldest first. last is the time of its newest event.
+	runs      []int64
+	last      int64
+	streaming bool
+	// deleted is when its source has deleted it, or 0. vanished is set if that was because the source no longer had it.
+	deleted  int64
+	vanished bool
+}
+
+// An output is what is written to one table.
+type output struct {
+	// sources are the other tables that flow into it, and flows the pairs of columns, both sorted.
+	sources []graph.ID
+	flows   [][2]graph.ID
+	// scripts are the current ones, and earlier those that they have replaced.
+	scripts, earlier []script
+	// name is the last part of the table's name.
+	name    string
+	creates bool
+}
+
+func compareNames(a, b *process) int {
+	return cmp.Or(cmp.Compare(a.class, b.class), a.name.Compare(b.name))
+}
+
+// sameSource reports whether two processes come from one source, or from two of one kind, such as the Airflow of two teams.
+func sameSource(a, b *process) bool {
+	if a.class != b.class || a.system != b.system || a.class != definedClass && a.isDbt && b.isDbt {
+		return false // dbt has several ways to name a run
+	}
+	return a.name.Namespace == b.name.Namespace || a.kind == b.kind
+}
+
+// succeeds reports whether p has taken the place of another process of its source.
+func (p *process) succeeds(other *process) bool {
+	if p == other || p.deleted != 0 || !sameSource(p, other) || p.class == statementClass {
+		return false
+	}
+	// Two jobs that take turns look like this after their first runs.
+	return other.deleted != 0 || len(p.runs) > 1 && len(other.runs) > 0 && p.first > other.last
+}
+
+// process reads a process. Its name is zero if nothing is stored.
+func (x *Examination) process(id graph.ID) *process {
+	if p := x.processes[id]; p != nil {
+		return p
+	}
+	p := &process{id: id, class: statementClass, outputs: map[graph.ID]*output{}}
+	x.processes[id] = p
+
+	// Lineage that was derived from a report, or carried over to a renamed table, belongs to that report.
+	contributions := x.graph.Contributions(id)
+	slices.SortFunc(contributions, func(a, b *plan.Contribution) int { return cmp.Compare(a.Record.Origin, b.Record.Origin) })
+	for _, c := range contributions {
+		origin := c.Record.Origin
+		p.name = c.Record.Subject
+		switch _, isDerived := graph.SourceOrigin(origin); {
+		case origin == graph.JoinOrigin || graph.IsDeclaration(origin):
+			x.readDecision(p, c)
+		case isDerived:
+			if r := p.report(func(own string) bool { return graph.DerivedOrigin(own) == origin }); r != nil {
+				x.readDerived(p, r, c)
+			}
+		case strings.Contains(origin, "/renamed/"):
+			if r := p.report(func(own string) bool { return graph.System(own) == graph.System(origin) }); r != nil {
+				r.records = append(r.records, &c.Record)
+				x.readDerived(p, r, c)
+			}
+		case graph.System(origin) != "trace":
+			x.readReport(p, c)
+		}
+	}
+	p.sum()
+
+	if p.class == statementClass && len(p.reports) > 0 {
+		var facet querylog.Facet
+		_ = json.Unmarshal(x.graph.Facet(id, querylog.FacetName), &facet) // earlier releases have stored none
+		if parts := strings.Split(facet.DbtNode, "."); len(parts) > 2 {
+			p.isDbt, p.short = true, strings.ToLower(parts[2])
+		}
+		p.user = facet.User
+	} else {
+		p.isDbt, p.short = p.kind == "DBT", shortName(p.name.Name)
+	}
+	return p
+}
+
+// report returns the first report whose origin matches, or nil.
+func (p *process) report(matches func(origin string) bool) *report {
+	for _, r := range p.reports {
+		if matches(r.records[0].Origin) {
+			return r
+		}
+	}
+	return nil
+}
+
+// sum adds up the reports of a process. Those that are deleted count only if all are.
+func (p *process) sum() {
+	alive := slices.ContainsFunc(p.reports, func(r *report) bool { return r.deleted == 0 })
+	for _, r := range p.reports {
+		if !alive {
+			p.deleted = max(p.deleted, r.deleted)
+		}
+		for table, o := range r.outputs {
+			o.scripts, o.earlier = r.history.scripts, r.history.earlier
+			o.normalize()
+			if alive && r.deleted != 0 {
+				continue
+			}
+			sum := p.outputs[table]
+			if sum == nil {
+				sum = &output{name: o.name}
+				p.outputs[table] = sum
+			}
+			sum.sources, sum.flows = append(sum.sources, o.sources...), append(sum.flows, o.flows...)
+			sum.scripts, sum.earlier = append(sum.scripts, o.scripts...), append(sum.earlier, o.earlier...)
+			sum.creates = sum.creates || o.creates
+			sum.normalize()
+		}
+	}
+	p.tables, p.everWritten = slices.SortedFunc(maps.Keys(p.outputs), graph.ID.Compare), graph.SortedSet(p.everWritten)
+}
+
+func (o *output) normalize() {
+	slices.SortFunc(o.flows, func(a, b [2]graph.ID) int { return cmp.Or(a[0].Compare(b[0]), a[1].Compare(b[1])) })
+	o.sources, o.flows = graph.SortedSet(o.sources), slices.Compact(o.flows)
+}
+
+// shortName returns the last part of the name of a job, or the name of a file without its folder and extension.
+func shortName(name string) string {
+	name = path.Base(strings.ToLower(name))
+	for _, suffix := range []string{".sql", ".py", ".sh", ".csv", ".hql", ".seed", ".snapshot"} {
+		name = strings.TrimSuffix(name, suffix)
+	}
+	return name[strings.LastIndexByte(name, '.')+1:]
+}
+
+// readDecision reads a stored alias, or what an editor has declared.
+func (x *Examination) readDecision(p *process, c *plan.Contribution) {
+	v, err := c.At(plan.Forever)
+	x.Err = cmp.Or(x.Err, err)
+	if c.Record.Origin == graph.JoinOrigin {
+		p.aliasTime, _ = c.Record.LastEvents()
+	}
+	if v.Content == nil {
+		return
+	}
+	switch d := v.Content.Declaration; {
+	case v.Content.JobAlias != nil:
+		p.alias = *v.Content.JobAlias
+	case d == nil || d.Kind != graph.JobDeclaration:
+	case d.Action == graph.Remove && !d.From.IsZero():
+		p.dismissed = append(p.dismissed, d.From.ID())
+	case v.From > p.decided:
+		p.confirmed, p.apart, p.decided = d.From, d.From.IsZero(), v.From
+	}
+}
+
+// A version is what a contribution has reported in one run, or in several that add up.
+type version struct {
+	start    int64
+	contents []*graph.Content
+}
+
+// versions returns those of a contribution, the oldest first. Before any run has completed, it is what has been announced.
+func (x *Examination) versions(c *plan.Contribution) (versions []version) {
+	reports, err := c.Reports()
+	x.Err = cmp.Or(x.Err, err)
+	var parent uint64
+	for _, r := range reports {
+		switch {
+		case r.Run.Deletes:
+		case r.Run.Parent != 0 && r.Run.Parent == parent:
+			last := &versions[len(versions)-1]
+			last.contents = append(last.contents, r.Content)
+		default:
+			versions, parent = append(versions, version{r.Run.Start, []*graph.Content{r.Content}}), r.Run.Parent
+		}
+	}
+	if len(reports) == 0 {
+		v, err := c.At(plan.Forever)
+		if x.Err = cmp.Or(x.Err, err); v.Content != nil {
+			versions = []version{{v.From, []*graph.Content{v.Content}}}
+		}
+	}
+	return versions
+}
+
+// readReport adds a contribution that a producer has reported.
+func (x *Examination) readReport(p *process, c *plan.Contribution) {
+	versions := x.versions(c)
+	if len(versions) == 0 {
+		return
+	}
+	current := versions[len(versions)-1]
+	kind := current.contents[0].Facts.Kind
+	r := &report{authority: graph.AuthorityOf(c.Record.Origin, kind), records: []*plan.Record{&c.Record}, outputs: map[graph.ID]*output{}}
+	if own := classOf(r.authority, c.Record.Origin, kind); len(p.reports) == 0 || own < p.class {
+		p.class, p.system, p.kind = own, graph.System(c.Record.Origin), kind
+	}
+	p.reports = append(p.reports, r)
+	p.readRuns(r, &c.Record)
+
+	for i, v := range versions {
+		for _, content := range v.contents {
+			x.addOutputs(p, r, content, i == len(versions)-1)
+		}
+	}
+	r.history = readHistory(versions)
+}
+
+func classOf(a graph.Authority, origin, kind string) class {
+	switch {
+	case a == graph.ByObservation:
+		return statementClass
+	case a == graph.ByState:
+		return viewClass
+	case a == graph.ByDefinition && origin != graph.ManifestOrigin:
+		return definedClass
+	case derive.IsEngine(kind):
+		return engineClass
+	}
+	return scheduledClass
+}
+
+// denseRuns is how many of its newest runs a record certainly keeps.
+const denseRuns = 14
+
+// readRuns adds the times in the record of a report.
+func (p *process) readRuns(r *report, record *plan.Record) {
+	for _, run := range record.Runs {
+		switch {
+		case run.Retires():
+			continue
+		case run.Deletes:
+			r.deleted, r.vanished = run.Start, !strings.HasPrefix(run.ID, graph.RemovedRun)
+			continue
+		case run.ID != "":
+			p.runs = append(p.runs, period{run.Start, run.End})
+			if run.State() == graph.Completed {
+				r.runs = append(r.runs, run.Start)
+			}
+		}
+		r.last, r.deleted, r.vanished, r.streaming = max(r.last, run.End), 0, false, run.Streaming
+		p.first, p.last = min(cmp.Or(p.first, run.Start), run.Start), max(p.last, run.End)
+	}
+	if n := len(record.Runs); n > denseRuns && len(r.runs) > 0 {
+		p.forgetsBefore = max(p.forgetsBefore, record.Runs[n-denseRuns].Start)
+	}
+}
+
+// lastEvent returns the time of the newest event that a producer has reported.
+func lastEvent(record *plan.Record) (last int64) {
+	for _, run := range record.Runs {
+		if !run.Retires() {
+			last = max(last, run.End)
+		}
+	}
+	return last
+}
+
+// readDerived adds a contribution that the region has made from a report.
+func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution) {
+	// It ends with its report. If it has ended alone, the report no longer has SQL.
+	current := c.Record.DeletedAt() == 0 || r.records[0].DeletedAt() != 0 && len(r.history.scripts) > 0
+	versions := x.versions(c)
+	for i, v := range versions {
+		for _, content := range v.contents {
+			x.addOutputs(p, r, content, current && i == len(versions)-1)
+		}
+	}
+}
+
+// addOutputs adds the tables that a content writes. They become outputs of the report if the content is current.
+func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, current bool) {
+	for i := range c.Writes {
+		w := &c.Writes[i]
+		table := x.graph.Resolve(w.Name)
+		if p.everWritten = append(p.everWritten, table); !current || w.Lifecycle == graph.LifecycleDrop {
+			continue
+		}
+		o := r.outputs[table]
+		if o == nil {
+			o = &output{}
+			r.outputs[table] = o
+		}
+		o.name, o.creates = shortName(w.Name.Name), o.creates || w.Lifecycle == "CREATE"
+		lineage := c.InputsOf(w)
+		add := func(column string, inputs []graph.Source) {
+			for _, in := range inputs {
+				source := x.graph.Resolve(in.Name.DataStore())
+				if source == table {
+					continue // that it reads its own rows says how it updates them, not what they are
+				}
+				if o.sources = append(o.sources, source); column != "" && in.Name.Column != "" && (in.Kinds == 0 || in.Kinds&graph.DirectKinds != 0) {
+					o.flows = append(o.flows, [2]graph.ID{table.Column(column), source.Column(in.Name.Column)})
+				}
+			}
+		}
+		add("", lineage.Inputs)
+		for _, column := range lineage.Columns {
+			add(column.Column, column.Inputs)
+		}
+	}
+}

@@ -1,0 +1,199 @@
+package jobs
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+)
+
+// A run or a statement can't report that it will never happen again, so other reports must show that. It is retired once they do for
+// each table that it writes, and is current again as soon as it recurs.
+
+// retirement returns since when a report of a process has been history, or 0.
+func (x *Examination) retirement(p *process, r *report) (at int64) {
+	isManifest := r.records[0].Origin == graph.ManifestOrigin
+	if r.deleted != 0 || r.streaming || r.authority != graph.ByRun && r.authority != graph.ByObservation && !isManifest {
+		return 0
+	}
+
+	// Tables that are gone, such as those for staging, count only if it writes no others.
+	var existing, dropped []graph.ID
+	for table := range r.outputs {
+		if x.graph.Dropped(table) == 0 {
+			existing = append(existing, table)
+		} else {
+			dropped = append(dropped, table)
+		}
+	}
+	if len(existing) == 0 {
+		existing = dropped
+	}
+	for _, table := range existing {
+		overtaken := x.overtaken(p, r, table)
+		if overtaken == 0 {
+			return 0
+		}
+		at = max(at, overtaken)
+	}
+	return at
+}
+
+// overtaken returns the earliest time from which on a report no longer tells how a table is written, or 0.
+func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64) {
+	consider := func(t int64) {
+		if t > r.last && (at == 0 || t < at) {
+			at = t
+		}
+	}
+	job := x.jobOf(p)
+	consider(x.definitionEnd(job, table))
+	for _, q := range x.writersOf(table) {
+		same := x.jobOf(q) == job
+		for _, other := range q.reports {
+			switch {
+			case other == r || other.deleted != 0 || other.outputs[table] == nil || len(other.runs) == 0:
+			case q.class != statementClass:
+				if same && other.history.changed > r.last+tolerance {
+					consider(other.history.changed)
+				}
+			case p.class == statementClass:
+				consider(x.succession(statement{p, r, r.outputs[table]}, statement{q, other, other.outputs[table]}, table))
+			}
+		}
+	}
+
+	// Lineage passes through a table that was dropped after another statement had read it.
+	if dropped := x.graph.Dropped(table); p.class == statementClass && dropped != 0 && !x.graph.IsRead(table) {
+		consider(dropped)
+	}
+	return at
+}
+
+// definitionEnd returns when the last definition vanished by which a job writes a table. It returns 0 if there is one, or never was.
+func (x *Examination) definitionEnd(job *process, table graph.ID) (at int64) {
+	var compiled int64 // a manifest may be older than the repository
+	for _, q := range x.writersOf(table) {
+		if q.class > definedClass || x.jobOf(q) != job {
+			continue
+		}
+		for _, r := range q.reports {
+			switch {
+			case r.authority != graph.ByDefinition || r.outputs[table] == nil:
+			case r.vanished:
+				at = max(at, r.deleted)
+			case r.deleted == 0 && r.records[0].Origin != graph.ManifestOrigin:
+				return 0
+			case r.deleted == 0:
+				compiled = max(compiled, r.last)
+			}
+		}
+	}
+	if compiled > at {
+		return 0
+	}
+	return at
+}
+
+// hasEnded reports whether the definition of a process's job has vanished, and the process has not run since.
+func (x *Examination) hasEnded(p *process, table graph.ID) bool {
+	job := x.jobOf(p)
+	return p.deleted != 0 || x.definitionEnd(job, table) > max(job.last, p.last)
+}
+
+// A statement is a process of a log, with what it writes to one table.
+type statement struct {
+	*process
+	report *report
+	*output
+}
+
+// minPause is the shortest time between two turns of a job. What comes sooner is the next statement of the same script.
+const minPause = int64(30 * time.Second)
+
+// missedTurns is how many of its longest pauses a statement must have been missing, for that alone to show that it has stopped.
+const missedTurns = 2
+
+// succession returns when another statement has taken the place of an old one, or 0.
+func (x *Examination) succession(old, next statement, table graph.ID) int64 {
+	later := next.report.runs
+	for len(later) > 0 && later[0] <= old.report.last+minPause {
+		later = later[1:]
+	}
+	if len(later) == 0 {
+		return 0
+	}
+	isNew := len(later) == len(next.report.runs)
+	pause := longestPause(old.report.runs)
+	stopped := func() int64 { // when next has run twice without old, and old has missed its turns
+		for _, run := range later[1:] {
+			if run > old.report.last+missedTurns*pause {
+				return run
+			}
+		}
+		return 0
+	}
+
+	// The job's text decides, if it is known.
+	job := x.jobOf(old.process)
+	sameJob := job == x.jobOf(next.process)
+	if sameJob {
+		if x.isInText(old, job, table) {
+			return 0
+		}
+		if run := job.runAt(period{old.report.last, old.report.last}); run >= 0 && job.class != statementClass && later[0] <= job.runs[run].end {
+			return 0 // they are parts of one run
+		}
+		if x.isInText(next, job, table) && x.wasInText(old, job, table) {
+			return later[0]
+		}
+	}
+
+	// Otherwise the times do.
+	sameVerb := verb(old.process) == verb(next.process)
+	isDue := pause > 0 && later[0] > old.report.last+pause/2
+	related := slices.ContainsFunc(old.sources, func(id graph.ID) bool { return slices.Contains(next.sources, id) })
+	switch {
+	case sameJob && isNew && (sameVerb || old.creates || next.creates):
+		return later[0]
+	case next.creates, sameJob && pause > 0:
+		return stopped()
+	case job != old.process || !sameVerb || old.user != next.user && old.user != "":
+		return 0
+	case isNew && (slices.Equal(old.sources, next.sources) || isDue && related):
+		return later[0]
+	case pause > 0:
+		return stopped()
+	}
+	return 0
+}
+
+// verb returns the first word of a statement's name, such as INSERT.
+func verb(p *process) string {
+	word, _, _ := strings.Cut(p.name.Name, " ")
+	return word
+}
+
+func longestPause(runs []int64) (longest int64) {
+	for i := 1; i < len(runs); i++ {
+		longest = max(longest, runs[i]-runs[i-1])
+	}
+	return longest
+}
+
+// isInText reports whether a statement is in the current text of a job, and wasInText whether it is in an earlier one.
+func (x *Examination) isInText(s statement, job *process, table graph.ID) bool {
+	return x.anyText(job, table, func(o *output) bool { return sameStatement(s.scripts, o.scripts, s.output.name) })
+}
+
+func (x *Examination) wasInText(s statement, job *process, table graph.ID) bool {
+	return x.anyText(job, table, func(o *output) bool { return sameStatement(s.scripts, o.earlier, s.output.name) })
+}
+
+// anyText reports whether a function holds for what one of a job's other names writes to a table.
+func (x *Examination) anyText(job *process, table graph.ID, holds func(*output) bool) bool {
+	return slices.ContainsFunc(x.writersOf(table), func(q *process) bool {
+		return q.class != statementClass && q.deleted == 0 && x.jobOf(q) == job && holds(q.outputs[table])
+	})
+}
