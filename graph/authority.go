@@ -27,6 +27,9 @@ func (a Authority) String() string { return authorityNames[a] }
 // ManifestOrigin is the origin of the jobs in dbt's artifacts. They have the names of dbt's OpenLineage events, and must not replace these.
 const ManifestOrigin = "openlineage/dbt"
 
+// ViewSuffix ends the name of the process that the catalog of a database has for a view.
+const ViewSuffix = " (view)"
+
 // AuthorityOf returns the authority of a contribution, given its origin and the kind that it reports for its subject.
 func AuthorityOf(origin, kind string) Authority {
 	_, origin = splitMember(origin)
@@ -41,4 +44,12 @@ func AuthorityOf(origin, kind string) Authority {
 		return ByDefinition
 	}
 	return ByRun
+}
+
+// ContractMark is in the origins of the descriptions that data contracts give.
+const ContractMark = "-contract-"
+
+// IsContract reports whether an origin is that of a data contract. It promises some columns, and need not know all.
+func IsContract(origin string) bool {
+	return strings.HasPrefix(origin, "metadata/by-scan-") && strings.Contains(origin, ContractMark)
 }

@@ -36,6 +36,7 @@ func (n *Node) Run(ctx context.Context) error {
 	background.Go(func() { n.prepareOverview(ctx) })
 	examining, stopExamining := context.WithCancel(ctx)
 	background.Go(func() { n.maintainRemovals(examining) })
+	background.Go(func() { n.keepRulesApplied(examining) })
 	if n.options.Lifetimes {
 		background.Go(func() { n.keepExamining(examining, n.suspects.suspects, "examining reused names", n.examine) })
 	}
@@ -319,6 +320,9 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 	planned(p)
 	if p.Change != nil {
 		if err := n.joinDefaultSchemas(ctx, p.Change); err != nil {
+			return err
+		}
+		if err := n.ruleNewNames(p.Change); err != nil {
 			return err
 		}
 		if err := n.keepDroppedTags(ctx, s, d, p.Change, planned); err != nil {

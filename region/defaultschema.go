@@ -17,7 +17,7 @@ func (n *Node) joinDefaultSchemas(ctx context.Context, c *plan.Change) error {
 	x.init()
 	for i := range c.Names {
 		short, full, ok := c.Names[i].DefaultSchemaNames()
-		if !ok || naming.Typed(short) != short || n.options.Rules.applyTo(n.options.Region, short) {
+		if !ok || naming.Typed(short) != short || n.rules.all.Load().applyTo(n.options.Region, short) {
 			continue
 		}
 		other := short.ID()

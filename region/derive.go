@@ -162,10 +162,13 @@ func (n *Node) deriveFrom(ctx context.Context, s *plan.State, d *graph.Delta, pl
 		return err
 	}
 	planned(q)
-	if q.Change != nil {
-		return n.trackSchemas(ctx, q.Change)
+	if q.Change == nil {
+		return nil
 	}
-	return nil
+	if err := n.ruleNewNames(q.Change); err != nil {
+		return err
+	}
+	return n.trackSchemas(ctx, q.Change)
 }
 
 // loadWhole loads a contribution with all its parts, so that its current content is known.

@@ -80,7 +80,7 @@ func (s *suspects) len() int {
 }
 
 // Unexamined returns how many names wait to be examined for whether several tables have had them, or several are one job.
-func (n *Node) Unexamined() int { return n.suspects.len() + n.jobSuspects.len() }
+func (n *Node) Unexamined() int { return n.rules.stale.len() + n.suspects.len() + n.jobSuspects.len() }
 
 // keepExamining examines suspects until ctx ends, and appends the deltas that examine returns. what describes the work for the log.
 func (n *Node) keepExamining(

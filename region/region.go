@@ -24,6 +24,7 @@
 package region
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -166,6 +167,7 @@ type Node struct {
 	lastQuery   atomic.Int64 // when a view was last opened, in nanoseconds since 1970
 	free        freeSpace
 	ruledNames  sync.Map // IDs of the names that naming rules have been applied to
+	rules       currentRules
 	derivations derivations
 	waiting     waitingJobs
 	suspects    nameSuspects
@@ -213,7 +215,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, err
 	}
 	n.derivations.active = derives != nil
-	if err := n.waiting.load(l); err != nil {
+	if err := cmp.Or(n.waiting.load(l), n.loadRules()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

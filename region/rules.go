@@ -117,19 +117,14 @@ func aliasDelta(from, to graph.Name, at int64) graph.Delta {
 
 // withRules appends to events the aliases that naming rules give to names seen for the first time.
 func (n *Node) withRules(events [][]graph.Delta) [][]graph.Delta {
-	if len(n.options.Rules.Naming) == 0 {
+	if len(n.rules.all.Load().Naming) == 0 {
 		return events
 	}
 	for i, deltas := range events {
 		for j := range deltas {
 			deltas[j].Content.EachName(deltas[j].Subject, func(name graph.Name, _ bool) {
-				if name.Kind != graph.DataStoreKind || name.Column != "" {
-					return
-				}
-				if to, ok := n.options.Rules.apply(name); ok {
-					if _, done := n.ruledNames.LoadOrStore(name.ID(), true); !done {
-						events[i] = append(events[i], aliasDelta(name, to, ruleTime))
-					}
+				if alias, ok := n.newAlias(name); ok {
+					events[i] = append(events[i], alias)
 				}
 			})
 		}
@@ -170,23 +165,31 @@ func (r *Rules) aliases(region string, names func(func(graph.Name, error) bool))
 	return want, nil
 }
 
-// ApplyRules updates the aliases of all known names to the rules of the configuration. It does nothing if the rules
+// ApplyRules updates the aliases of all known names to the current rules. It does nothing if the rules
 // have not changed since the last call.
 func (n *Node) ApplyRules(ctx context.Context) error {
-	rules, err := json.Marshal(struct {
-		Rules
-		DefaultSchemas int // to be increased when these change
-		Redaction      string
-		Spellings      string
-	}{n.options.Rules, 1, redact.Version, naming.Version})
+	n.rules.applying.Lock()
+	defer n.rules.applying.Unlock()
+	const kept, loopbackVersion = "rules", `"Loopback":1`
+	before, err := n.log.Meta(kept)
+	if err == nil && !bytes.Contains(before, []byte(loopbackVersion)) {
+		err = n.readLoopback(ctx)
+	}
 	if err != nil {
 		return err
 	}
-	const kept = "rules"
-	if before, err := n.log.Meta(kept); err != nil || bytes.Equal(rules, before) {
+	current := n.rules.all.Load()
+	rules, err := json.Marshal(struct {
+		Rules
+		DefaultSchemas, Loopback int // to be increased when these change
+		Redaction                string
+		Spellings                string
+	}{*current, 1, 1, redact.Version, naming.Version})
+	if err != nil || bytes.Equal(rules, before) {
 		return err
 	}
-	want, err := n.options.Rules.aliases(n.options.Region, n.store.Names(ctx))
+	n.ruledNames.Clear()
+	want, err := current.aliases(n.options.Region, n.store.Names(ctx))
 	if err != nil {
 		return err
 	}

@@ -2,11 +2,13 @@ package server
 
 import (
 	"context"
+	"slices"
 
 	"headwater/gateway/api"
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/ingest/declared"
+	"headwater/region"
 	"headwater/region/rpc"
 )
 
@@ -21,7 +23,27 @@ func (s *Region) openCatalog() (api.Catalog, error) {
 		return nil, err
 	}
 	local.SetAlias = s.Node.SetAlias
-	return local, nil
+	local.SetNaming = func(ctx context.Context, rules []catalog.NamingRule) error {
+		if err := s.useNaming(rules); err != nil {
+			return err
+		}
+		if err := s.Node.ApplyRules(ctx); err != nil {
+			return err
+		}
+		defer s.Node.WaitExamined(ctx)
+		return s.Node.WaitApplied(ctx, s.Node.Receipt())
+	}
+	state, _ := local.Now()
+	return local, s.useNaming(slices.Collect(state.NamingRules()))
+}
+
+// useNaming gives the node the naming rules of its catalog.
+func (s *Region) useNaming(rules []catalog.NamingRule) error {
+	own := make([]region.NamingRule, len(rules))
+	for i, r := range rules {
+		own[i] = region.NamingRule{Namespace: r.Namespace, Prefix: r.Prefix, ToNamespace: r.ToNamespace, ToPrefix: r.ToPrefix}
+	}
+	return s.Node.UseNaming(own)
 }
 
 // write makes a change that a gateway has authorized and forwarded.

@@ -35,6 +35,7 @@ type SourceConfig struct {
 // The defaults of a source.
 const (
 	pullEvery     = 5 * time.Minute
+	followEvery   = 10 * time.Second
 	pullFullEvery = 24 * time.Hour
 	pullPatience  = 2 * time.Minute
 	// A folder with 10,000 scripts needs about a quarter of that memory, and a hundredth of that time.
@@ -49,6 +50,8 @@ func (c *RegionConfig) openSources(known parser.Catalog, accept pull.AcceptLog) 
 		open := pull.Open
 		if pull.IsAuditLog(s.From) {
 			open = accept.Open
+		} else if pull.IsLogFiles(s.From) {
+			open = accept.OpenFiles
 		}
 		opened, err := open(pull.Config{
 			From: s.From, Schemas: s.Schemas, SecretFile: s.SecretFile, Patience: pullPatience, ReadFolder: c.folderReader(&s),
@@ -92,7 +95,10 @@ func (s *Region) trackSources(sink reportSink) (err error) {
 	for i, source := range sources {
 		c := &s.config.Sources[i]
 		schedule := pull.Schedule{Every: cmp.Or(time.Duration(c.Every), pullEvery), FullEvery: cmp.Or(time.Duration(c.FullEvery), pullFullEvery)}
-		if source.Kind == pull.AuditLog {
+		if source.Kind == pull.LogFiles {
+			schedule.Every = cmp.Or(time.Duration(c.Every), followEvery)
+		}
+		if source.Kind == pull.AuditLog || source.Kind == pull.LogFiles {
 			schedule.FullEvery = math.MaxInt64 // a log has nothing that could vanish
 		}
 		s.pulls = append(s.pulls, s.sources.Poll(source, schedule, s.logger))

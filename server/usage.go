@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"headwater/graph/view"
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/audit"
 	"headwater/ingest/querylog"
@@ -61,11 +63,24 @@ func (c *UsageConfig) tags() (patterns usage.Tags) {
 }
 
 func (s *Region) newQueryDecoder() *audit.Decoder {
-	rules := s.config.NamingRules()
 	return audit.NewDecoder(audit.Options{
 		Region: s.config.Region, Graph: recoveredStore{s}, Retention: s.config.retention(), Tags: s.config.tags(),
-		Alias: rules.Resolve, Temporary: s.splicer.Rules.Match,
+		Alias: s.Node.ResolveName, Temporary: s.splicer.Rules.Match, Propagated: s.propagatedTags,
 	})
+}
+
+// propagatedTags returns the tags that have reached a table or its columns. Only a server that runs alone knows them.
+func (s *Region) propagatedTags(table graph.ID) (found []graph.Tag) {
+	if s.tags == nil {
+		return nil
+	}
+	index := s.tags.Current()
+	for _, id := range append(slices.Clip(index.Columns(table)), table) {
+		for _, mark := range index.Of(id) {
+			found = append(found, graph.Tag{Name: mark.Name, Value: mark.Value})
+		}
+	}
+	return found
 }
 
 // acceptLog implements pull.AcceptLog.

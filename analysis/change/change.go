@@ -39,6 +39,8 @@ type Change struct {
 	// may write other rows, which concerns all columns.
 	Columns []string
 	Rows    bool
+	// Echo is set if another source of the job had the new SQL before, as when a commit is deployed.
+	Echo bool
 	// Fingerprint identifies the kind and the later state.
 	Fingerprint uint64
 }

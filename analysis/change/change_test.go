@@ -22,7 +22,7 @@ func TestCompareSQL(t *testing.T) {
 		{"no SQL", "print(1)", "has other SQL, which was not understood"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got, _ := compareSQL(t.Context(), before, c.after, "hive"); got.Evidence != c.want {
+			if got, _ := compareMeanings(meaningOf(t.Context(), before, "hive"), meaningOf(t.Context(), c.after, "hive")); got.Evidence != c.want {
 				t.Errorf("got %q, want %q", got.Evidence, c.want)
 			}
 		})

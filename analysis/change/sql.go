@@ -32,27 +32,85 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 		return nil, nil, err
 	}
 	more, err := now.Contributions(ctx, processes, func(v plan.Version) error {
-		if key := v.Record.Key(); v.Content != nil && v.Content.SQL != "" && before[key].Content != nil {
-			after[key.Subject] = append(after[key.Subject], v)
+		if id := v.Record.Subject.ID(); v.Content != nil && v.Content.SQL != "" {
+			after[id] = append(after[id], v)
 		}
 		return nil
 	})
-
-	// Several sources report one change, each in its own words and at its own time. Only the best one that knows both times counts.
 	for job, versions := range after {
-		slices.SortFunc(versions, func(a, b plan.Version) int { return plan.CompareTexts(&a, &b) })
-		for _, v := range versions {
-			if v.Authority() != versions[0].Authority() || ctx.Err() != nil {
-				break
-			}
-			c, changed := compareSQL(ctx, before[v.Record.Key()].Content.SQL, v.Content.SQL, v.Content.Dialect)
-			if changed && !slices.ContainsFunc(changes, func(o Change) bool { return o.Node == job && o.Evidence == c.Evidence }) {
-				c.Node, c.Time = job, time.Unix(0, v.From).UTC()
-				changes = append(changes, c)
-			}
+		for _, c := range jobChanges(ctx, before, versions) {
+			c.Node = job
+			changes = append(changes, c)
 		}
 	}
 	return changes, append(gaps, more...), cmp.Or(err, ctx.Err())
+}
+
+// jobChanges returns the changes of one job's SQL. Several sources report a change, each in its own words and at its own time. It is
+// returned once, for the source that had it first.
+func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions []plan.Version) (changes []Change) {
+	// A catalog and a log do not have the text as it was written.
+	isWritten := func(v plan.Version) bool { return v.Authority() == graph.ByDefinition || v.Authority() == graph.ByRun }
+	if slices.ContainsFunc(versions, isWritten) {
+		versions = slices.DeleteFunc(versions, func(v plan.Version) bool { return !isWritten(v) })
+	}
+	slices.SortFunc(versions, func(a, b plan.Version) int { return cmp.Or(cmp.Compare(a.From, b.From), plan.CompareTexts(&a, &b)) })
+	for i, v := range versions {
+		old := before[v.Record.Key()].Content
+		if old == nil || ctx.Err() != nil || withoutDates(old.SQL) == withoutDates(v.Content.SQL) {
+			continue
+		}
+		was, now := meaningOf(ctx, old.SQL, v.Content.Dialect), meaningOf(ctx, v.Content.SQL, v.Content.Dialect)
+		if v.Content.Facts.Kind == "DBT" && now.readsAny(v.Content.Writes) != was.readsAny(v.Content.Writes) {
+			was.rows = now.rows // an incremental model reads its own table in all runs but a full one
+			if maps.EqualFunc(was.columns, now.columns, slices.Equal) {
+				continue
+			}
+		}
+		c, changed := compareMeanings(was, now)
+		if !changed {
+			continue
+		}
+		c.Time = time.Unix(0, v.From).UTC()
+		c.Echo = slices.ContainsFunc(versions[:i], func(other plan.Version) bool {
+			return meaningOf(ctx, other.Content.SQL, other.Content.Dialect).hasChange(was, now)
+		})
+		if !slices.ContainsFunc(changes, func(first Change) bool { return c.Echo || first.Evidence == c.Evidence }) {
+			changes = append(changes, c)
+		}
+	}
+	return changes
+}
+
+// readsAny reports whether a script reads one of some tables.
+func (m meaning) readsAny(tables []graph.Dataset) bool {
+	return slices.ContainsFunc(tables, func(d graph.Dataset) bool {
+		return slices.Contains(m.inputs, strings.ToLower(d.Name.Name[strings.LastIndexByte(d.Name.Name, '.')+1:]))
+	})
+}
+
+var qualifier = regexp.MustCompile(`(?:[\pL_][\pL\pN_$]*\.)+([\pL_])`)
+
+// hasChange reports whether a script has all that differs between two others as the later one has it. It may name tables in another way.
+func (m meaning) hasChange(was, now meaning) bool {
+	if m.columns == nil || was.columns == nil || now.columns == nil {
+		return false
+	}
+	plain := func(texts ...string) string { return qualifier.ReplaceAllString(strings.Join(texts, "\n"), "$1") }
+	for _, columns := range []map[string][]string{was.columns, now.columns} {
+		for name := range columns {
+			if !slices.Equal(was.columns[name], now.columns[name]) && plain(m.columns[name]...) != plain(now.columns[name]...) {
+				return false
+			}
+		}
+	}
+	for _, rule := range slices.Concat(was.rows, now.rows) {
+		isNew := slices.Contains(now.rows, rule)
+		if isNew != slices.Contains(was.rows, rule) && isNew != slices.ContainsFunc(m.rows, func(own string) bool { return plain(own) == plain(rule) }) {
+			return false
+		}
+	}
+	return true
 }
 
 // varying matches what a scheduler fills in for each run: UUIDs, dates with or without a time, and Unix times.
@@ -76,6 +134,8 @@ type meaning struct {
 	// columns has the definitions by name, and rows the rules for rows. They are nil if the script was not understood.
 	columns map[string][]string
 	rows    []string
+	// inputs are the last parts of the names of the tables that it reads, in lower case.
+	inputs []string
 }
 
 func meaningOf(ctx context.Context, text, dialect string) meaning {
@@ -87,6 +147,9 @@ func meaningOf(ctx context.Context, text, dialect string) meaning {
 	m := meaning{text: syntax.Normal(a.Text, a.Script.Dialect, syntax.Span{End: int32(len(a.Text))}, keep)}
 	if a.TimedOut || len(a.Targets) == 0 {
 		return m
+	}
+	for _, t := range a.Inputs {
+		m.inputs = append(m.inputs, strings.ToLower(t.Name))
 	}
 	m.columns = map[string][]string{}
 	definer := a.Definer(func(table *sql.Table, column string) string {
@@ -114,12 +177,8 @@ func meaningOf(ctx context.Context, text, dialect string) meaning {
 	return m
 }
 
-// compareSQL compares two versions of a script. Formatting, comments and dates make no difference.
-func compareSQL(ctx context.Context, before, after, dialect string) (c Change, changed bool) {
-	if withoutDates(before) == withoutDates(after) {
-		return c, false
-	}
-	was, now := meaningOf(ctx, before, dialect), meaningOf(ctx, after, dialect)
+// compareMeanings compares two versions of a script. Formatting, comments and dates make no difference.
+func compareMeanings(was, now meaning) (c Change, changed bool) {
 	if was.text == now.text {
 		return c, false
 	}

@@ -257,7 +257,8 @@ func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Ru
 			continue
 		}
 		t := newTask(c.Nodes[node], reported[node], periods)
-		if !t.isExpected(c.histories[t.Node.ID].Plan, periods[0]) && !c.isOnlyWriter(node, order[len(order)-1], reported) {
+		isOneOff := t.Node.Facts.Kind == "QUERY" && len(reported[node]) == 1 // a log does not say that a statement will recur
+		if (isOneOff || !t.isExpected(c.histories[t.Node.ID].Plan, periods[0])) && !c.isOnlyWriter(node, order[len(order)-1], reported) {
 			nearest[node] = nil // what it has read before stays as it is
 			continue
 		}

@@ -21,6 +21,8 @@ type Query struct {
 	DoubtTags []string
 	// Objections has what speaks against the lineage of data stores.
 	Objections []Objection
+	// Twins has, for each table of a server with two names, the node that it is under the other name.
+	Twins map[snapshot.Node]snapshot.Node
 	// Delays has the time from the latest change of some processes until it was received.
 	Delays  map[snapshot.Node]time.Duration
 	Weights Weights
@@ -128,6 +130,10 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 			kind = disagrees
 		}
 		r.offenders = append(r.offenders, offender{o.To, kind, int32(len(s.Targets(o.To))), int32(i)})
+	}
+	for store := range q.Twins {
+		objected[store] = true
+		r.offend(store, split)
 	}
 	var groups []*group
 	for task := range s.Processes() {

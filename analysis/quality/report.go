@@ -32,6 +32,7 @@ type offence uint8
 const (
 	flagged offence = iota
 	disagrees
+	split
 	doubtful
 	noSource
 	noLineage
@@ -42,6 +43,7 @@ const (
 var offences = [...]report.Kind{
 	flagged:     {Name: "flagged", Finding: true, Description: "A reader has flagged a flow into it as wrong or missing."},
 	disagrees:   {Name: "disagrees", Finding: true, Description: "Its lineage and the audit log disagree."},
+	split:       {Name: "split", Finding: true, Description: "It is there twice, under two names of its server."},
 	doubtful:    {Name: "doubtful", Finding: true, Description: "The task was not fully understood."},
 	noSource:    {Name: "no-source", Finding: true, Description: "The asset matters, but no flow leads to it."},
 	noLineage:   {Name: "no-lineage", Finding: true, Description: "Nothing is known that the task reads or writes."},
@@ -206,6 +208,9 @@ func (t *rows) Explain(i int) (e report.Explanation) {
 	switch o.kind {
 	case flagged, disagrees:
 		return t.explainObjection(t.query.Objections[o.objection])
+	case split:
+		twin := t.query.Twins[o.node]
+		e.Reason = fmt.Sprintf("It is probably %s in %s. To join them: headwater doctor", e.Mention(s, twin), s.Name(twin).Namespace)
 	case doubtful:
 		e.Reason = fmt.Sprintf("Its lineage may lack flows. Its tag %s has the cause.", t.doubt(o.node))
 	case noLineage:

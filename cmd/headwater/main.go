@@ -45,7 +45,7 @@ func jobs(out, log io.Writer) []job {
 		{"deadlines", "[NAME] | set NAME [NAMESPACE] NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
 		{"usage", "[NAMESPACE] NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[[NAMESPACE] NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},
-		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused, layers, security or quality; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
+		{"report", "[NAME]", "a report on the whole graph, such as heat, cost, unused, layers, security, quality or drift; without a name, the list of reports", reportCommand(plain, plainWriter{log})},
 		{"sql", "FILE|- | diff OLD NEW | chain [NAMESPACE] NAME#COLUMN", "the lineage of a SQL script, without a server", sqlCommand(os.Stdin, plain)},
 		{"mcp", "", "answer an agent's questions about a server's lineage, by MCP over standard input and output", mcpCommand(os.Stdin, out)},
 		{"export", "FOLDER", "write the nodes and flows of all regions as Parquet tables", exportCommand(plain)},
@@ -60,6 +60,7 @@ func jobs(out, log io.Writer) []job {
 	curate := []command{
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
 		{"declare", "FILE.csv", "declare or remove flows, owners, descriptions and tags", declareCommand(plain)},
+		{"job", "VERB [NAMESPACE] NAME [NAMESPACE NAME]", "show the sources that report a job; join two processes, or keep them apart", jobCommand(plain)},
 		{"tag", "VERB [ARGUMENT ...]", "tag columns by hand or by rules, and see where the tags end up", tagCommand(plain)},
 		{"quality", "VERB [ARGUMENT ...]", "flag flows as wrong or missing, resolve flags, and keep a history of the score", qualityCommand(plain)},
 		{"notify", "VERB [ARGUMENT ...]", "set rules for notifications, try them on the last days, and announce planned changes", notifyCommand(plain)},
@@ -75,6 +76,7 @@ func jobs(out, log io.Writer) []job {
 	}
 	operate := []command{
 		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain)},
+		{"doctor", "", "which sources are connected, which do not meet and why, and the lines that mend it", doctorCommand(plain, plainWriter{log})},
 		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
 		{"policy", "list | set TAG | remove TAG", "restrict a tag to some groups and identities", policyCommand(plain)},
 		{"admin", "SUBJECT list|set|remove [ARGUMENT ...]", "show and change the catalog of regions, names and global tables", adminCommand(os.Stdin, plain)},

@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,6 +31,10 @@ type Local struct {
 	// SetAlias, if it is set before the first change, makes the catalog accept aliases within the region that it is named
 	// after. It is called to put each into effect, with a zero target for one that is removed.
 	SetAlias func(ctx context.Context, from, to graph.Name) error
+
+	// SetNaming, if it is set before the first change, makes the catalog accept naming rules within that region. It is called with all
+	// of them, to put them into effect.
+	SetNaming func(ctx context.Context, rules []NamingRule) error
 
 	name  string
 	store LocalStore
@@ -59,7 +64,7 @@ func (l *Local) Now() (*State, Age) { return l.state.Load(), Age{Leader: l.name,
 // Change applies a command as Replica.Change does.
 func (l *Local) Change(ctx context.Context, c Command) (Result, error) {
 	from, to, isAlias := aliasOf(c.Change)
-	if err := checkLocal(c.Change); err != nil && (!isAlias || l.SetAlias == nil) {
+	if err := checkLocal(c.Change); err != nil && (!isAlias || l.SetAlias == nil) && (!isNaming(c.Change) || l.SetNaming == nil) {
 		return Result{}, err
 	}
 	l.changing.Lock()
@@ -85,6 +90,11 @@ func (l *Local) Change(ctx context.Context, c Command) (Result, error) {
 			return Result{}, err
 		}
 	}
+	if isNaming(c.Change) && result.Changed {
+		if err := l.SetNaming(ctx, slices.Collect(next.NamingRules())); err != nil {
+			return Result{}, err
+		}
+	}
 	// A refusal is saved too: it leaves a receipt.
 	var snapshot bytes.Buffer
 	if err := next.Snapshot(&snapshot); err != nil {
@@ -106,6 +116,15 @@ func aliasOf(c Change) (from, to graph.Name, ok bool) {
 		return c.From.Graph(), to, true
 	}
 	return from, to, false
+}
+
+// isNaming reports whether a change sets or removes a naming rule.
+func isNaming(c Change) bool {
+	switch c.(type) {
+	case SetNamingRule, RemoveNamingRule:
+		return true
+	}
+	return false
 }
 
 var errRunsAlone = refused("this server runs alone; regions, gateways, namespace rules and global tables " +

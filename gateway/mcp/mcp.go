@@ -38,7 +38,7 @@ var tools = []tool{
 	newTool("changes", "What has changed lately. With a name: new SQL and schemas at and upstream of it, and columns, owners and flows that came or went. "+
 		"Without: the jobs that changed last, with what they write.", changes),
 	newTool("report", "A report on the whole platform: unused (what can be switched off), cost, heat (what the most depends on), "+
-		"security, layers or quality.", report),
+		"security, layers, quality, drift (where repository, database and runs disagree) or connections (which sources do not meet).", report),
 }
 
 // schemas saves each server from resolving the schemas of the tools again.

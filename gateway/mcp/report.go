@@ -12,7 +12,7 @@ import (
 )
 
 type reportArguments struct {
-	Report    string `json:"report" jsonschema:"unused, cost, heat, security, layers or quality"`
+	Report    string `json:"report" jsonschema:"unused, cost, heat, security, layers, quality, drift or connections"`
 	Owner     string `json:"owner,omitempty" jsonschema:"only rows with this owner"`
 	Namespace string `json:"namespace,omitempty" jsonschema:"only rows in this namespace"`
 	Paging

@@ -117,6 +117,9 @@ func (e *detection) changesOf(ctx context.Context, rule string, u nodeUpdate) (*
 	err := read(at, func(v view.View, n *view.Node) error {
 		changes, more, err := change.Find(ctx, e.Reader, v, []*view.Node{n}, at.Add(-1))
 		for _, found := range changes {
+			if found.Echo {
+				continue
+			}
 			f := changeFacts[found.Kind]
 			f.Node, f.Since, f.Until, f.Evidence = n.Name, at, at, found.Evidence
 			c.facts = append(c.facts, f)

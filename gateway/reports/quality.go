@@ -8,6 +8,7 @@ import (
 
 	"headwater/analysis/quality"
 	"headwater/analysis/report"
+	"headwater/gateway/internal/drift"
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
@@ -42,6 +43,9 @@ var qualityReport = Definition{
 			return nil, err
 		}
 		r := m.result.Report()
+		confirmed := m.agreement.Confirmed()
+		confirmed.Value.Estimated = m.sampled
+		r.Summary = append(r.Summary, confirmed)
 		r.Notes, r.Partial = append(r.Notes, m.notes...), m.partial
 		return r, nil
 	},
@@ -55,6 +59,9 @@ type qualityMeasurement struct {
 	notes    []string
 	partial  bool
 	result   *quality.Result
+	// agreement has a sample of the processes if sampled is set, and otherwise all.
+	agreement *drift.Survey
+	sampled   bool
 }
 
 func (in *Input) measureQuality(ctx context.Context) (m *qualityMeasurement, err error) {
@@ -66,7 +73,7 @@ func (in *Input) measureQuality(ctx context.Context) (m *qualityMeasurement, err
 	m.query.Weights = quality.Weights{
 		Coverage: float64(in.Number(coverageWeight)), Accuracy: float64(in.Number(accuracyWeight)), Completeness: float64(in.Number(completenessWeight)),
 	}
-	for _, read := range []func(context.Context) error{m.readAssets, m.readParents, m.readObjections, m.readDelays} {
+	for _, read := range []func(context.Context) error{m.readAssets, m.readParents, m.readObjections, m.readDelays, m.readAgreement} {
 		if err := read(ctx); err != nil {
 			return nil, err
 		}

@@ -30,6 +30,8 @@ func Definitions() []Definition {
 		costReport,
 		unusedReport,
 		layersReport,
+		driftReport,
+		connectionsReport,
 	}
 }
 

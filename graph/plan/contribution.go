@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 )
@@ -297,10 +298,13 @@ func (v *Version) ReportedName() graph.Name { return cmp.Or(v.Reported, v.Record
 
 // Authority returns that of the contribution.
 func (v *Version) Authority() graph.Authority {
-	if v.Content == nil {
-		return graph.AuthorityOf(v.Record.Origin, "")
+	var kind string
+	if v.Content != nil {
+		kind = v.Content.Facts.Kind
+	} else if strings.HasSuffix(v.ReportedName().Name, graph.ViewSuffix) {
+		kind = "VIEW"
 	}
-	return graph.AuthorityOf(v.Record.Origin, v.Content.Facts.Kind)
+	return graph.AuthorityOf(v.Record.Origin, kind)
 }
 
 // textOrder has the authorities on the text of a job, the best first. A catalog has expanded the text of a view, and a log has

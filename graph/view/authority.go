@@ -84,6 +84,25 @@ func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
 	}
 }
 
+// isPartial reports whether a report has only some columns of a data store, and another one has all: it is a contract, or more columns
+// were derived from its own SQL.
+func isPartial(p *ReportedFacts, pieces []ReportedFacts) bool {
+	if p.Rank > plan.RankWriter || len(pieces) < 2 {
+		return false
+	}
+	return slices.ContainsFunc(pieces, func(other ReportedFacts) bool {
+		if other.Rank > plan.RankWriter || len(other.Facts.Columns) == 0 {
+			return false
+		}
+		if graph.IsContract(p.Contribution.Origin) {
+			return !graph.IsContract(other.Contribution.Origin)
+		}
+		source, isDerived := graph.SourceOrigin(other.Contribution.Origin)
+		return isDerived && source == p.Contribution.Origin && other.Contribution.Subject == p.Contribution.Subject &&
+			len(other.Facts.Columns) > len(p.Facts.Columns)
+	})
+}
+
 // describeColumns gives columns the descriptions that another list has for them.
 func describeColumns(columns, described []graph.Field) {
 	var descriptions map[string]string

@@ -61,6 +61,7 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 		switch {
 		case whole || len(p.Facts.Columns) == 0:
 		case isTable && isText(p):
+		case isPartial(p, pieces):
 		case p.Rank != plan.RankReader:
 			f.Columns, whole = slices.Clone(p.Facts.Columns), true
 		default:

@@ -46,6 +46,8 @@ type Options struct {
 	Retention usage.Retention
 	// Tags select the tables whose reads are kept one by one.
 	Tags usage.Tags
+	// Propagated, unless nil, returns the tags that have reached a table from others.
+	Propagated func(table graph.ID) []graph.Tag
 	// Alias, unless nil, returns the name that the configuration gives a data store, or false.
 	Alias func(graph.Name) (graph.Name, bool)
 	// Temporary, unless nil, reports whether a rule makes a table temporary.

@@ -3,6 +3,7 @@ package audit
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -15,8 +16,9 @@ import (
 // A table is what the graph has about a name.
 type table struct {
 	known bool
-	// name is that of its node.
+	// name and id are those of its node.
 	name    graph.Name
+	id      graph.ID
 	columns []string
 	// tags are those for which reads are kept.
 	tags []string
@@ -166,8 +168,24 @@ func (c *catalog) inOtherSchema(unknown *table) *table {
 	return c.table(unknown.namesakes[0])
 }
 
+// keptTags returns the tags for which reads of a table are kept. Propagated ones are not cached, since they follow the graph.
+func (d *Decoder) keptTags(t *table) []string {
+	if d.options.Propagated == nil || !t.known {
+		return t.tags
+	}
+	propagated := d.options.Propagated(t.id)
+	if len(propagated) == 0 {
+		return t.tags
+	}
+	all := d.options.Tags.Of(&graph.Facts{Tags: propagated})
+	all = slices.DeleteFunc(all, func(tag string) bool {
+		return slices.ContainsFunc(t.tags, func(own string) bool { return strings.EqualFold(own, tag) })
+	})
+	return slices.Sorted(slices.Values(append(all, t.tags...)))
+}
+
 func (c *catalog) tableOf(n view.Node) *table {
-	t := &table{known: true, name: n.Name, tags: c.options.Tags.Of(&n.Facts)}
+	t := &table{known: true, name: n.Name, id: n.ID, tags: c.options.Tags.Of(&n.Facts)}
 	for _, column := range n.Facts.Columns {
 		t.columns = append(t.columns, column.Path)
 	}

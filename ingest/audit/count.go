@@ -56,7 +56,7 @@ func (t *turn) resolve(reads []read, c *catalog) (resolved []resolvedRead) {
 	add := func(of *table, r read, through string) {
 		i := slices.IndexFunc(resolved, func(other resolvedRead) bool { return other.Table == of.name })
 		if i < 0 {
-			first := usage.Read{Table: of.name, Columns: r.columns, Partial: r.partial, Tags: of.tags, Through: through}
+			first := usage.Read{Table: of.name, Columns: r.columns, Partial: r.partial, Tags: t.keptTags(of), Through: through}
 			resolved = append(resolved, resolvedRead{first, of.known})
 			return
 		}

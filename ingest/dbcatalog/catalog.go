@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
@@ -74,7 +75,7 @@ func (c *catalog) addTask(t task.Task, schema string) {
 }
 
 // viewSuffix ends the ID of a view's task. With the name of the view alone, queries by that name would be ambiguous.
-const viewSuffix = " (view)"
+const viewSuffix = graph.ViewSuffix
 
 // addView adds the task of a view.
 func (c *catalog) addView(view *metadata.DataStore, statement, dialect, schema string, problems ...string) {

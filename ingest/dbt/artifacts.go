@@ -104,6 +104,8 @@ type Node struct {
 	MissingMacros []string `json:"-"`
 	// Settings are set by Compile: its hooks, how it is updated, and where its sources are.
 	Settings []string `json:"-"`
+	// TargetSchema is set by Compile for a snapshot that names its whole schema. That of the target is written as ${schema} in it.
+	TargetSchema string `json:"-"`
 	// Rendered is set by Place if CompiledCode is that of Compile, with its names for tables.
 	Rendered bool `json:"-"`
 }

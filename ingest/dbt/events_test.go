@@ -42,7 +42,7 @@ func TestDatasetEvent(t *testing.T) {
 		`"fields":[{"name":"ID","type":"int"},{"description":"Address","name":"EMAIL","type":"text"}]`,
 		`"owners":[{"name":"crm@shop.example"}]`,
 		`"tags":[{"key":"core","source":"DBT","value":""},{"field":"email","key":"pii","source":"DBT","value":""}]`,
-		`"assertions":[{"assertion":"unique","column":"email","success":false},{"assertion":"b"}]`,
+		`"assertions":[{"assertion":"unique","column":"email","name":"a","success":false},{"assertion":"b","name":"b"}]`,
 	} {
 		if !strings.Contains(events[0], want) {
 			t.Errorf("%s is missing in\n%s", want, events[0])

@@ -81,6 +81,8 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 			n = c
 		case ok:
 			n.Database, n.Schema, n.Alias, n.Tags, n.Columns = c.Database, c.Schema, c.Alias, c.Tags, c.Columns
+		case literal(strings.Replace(n.TargetSchema, schemaVariable, schema, 1)) != "":
+			n.Schema = strings.Replace(n.TargetSchema, schemaVariable, schema, 1)
 		case custom != "" && t.OwnNames:
 			n.Schema = custom
 		case custom != "":

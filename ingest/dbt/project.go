@@ -288,10 +288,21 @@ func (p *project) addNode(file, name, text string) {
 	}
 	n.Alias = cmp.Or(stringOf(config["alias"]), n.Name)
 	n.Database, n.Schema, n.Group = stringOf(config["database"]), stringOf(config["schema"]), stringOf(config["group"])
+	if kind == "snapshot" {
+		n.Database, n.TargetSchema = cmp.Or(stringOf(config["target_database"]), n.Database), stringOf(config["target_schema"])
+		if fromTarget.MatchString(text) {
+			n.TargetSchema = strings.Replace(n.TargetSchema, target["schema"].(string), schemaVariable, 1)
+		}
+	}
 	n.Config.Materialized = stringOf(config["materialized"])
 	n.Meta, _ = config["meta"].(map[string]any)
 	p.manifest.Nodes[join(kind, p.Name, n.Name)] = n
 }
+
+// schemaVariable stands for the schema of the target, which fromTarget finds in the setting of a snapshot.
+const schemaVariable = "${schema}"
+
+var fromTarget = regexp.MustCompile(`target_schema\s*=[^,)]*\btarget\.schema\b`)
 
 // settingsOf returns Node.Settings for a model that reads some sources.
 func (p *project) settingsOf(config map[string]any, sources []string) (list []string) {

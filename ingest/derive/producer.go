@@ -32,7 +32,9 @@ func (m *contentBuilder) reconcile() {
 			if !isAnyOf(r, []graph.Name{w.Name}) {
 				continue
 			}
-			if len(r.Facts.Columns) > 0 {
+			if m.names.kind == "DBT" && len(r.Facts.Columns) < len(w.Facts.Columns) {
+				addDocumented(w.Facts.Columns, r.Facts.Columns)
+			} else if len(r.Facts.Columns) > 0 {
 				w.Facts.Columns = nil // what the process reports has types
 			}
 			switch l := r.Lineage; {
@@ -51,6 +53,15 @@ func (m *contentBuilder) reconcile() {
 			if r.Overruled != nil && m.stars[w.Name] {
 				m.addReported(w, r.Overruled)
 			}
+		}
+	}
+}
+
+// addDocumented adds types and descriptions to the columns of a model. Without its catalog, dbt reports only those that are documented.
+func addDocumented(columns, documented []graph.Field) {
+	for i := range columns {
+		if j := slices.IndexFunc(documented, func(f graph.Field) bool { return strings.EqualFold(f.Path, columns[i].Path) }); j >= 0 {
+			columns[i].Type, columns[i].Description = documented[j].Type, documented[j].Description
 		}
 	}
 }

@@ -86,6 +86,9 @@ func Open(c Config) (*Source, error) {
 	if c.From == "" {
 		return nil, errors.New("a folder or a URL is needed")
 	}
+	if strings.HasPrefix(c.From, dbtPrefix) {
+		return openDbt(c)
+	}
 	if !strings.Contains(c.From, "://") {
 		return openFolder(c)
 	}

@@ -70,6 +70,8 @@ func recognize(file, text string) string {
 		return sqlKind
 	case undoing.MatchString(file) || IsProgram(file):
 		return ""
+	case isContract(file, text):
+		return contractKind
 	case isMetadata(file, text):
 		return metadataKind
 	}

@@ -1335,7 +1335,7 @@ type DeclarationInput struct {
 	Action string `json:"action"`
 	// The node that has the owner, the description or the tag, or that the flow leads to.
 	Of NodeRef `json:"of"`
-	// The data store or column where the flow begins.
+	// The data store or column where the flow begins, or the other process of a job.
 	From NodeRef `json:"from"`
 	// The owner, the text of the description, or the tag as `name` or `name=value`.
 	Value string `json:"value"`
@@ -2083,6 +2083,15 @@ type ImpactResponse struct {
 
 // GetAnswer returns ImpactResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ImpactResponse) GetAnswer() ImpactAnswer { return v.Answer }
+
+// JobSourcesResponse is returned by JobSources on success.
+type JobSourcesResponse struct {
+	// Returns one node, or null if there is no node with that name or ID.
+	Answer Node `json:"answer"`
+}
+
+// GetAnswer returns JobSourcesResponse.Answer, and is useful for accessing the field via an interface.
+func (v *JobSourcesResponse) GetAnswer() Node { return v.Answer }
 
 // JoinGatewayResponse is returned by JoinGateway on success.
 type JoinGatewayResponse struct {
@@ -4906,6 +4915,86 @@ type SourceProblemsResponse struct {
 // GetRegions returns SourceProblemsResponse.Regions, and is useful for accessing the field via an interface.
 func (v *SourceProblemsResponse) GetRegions() []SourceProblemsRegionsRegion { return v.Regions }
 
+// SourceStatesRegionsRegion includes the requested fields of the GraphQL type Region.
+// The GraphQL type's documentation follows.
+//
+// The status of a region.
+type SourceStatesRegionsRegion struct {
+	// The name of the region.
+	Name string `json:"name"`
+	// Whether the region responds, and applies the events that it accepts.
+	Healthy bool `json:"healthy"`
+	// Why the region is not healthy. It is null if it is.
+	Problem string `json:"problem"`
+	// The sources that the region pulls, or whose scans clients send, sorted by name. It is null if the region does not respond.
+	Sources []SourceStatesRegionsRegionSourcesSource `json:"sources"`
+}
+
+// GetName returns SourceStatesRegionsRegion.Name, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegion) GetName() string { return v.Name }
+
+// GetHealthy returns SourceStatesRegionsRegion.Healthy, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegion) GetHealthy() bool { return v.Healthy }
+
+// GetProblem returns SourceStatesRegionsRegion.Problem, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegion) GetProblem() string { return v.Problem }
+
+// GetSources returns SourceStatesRegionsRegion.Sources, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegion) GetSources() []SourceStatesRegionsRegionSourcesSource {
+	return v.Sources
+}
+
+// SourceStatesRegionsRegionSourcesSource includes the requested fields of the GraphQL type Source.
+// The GraphQL type's documentation follows.
+//
+// A place that a region gets tasks and data stores from, such as a folder or a database.
+type SourceStatesRegionsRegionSourcesSource struct {
+	// The name of the source.
+	Name string `json:"name"`
+	// folder, database, tasks, schema-registry, dbt or log, among others.
+	Kind string `json:"kind"`
+	// Whether the region pulls it periodically. Otherwise a client sends it.
+	Pulled bool `json:"pulled"`
+	// When the last one without an error ended, or null if none has.
+	LastSuccess time.Time `json:"lastSuccess"`
+	// Why the last one failed, was partial or was suddenly empty, or null. Such a pull deletes nothing.
+	Error string `json:"error"`
+	// The number of tasks and data stores that the source has in the graph.
+	Items int `json:"items"`
+	// The number of all of these.
+	ProblemCount int `json:"problemCount"`
+}
+
+// GetName returns SourceStatesRegionsRegionSourcesSource.Name, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetName() string { return v.Name }
+
+// GetKind returns SourceStatesRegionsRegionSourcesSource.Kind, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetKind() string { return v.Kind }
+
+// GetPulled returns SourceStatesRegionsRegionSourcesSource.Pulled, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetPulled() bool { return v.Pulled }
+
+// GetLastSuccess returns SourceStatesRegionsRegionSourcesSource.LastSuccess, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetLastSuccess() time.Time { return v.LastSuccess }
+
+// GetError returns SourceStatesRegionsRegionSourcesSource.Error, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetError() string { return v.Error }
+
+// GetItems returns SourceStatesRegionsRegionSourcesSource.Items, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetItems() int { return v.Items }
+
+// GetProblemCount returns SourceStatesRegionsRegionSourcesSource.ProblemCount, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetProblemCount() int { return v.ProblemCount }
+
+// SourceStatesResponse is returned by SourceStates on success.
+type SourceStatesResponse struct {
+	// Returns the regions that this server knows, sorted by name.
+	Regions []SourceStatesRegionsRegion `json:"regions"`
+}
+
+// GetRegions returns SourceStatesResponse.Regions, and is useful for accessing the field via an interface.
+func (v *SourceStatesResponse) GetRegions() []SourceStatesRegionsRegion { return v.Regions }
+
 // StatusCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
@@ -6338,6 +6427,14 @@ func (v *__ImpactInput) GetScope() []RowCondition { return v.Scope }
 
 // GetLimit returns __ImpactInput.Limit, and is useful for accessing the field via an interface.
 func (v *__ImpactInput) GetLimit() int { return v.Limit }
+
+// __JobSourcesInput is used internally by genqlient
+type __JobSourcesInput struct {
+	Of NodeRef `json:"of"`
+}
+
+// GetOf returns __JobSourcesInput.Of, and is useful for accessing the field via an interface.
+func (v *__JobSourcesInput) GetOf() NodeRef { return v.Of }
 
 // __JoinGatewayInput is used internally by genqlient
 type __JoinGatewayInput struct {
@@ -9293,6 +9390,60 @@ func Impact(
 	return data_, err_
 }
 
+// The query executed by JobSources.
+const JobSources_Operation = `
+query JobSources ($of: NodeRef!) {
+	answer: node(of: $of) {
+		__typename
+		id
+		region
+		namespace
+		name
+		... on Process {
+			reportedBy {
+				origin
+				authority
+				name {
+					region
+					namespace
+					name
+				}
+				evidence
+				facts
+				overruled
+				since
+				until
+			}
+		}
+	}
+}
+`
+
+func JobSources(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+) (data_ *JobSourcesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "JobSources",
+		Query:  JobSources_Operation,
+		Variables: &__JobSourcesInput{
+			Of: of,
+		},
+	}
+
+	data_ = &JobSourcesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The mutation executed by JoinGateway.
 const JoinGateway_Operation = `
 mutation JoinGateway ($name: String!, $raft: String!, $url: String!) {
@@ -12096,6 +12247,47 @@ func SourceProblems(
 	}
 
 	data_ = &SourceProblemsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by SourceStates.
+const SourceStates_Operation = `
+query SourceStates {
+	regions {
+		name
+		healthy
+		problem
+		sources {
+			name
+			kind
+			pulled
+			lastSuccess
+			error
+			items
+			problemCount
+		}
+	}
+}
+`
+
+func SourceStates(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *SourceStatesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "SourceStates",
+		Query:  SourceStates_Operation,
+	}
+
+	data_ = &SourceStatesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -26,6 +26,7 @@ bindings:
   LineageFilter: {type: headwater/internal/apiclient.LineageFilter}
 
   # Enums are strings: most are only printed, and a newer server may have more values.
+  Authority: {type: string}
   ChainTaskState: {type: string}
   ChangeKind: {type: string}
   DeadlineState: {type: string}
@@ -35,6 +36,7 @@ bindings:
   Direction: {type: string}
   DisagreementKind: {type: string}
   DueBasis: {type: string}
+  Fact: {type: string}
   FlowFlagKind: {type: string}
   FlowFlagState: {type: string}
   GlobalTableKind: {type: string}

@@ -39,6 +39,15 @@ type Node struct {
 	SQL, Dialect string
 	Unresolved   []string
 	Provisional  bool
+	ReportedBy   []NodeSource
+}
+
+// A NodeSource is what one source reports about a node.
+type NodeSource struct {
+	Origin, Authority, Evidence string
+	Name                        ReportedName
+	Facts, Overruled            []string
+	Since, Until                time.Time
 }
 
 // A Tag is one of a node.

@@ -192,6 +192,9 @@ func (d *declaration) Removed() bool { return d.stored.Action == graph.Remove }
 // Column implements the GraphQL field Declaration.column.
 func (d *declaration) Column() *string { return optional(d.stored.Of.Column) }
 
+// Of implements the GraphQL field Declaration.of.
+func (d *declaration) Of() *ReportedName { return newReportedName(d.stored.Of.DataStore()) }
+
 // From implements the GraphQL field Declaration.from.
 func (d *declaration) From() *ReportedName {
 	n := d.stored.From.DataStore()

@@ -94,7 +94,7 @@ type QueryResolver interface {
 	Report(ctx context.Context, name string, options []*ReportOptionInput, kinds []string, namespace *string, owner *string, sort *string, descending bool, first int, after *string) (*Report, error)
 	Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) (*lineage, error)
 	Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error)
-	RecentChanges(ctx context.Context, first int) (*RecentChanges, error)
+	RecentChanges(ctx context.Context, first int, meaningful bool) (*RecentChanges, error)
 	Runs(ctx context.Context, of NodeRef, first int, at *string) (*RunHistory, error)
 	Health(ctx context.Context, of []string, at *string) (*Health, error)
 	RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at *string, since *string, first int, limit int) (*RootCause, error)
@@ -567,6 +567,8 @@ input DeclarationInput {
 type Declaration {
   "What it is about."
   kind: DeclarationKind! @filtered
+  "The name under which the data store or process was given."
+  of: ReportedName! @filtered
   "Whether that was removed rather than declared."
   removed: Boolean! @filtered
   "The column that has the description or the tag, or that the flow leads to. It is null for the node as a whole."
@@ -974,6 +976,8 @@ type RecentChange {
   time: DateTime! @filtered
   "What happened."
   kind: ChangeKind! @filtered
+  "With ` + "`" + `meaningful` + "`" + `, how many more of the examined nodes were added together with this one."
+  others: Int! @filtered
 }
 
 "What happened to a node."
@@ -2386,6 +2390,12 @@ type Query {
   recentChanges(
     "The maximum number of changes, 1 to 10000. They are those that were received last, whenever they happened."
     first: Int! = 20
+    """
+    Whether only changes of meaning count. A second source that reports a job, reformatted SQL or another spelling of a
+    type is then none, and nodes that were added together, as by a first scan, are one change. Up to five times ` + "`" + `first` + "`" + `
+    nodes are examined, and at most 500. A restricted reader gets all changes of existing nodes.
+    """
+    meaningful: Boolean! = false
   ): RecentChanges! @requires(right: READ) @filtered @cost(times: "first", walks: true)
   "Returns the runs of a process or the writes of a data store, with its tests, its problems and when it is due."
   runs(
@@ -3403,7 +3413,7 @@ type Region {
 type Source {
   "The name of the source."
   name: String! @filtered
-  "folder, database, tasks, schema-registry or dbt."
+  "folder, database, tasks, schema-registry, dbt or log, among others."
   kind: String! @filtered
   "Whether the region pulls it periodically. Otherwise a client sends it."
   pulled: Boolean! @filtered
@@ -4596,6 +4606,8 @@ func (ec *executionContext) childFields_Declaration(ctx context.Context, field g
 	switch field.Name {
 	case "kind":
 		return ec.fieldContext_Declaration_kind(ctx, field)
+	case "of":
+		return ec.fieldContext_Declaration_of(ctx, field)
 	case "removed":
 		return ec.fieldContext_Declaration_removed(ctx, field)
 	case "column":
@@ -5516,6 +5528,8 @@ func (ec *executionContext) childFields_RecentChange(ctx context.Context, field 
 		return ec.fieldContext_RecentChange_time(ctx, field)
 	case "kind":
 		return ec.fieldContext_RecentChange_kind(ctx, field)
+	case "others":
+		return ec.fieldContext_RecentChange_others(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type RecentChange", field.Name)
 }
@@ -8507,6 +8521,14 @@ func (ec *executionContext) field_Query_recentChanges_args(ctx context.Context, 
 		return nil, err
 	}
 	args["first"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "meaningful",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["meaningful"] = arg1
 	return args, nil
 }
 
@@ -14443,6 +14465,38 @@ func (ec *executionContext) _Declaration_kind(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_Declaration_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Declaration", field, true, false, "DeclarationKind")
+}
+
+func (ec *executionContext) _Declaration_of(ctx context.Context, field graphql.CollectedField, obj *declaration) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Declaration_of(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Of(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ReportedName) graphql.Marshaler {
+			return ec.marshalNReportedName2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐReportedName(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Declaration_of(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Declaration",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_ReportedName(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _Declaration_removed(ctx context.Context, field graphql.CollectedField, obj *declaration) (ret graphql.Marshaler) {
@@ -23252,7 +23306,7 @@ func (ec *executionContext) _Query_recentChanges(ctx context.Context, field grap
 		},
 		func(ctx context.Context) (any, error) {
 			fc := graphql.GetFieldContext(ctx)
-			return ec.Resolvers.Query().RecentChanges(ctx, fc.Args["first"].(int))
+			return ec.Resolvers.Query().RecentChanges(ctx, fc.Args["first"].(int), fc.Args["meaningful"].(bool))
 		},
 		nil,
 		func(ctx context.Context, selections ast.SelectionSet, v *RecentChanges) graphql.Marshaler {
@@ -25062,6 +25116,29 @@ func (ec *executionContext) _RecentChange_kind(ctx context.Context, field graphq
 }
 func (ec *executionContext) fieldContext_RecentChange_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("RecentChange", field, false, false, "ChangeKind")
+}
+
+func (ec *executionContext) _RecentChange_others(ctx context.Context, field graphql.CollectedField, obj *recentChange) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RecentChange_others(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Others, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RecentChange_others(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RecentChange", field, false, false, "Int")
 }
 
 func (ec *executionContext) _RecentChanges_changes(ctx context.Context, field graphql.CollectedField, obj *RecentChanges) (ret graphql.Marshaler) {
@@ -35490,6 +35567,11 @@ func (ec *executionContext) _Declaration(ctx context.Context, sel ast.SelectionS
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "of":
+			out.Values[i] = ec._Declaration_of(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "removed":
 			out.Values[i] = ec._Declaration_removed(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -39063,6 +39145,11 @@ func (ec *executionContext) _RecentChange(ctx context.Context, sel ast.Selection
 			}
 		case "kind":
 			out.Values[i] = ec._RecentChange_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "others":
+			out.Values[i] = ec._RecentChange_others(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}

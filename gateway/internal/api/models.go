@@ -1085,7 +1085,7 @@ type ServingView struct {
 type Source struct {
 	// The name of the source.
 	Name string `json:"name"`
-	// folder, database, tasks, schema-registry or dbt.
+	// folder, database, tasks, schema-registry, dbt or log, among others.
 	Kind string `json:"kind"`
 	// Whether the region pulls it periodically. Otherwise a client sends it.
 	Pulled bool `json:"pulled"`

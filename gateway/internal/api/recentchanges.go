@@ -4,19 +4,24 @@ import (
 	"context"
 	"fmt"
 
+	"headwater/analysis/change"
 	"headwater/graph"
 	"headwater/graph/view"
 )
 
 // A recentChange implements the GraphQL type RecentChange.
 type recentChange struct {
-	Node node
-	Time Time
-	Kind ChangeKind
+	Node   node
+	Time   Time
+	Kind   ChangeKind
+	Others int
 }
 
+// Limits of the nodes that are examined for changes of meaning. Each needs views of its own.
+const examinedPerChange, maxExaminedChanges = 5, 500
+
 // RecentChanges implements the GraphQL field Query.recentChanges.
-func (q *query) RecentChanges(ctx context.Context, first int) (*RecentChanges, error) {
+func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (*RecentChanges, error) {
 	if _, err := checkFirst(&first, 0); err != nil {
 		return nil, err
 	}
@@ -27,7 +32,20 @@ func (q *query) RecentChanges(ctx context.Context, first int) (*RecentChanges, e
 	}
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
-	changes, gaps, err := v.Changes(readCtx, first)
+	examined := first
+	if meaningful {
+		examined = min(examinedPerChange*first, maxExaminedChanges)
+	}
+	changes, gaps, err := v.Changes(readCtx, examined)
+	others := make([]int, len(changes))
+	if err == nil && meaningful {
+		var more []view.Gap
+		if len(s.denied) == 0 { // the past is read without the policy
+			changes, more, err = change.Meaningful(readCtx, s.options.Reader, changes)
+		}
+		changes, others = change.Together(changes)
+		changes, gaps = changes[:min(len(changes), first)], append(gaps, more...)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("recent changes: %w", err)
 	}
@@ -40,8 +58,8 @@ func (q *query) RecentChanges(ctx context.Context, first int) (*RecentChanges, e
 		return nil, fmt.Errorf("recent changes: %w", err)
 	}
 	answer := &RecentChanges{Changes: []*recentChange{}, Gaps: s.gapPointers(v.gaps, gaps, more)}
-	for _, c := range changes {
-		answer.Changes = append(answer.Changes, &recentChange{Node: list.typed(c.Node), Time: Time(c.Time), Kind: changeKind(c.Kind)})
+	for i, c := range changes {
+		answer.Changes = append(answer.Changes, &recentChange{list.typed(c.Node), Time(c.Time), changeKind(c.Kind), others[i]})
 	}
 	answer.Complete = len(answer.Gaps) == 0
 	return answer, nil

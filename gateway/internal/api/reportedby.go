@@ -67,10 +67,9 @@ func (n listedNode) ReportedBy() (sources []*NodeSource) {
 		if _, isDerived := graph.SourceOrigin(v.Record.Origin); isDerived || graph.IsDeclaration(v.Record.Origin) {
 			continue
 		}
-		name := v.ReportedName()
 		s := &NodeSource{
 			Origin: graph.System(v.Record.Origin), Authority: authorityOf(v), Evidence: optional(v.Evidence), Since: Time(v.From).text(),
-			Name: &ReportedName{ID: name.ID().String(), Region: optional(name.Region), Namespace: name.Namespace, Name: name.Name},
+			Name: newReportedName(v.ReportedName()),
 		}
 		if n.Node.ID.Kind() == graph.ProcessKind {
 			s.describeProcess(n.Node, v, text)

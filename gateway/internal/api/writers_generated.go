@@ -743,6 +743,8 @@ func declarationField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	switch f.Name {
 	case "kind":
 		return func(w *jsonWriter, v *declaration) { w.declarationKind(v.Kind()) }
+	case "of":
+		return writeField(f, (*declaration).Of, newReportedNameWriter(ctx, f.Selections).write)
 	case "removed":
 		return func(w *jsonWriter, v *declaration) { w.bool(v.Removed()) }
 	case "column":
@@ -1417,6 +1419,8 @@ func recentChangeField(ctx context.Context, f graphql.CollectedField) fieldWrite
 		return func(w *jsonWriter, v *recentChange) { w.time(v.Time) }
 	case "kind":
 		return func(w *jsonWriter, v *recentChange) { w.changeKind(v.Kind) }
+	case "others":
+		return func(w *jsonWriter, v *recentChange) { w.int(v.Others) }
 	}
 	panic("no field RecentChange." + f.Name) // unreachable: such a query is invalid
 }

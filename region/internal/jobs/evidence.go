@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/sqlshape"
 )
 
 // An evidence is a set of signs that two writers of a table are one job. A higher number is the better one.
@@ -63,9 +64,9 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 	// What they do. Without a source in common, such as when both only add a row to a log, that says nothing.
 	related := slices.ContainsFunc(a.sources, func(id graph.ID) bool { return slices.Contains(b.sources, id) })
 	unknown := len(a.sources) == 0 || len(b.sources) == 0
-	if related && sameStatement(a.scripts, b.scripts, a.name) {
+	if related && sqlshape.ShareStatement(a.scripts, b.scripts, a.name) {
 		e |= sameText
-	} else if !unknown && (sameStatement(a.scripts, b.earlier, a.name) || sameStatement(a.earlier, b.scripts, a.name)) {
+	} else if !unknown && (sqlshape.ShareStatement(a.scripts, b.earlier, a.name) || sqlshape.ShareStatement(a.earlier, b.scripts, a.name)) {
 		e |= earlierStatement
 	}
 	if len(a.flows) > 0 && slices.Equal(a.flows, b.flows) {

@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/ingest/derive"
 	"headwater/ingest/querylog"
+	"headwater/internal/sqlshape"
 )
 
 // A class says what kind of source has named a process. People use the names of the first ones.
@@ -86,7 +87,7 @@ type output struct {
 	sources []graph.ID
 	flows   [][2]graph.ID
 	// scripts are the current ones, and earlier those that they have replaced.
-	scripts, earlier []script
+	scripts, earlier []sqlshape.Script
 	// name is the last part of the table's name.
 	name    string
 	creates bool

@@ -40,14 +40,14 @@ export function Changes() {
   )
 }
 
-function Row({change: {node, time, kind, label}}: {change: Labelled}) {
+function Row({change: {node, time, kind, others, label}}: {change: Labelled}) {
   // A second earlier the change had not happened.
   const before = new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z'
   return (
     <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
       <time dateTime={time}>{new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})}</time>
       <KindIcon kind={label.storeKind ?? iconOf(node)} size={14} />
-      <span className="short" title={label.fullName}>{label.name}<small>{label.place}</small></span>
+      <span className="short" title={label.fullName}>{label.name}<small>{others > 0 ? t('addedWith', others) : label.place}</small></span>
       <em className={kind.toLowerCase()}>{t(kind)}</em>
     </button>
   )

@@ -63,9 +63,10 @@ function summary(d: Declaration, node: Details): string {
     OWNER: t('declaredOwner', d.value ?? ''),
     DESCRIPTION: t('description'),
     TAG: t(d.removed ? 'tagException' : 'declaredTag', d.value ?? ''),
+    JOB: t(d.from ? (d.removed ? 'notSameJob' : 'sameJobAs') : 'ownJob', d.of.name, d.from?.name ?? ''),
   }[d.kind]
   const text = d.column && node.__typename !== 'Column' ? `${what} (${d.column})` : what
-  return d.removed && d.kind !== 'TAG' ? t('removedFact', text) : text
+  return d.removed && d.kind !== 'TAG' && d.kind !== 'JOB' ? t('removedFact', text) : text
 }
 
 /** Columns are named rather than identified, since they may no longer exist. */
@@ -73,7 +74,7 @@ function withdrawal(d: Declaration, {id, region, namespace, name}: Details): Dec
   return {
     kind: d.kind,
     action: 'WITHDRAW',
-    of: d.column ? {region, namespace, name, column: d.column} : {id},
+    of: d.kind === 'JOB' ? d.of : d.column ? {region, namespace, name, column: d.column} : {id},
     from: d.from && {region: d.from.region, namespace: d.from.namespace, name: d.from.name, column: d.fromColumn},
     value: d.value,
   }

@@ -20,6 +20,7 @@ import {briefName, iconOf, kindOf, nameOf, splitName} from './graph'
 import {LockMark, SensitiveDot} from './marks'
 import {expressionOf} from './picture'
 import {Plan} from './plan'
+import {ReportedBy} from './reportedby'
 import {ResizablePane} from './resizable'
 import {sensitivityOf} from './sensitivity'
 import {platformOf, productOf} from './systems'
@@ -113,6 +114,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
       {node.__typename === 'Process' && <Task node={node} past={view.at !== '' && !view.compare} />}
       {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Dashboards id={node.id} />}
       {node.__typename === 'DataStore' && (view.at === '' || view.compare) && <Usage id={node.id} kind={node.storeKind} />}
+      {!column && !node.restricted && (view.at === '' || view.compare) && <ReportedBy node={node} editable={editable} />}
       <Declarations node={node} editable={editable} />
       {flaggable && <NewFlag node={node} />}
       {node.__typename === 'DataStore' && <>

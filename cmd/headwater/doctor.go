@@ -1,0 +1,127 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"headwater/internal/apiclient"
+)
+
+// A diagnosis is what doctor prints.
+type diagnosis struct {
+	Regions     []apiclient.SourceStatesRegionsRegion `json:"regions"`
+	Connections *reportAnswer                         `json:"connections"`
+}
+
+func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := clientFlags(f)
+		check := f.Bool("check", false, "exit with 4 if a source fails or two do not meet, otherwise with 5 if not all could be examined")
+		asJSON := f.Bool("json", false, "print JSON")
+		return func(ctx context.Context, args []string) error {
+			if len(args) > 0 {
+				return errUsage
+			}
+			api := connect().api()
+			states, err := apiclient.SourceStates(ctx, api)
+			if err != nil {
+				return err
+			}
+			readPage := func(first int, after string) (page *reportAnswer, err error) {
+				r, err := apiclient.Report(ctx, api, "connections", nil, nil, "", "", "", false, first, after)
+				if err == nil {
+					err = json.Unmarshal(r.Answer, &page)
+				}
+				return page, err
+			}
+			d := diagnosis{Regions: states.Regions}
+			if d.Connections, err = fetchReport(ctx, readPage, log, 0, time.Now()); err != nil {
+				return err
+			}
+			if *asJSON {
+				err = printJSON(out, d)
+			} else {
+				err = d.print(out)
+			}
+			switch {
+			case err != nil || !*check:
+				return err
+			case d.Connections.FindingCount+d.failing() > 0:
+				return errFindings
+			case !d.Connections.Complete:
+				return errIncomplete
+			}
+			return nil
+		}
+	}
+}
+
+// failing returns how many sources have an error.
+func (d diagnosis) failing() (n int) {
+	for _, region := range d.Regions {
+		for _, s := range region.Sources {
+			n += min(1, len(s.Error))
+		}
+	}
+	return n
+}
+
+func (d diagnosis) print(out io.Writer) error {
+	var rows [][]any
+	for _, region := range d.Regions {
+		for _, s := range region.Sources {
+			state := "not read yet"
+			switch {
+			case s.Error != "":
+				state = "FAILS: " + s.Error
+			case !s.LastSuccess.IsZero():
+				state = fmt.Sprintf("read %s ago", time.Since(s.LastSuccess).Round(time.Second))
+			}
+			if s.ProblemCount > 0 {
+				state += fmt.Sprintf("; %s, which the page lists", plural(s.ProblemCount, "problem"))
+			}
+			name := s.Name
+			if len(d.Regions) > 1 {
+				name = region.Name + ": " + name
+			}
+			rows = append(rows, []any{name, s.Kind, s.Items, state})
+		}
+	}
+	if len(rows) == 0 {
+		fmt.Fprintln(out, "No source is pulled or has been scanned; docs/connect.md says how to add them.")
+	}
+	if err := printTable(out, "SOURCE\tKIND\tITEMS\tSTATE", rows); err != nil {
+		return err
+	}
+
+	for _, section := range []struct {
+		title string
+		kinds []string
+	}{
+		{"Servers", []string{"server"}}, {"Sources that do not meet", []string{"split-server", "probably-one-job"}}, {"Could be added", []string{"not-connected"}},
+	} {
+		title := "\n" + section.title + "\n"
+		for _, row := range d.Connections.Rows {
+			if !slices.Contains(section.kinds, row.Kind) {
+				continue
+			}
+			fmt.Fprintf(out, "%s  %s: %s\n", title, escapeControls(row.Name), escapeControls(row.Reason))
+			if title = ""; row.Cells[0].Text != "" {
+				fmt.Fprintf(out, "      %s\n", escapeControls(row.Cells[0].Text))
+			}
+		}
+	}
+	fmt.Fprintln(out)
+	d.Connections.printCaveats(out)
+	if n := d.Connections.FindingCount + d.failing(); n > 0 {
+		fmt.Fprintln(out, plural(n, "thing"), "to mend")
+	} else if d.Connections.Complete {
+		fmt.Fprintln(out, "nothing to mend")
+	}
+	return nil
+}

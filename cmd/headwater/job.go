@@ -1,0 +1,98 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/internal/apiclient"
+)
+
+const jobHelp = `
+Verbs:
+  show [NAMESPACE] NAME                    the sources that report a job, with their names for it and why these are one job
+  join NAMESPACE NAME NAMESPACE NAME       make the first process another name of the second
+  apart NAMESPACE NAME NAMESPACE NAME      keep two processes apart, whatever they have in common
+  split NAMESPACE NAME                     make one name of a job a job of its own
+  undo NAMESPACE NAME [NAMESPACE NAME]     take back a join, apart or split
+
+The processes that may be one job are in: headwater doctor
+`
+
+func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+	return func(f *flag.FlagSet) func(context.Context, []string) error {
+		connect := authorFlags(f)
+		why := f.String("why", "", "the `reason` for a change")
+		region := f.String("region", "", "`region` of the processes, if several have one with such a name")
+		asJSON := f.Bool("json", false, "print JSON")
+		usage := f.Usage
+		f.Usage = func() {
+			usage()
+			fmt.Fprint(f.Output(), jobHelp)
+		}
+		return func(ctx context.Context, args []string) error {
+			if len(args) < 2 {
+				return errUsage
+			}
+			a, verb, names := connect().asker(out, *asJSON), args[0], args[1:]
+			process := func(namespace, name string) apiclient.NodeRef {
+				return apiclient.NodeRef{Region: *region, Namespace: namespace, Name: name, Kind: "PROCESS"}
+			}
+			if verb == "show" && len(names) <= 2 {
+				if isSet(f, "why") {
+					return wrongFlags("show does not take --why")
+				}
+				r, err := apiclient.JobSources(ctx, a, process(strings.Join(names[:len(names)-1], ""), names[len(names)-1]))
+				if err == nil && r.Answer.ID == "" {
+					return fmt.Errorf("%w: no process is called %s", errNotFound, strings.Join(names, " "))
+				}
+				return a.show(err, jobSources(r.Answer))
+			}
+
+			var action, done string
+			switch n := len(names); {
+			case verb == "join" && n == 4:
+				action, done = "DECLARE", "joined"
+			case verb == "apart" && n == 4:
+				action, done = "REMOVE", "kept apart"
+			case verb == "split" && n == 2:
+				action, done = "REMOVE", "split off"
+			case verb == "undo" && (n == 2 || n == 4):
+				action, done = "WITHDRAW", "taken back"
+			default:
+				return errUsage
+			}
+			change := apiclient.DeclarationInput{Kind: "JOB", Action: action, Of: process(names[0], names[1]), Why: *why}
+			if len(names) == 4 {
+				change.From = process(names[2], names[3])
+			}
+			_, err := apiclient.Declare(ctx, a, []apiclient.DeclarationInput{change}, false)
+			return a.show(err, reportLine(done))
+		}
+	}
+}
+
+type jobSources apiclient.Node
+
+func (job jobSources) print(out io.Writer) error {
+	fmt.Fprintf(out, "%s %s\n\n", escapeControls(job.Namespace), escapeControls(job.Name))
+	var rows [][]any
+	for _, s := range job.ReportedBy {
+		counts := slices.DeleteFunc(slices.Clone(s.Facts), func(fact string) bool { return slices.Contains(s.Overruled, fact) })
+		facts, since := strings.ToLower(strings.Join(counts, ", ")), s.Since
+		if !s.Until.IsZero() {
+			facts, since = "nothing: it is history", s.Until
+		}
+		when := "-"
+		if !since.IsZero() {
+			when = since.UTC().Format(time.RFC3339)
+		}
+		rows = append(rows, []any{strings.ToLower(s.Authority), s.Origin, s.Name.Namespace, s.Name.Name, cmp.Or(facts, "-"), when, cmp.Or(s.Evidence, "-")})
+	}
+	return printTable(out, "KIND\tORIGIN\tNAMESPACE\tNAME\tCOUNTS FOR\tSINCE\tEVIDENCE", rows)
+}

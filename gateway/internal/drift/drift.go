@@ -1,0 +1,150 @@
+// Package drift compares what the repository, the database and the runs report, and finds the sources that do not meet.
+//
+// A [Survey] is given the contributions of all data stores, and then those of all jobs. It keeps only findings, counts and the
+// columns that catalogs have. stores.go checks schemas, jobs.go checks jobs, and servers.go looks for servers with two names.
+package drift
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"headwater/analysis/report"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+)
+
+// The kinds of rows.
+const (
+	brokenContract = "broken-contract"
+	missingColumn  = "missing-column"
+	missingTable   = "missing-table"
+	notDeployed    = "not-deployed"
+	otherSchema    = "other-schema"
+	neverRun       = "never-run"
+	undefined      = "undefined"
+	probablyOneJob = "probably-one-job"
+	splitServer    = "split-server"
+	notConnected   = "not-connected"
+	server         = "server"
+)
+
+var (
+	twinKind   = report.Kind{Name: probablyOneJob, Finding: true, Description: "Two processes of different sources write the same table, and may be one job."}
+	driftKinds = []report.Kind{
+		{Name: brokenContract, Finding: true, Description: "The table lacks what a data contract promises."},
+		{Name: missingColumn, Finding: true, Description: "The job reads a column that the database lacks."},
+		{Name: missingTable, Finding: true, Description: "The job reads a table that the database lacks."},
+		{Name: notDeployed, Finding: true, Description: "The job's definition differs from what has run, or from the view in the database."},
+		{Name: otherSchema, Finding: true, Description: "The table has other columns than its definition."},
+		{Name: neverRun, Finding: true, Description: "The job is defined, but no run or statement of it is known."},
+		{Name: undefined, Finding: true, Description: "The job runs, but no definition of it is known."},
+		twinKind,
+	}
+	connectionKinds = []report.Kind{
+		{Name: splitServer, Finding: true, Description: "Two namespaces have the same tables, and are probably one server."},
+		twinKind,
+		{Name: notConnected, Description: "A kind of source says nothing about a server."},
+		{Name: server, Description: "What each kind of source reports about a server."},
+	}
+)
+
+// A Survey collects what the sources say about one snapshot. It is not safe for concurrent use.
+type Survey struct {
+	snapshot *snapshot.Snapshot
+	rows     []report.Row
+	// columns has the hashes of the columns of each table that a catalog lists, and schemas the schemas that have such a table.
+	columns  map[snapshot.Node][]uint64
+	schemas  map[graph.Name]bool
+	unlisted []unlisted
+	// decided has the pairs of processes that editors keep apart. The second is snapshot.None for one that stays apart from all.
+	decided map[[2]snapshot.Node]bool
+	// jobs has the kinds of sources of each job that fills a table from others.
+	jobs    map[snapshot.Node]job
+	servers map[place]*coverage
+	// flows counts the flows between tables, and confirmed those that two kinds of sources report.
+	flows, confirmed int
+}
+
+// A place is a namespace in a region.
+type place struct{ region, namespace string }
+
+func placeOf(n graph.Name) place { return place{n.Region, n.Namespace} }
+
+// A coverage counts what is known of one server.
+type coverage struct{ tables, listed, jobs, defined, run, logged int }
+
+// A sources is a set of authorities.
+type sources uint8
+
+func only(a graph.Authority) sources         { return 1 << a }
+func (s sources) has(a graph.Authority) bool { return s&only(a) != 0 }
+
+// NewSurvey returns an empty survey.
+func NewSurvey(s *snapshot.Snapshot) *Survey {
+	return &Survey{
+		snapshot: s, columns: map[snapshot.Node][]uint64{}, schemas: map[graph.Name]bool{},
+		jobs: map[snapshot.Node]job{}, servers: map[place]*coverage{}, decided: map[[2]snapshot.Node]bool{},
+	}
+}
+
+func (v *Survey) coverageOf(store snapshot.Node) *coverage {
+	at := placeOf(v.snapshot.Name(store))
+	if v.servers[at] == nil {
+		v.servers[at] = &coverage{}
+	}
+	return v.servers[at]
+}
+
+// add adds a finding about a node. explain returns its reason.
+func (v *Survey) add(n snapshot.Node, kind, fix string, explain func(e *report.Explanation) string) {
+	row := report.Row{Subject: report.About(v.snapshot, n, kind), Cells: []report.Cell{report.TextCell(fix)}}
+	row.Reason = explain(&row.Explanation)
+	v.rows = append(v.rows, row)
+}
+
+// Confirmed returns the share of the flows between tables that two kinds of sources report.
+func (v *Survey) Confirmed() report.Figure {
+	share := report.Cell{Number: float64(v.confirmed) / float64(max(v.flows, 1)), Known: v.flows > 0}
+	return report.Figure{Label: "Flows confirmed by two sources", Type: report.Percent, Value: share}
+}
+
+// Drift returns the report on where the sources disagree. Nothing may be added afterwards.
+func (v *Survey) Drift() *report.Report {
+	v.findUnmatched()
+	unchecked := v.findUnlisted()
+	r := v.report(driftKinds)
+	if unchecked > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("No catalog covers %s with a contract.", report.Plural(unchecked, "table")))
+	}
+	r.Summary = []report.Figure{report.Count("Jobs compared", len(v.jobs)), report.Count("Tables in catalogs", len(v.columns)), v.Confirmed()}
+	var all coverage
+	for _, c := range v.servers {
+		all.defined, all.run = all.defined+c.defined, all.run+c.run+c.logged
+	}
+	for _, lack := range []struct {
+		count int
+		note  string
+	}{
+		{len(v.columns), "No catalog of a database is connected, so columns and contracts were not checked."},
+		{all.defined, "No definitions are connected, so no job can lack one."},
+		{all.run, "No runs and no log are connected, so it is not known what has run."},
+	} {
+		if lack.count == 0 {
+			r.Notes = append(r.Notes, lack.note)
+		}
+	}
+	return r
+}
+
+// report returns the rows of some kinds, in the order of these.
+func (v *Survey) report(kinds []report.Kind) *report.Report {
+	rank := func(row *report.Row) int {
+		return slices.IndexFunc(kinds, func(k report.Kind) bool { return k.Name == row.Kind })
+	}
+	rows := slices.DeleteFunc(slices.Clone(v.rows), func(row report.Row) bool { return rank(&row) < 0 })
+	slices.SortFunc(rows, func(a, b report.Row) int {
+		return cmp.Or(rank(&a)-rank(&b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Reason, b.Reason))
+	})
+	return &report.Report{Columns: []report.Column{{Key: "fix", Title: "Fix", Type: report.Text}}, Kinds: kinds, Rows: report.List(rows)}
+}

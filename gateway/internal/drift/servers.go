@@ -1,0 +1,205 @@
+package drift
+
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/analysis/report"
+	"headwater/graph"
+	"headwater/graph/snapshot"
+	"headwater/ingest/naming"
+)
+
+// A Split is a pair of namespaces that are probably one server. To is the better name.
+type Split struct {
+	Region, From, To string
+	// Twins are the tables that both have: that of From, and that of To.
+	Twins [][2]snapshot.Node
+	// Why says what their addresses have in common. It is empty if they have nothing.
+	Why string
+}
+
+// maxNamesakes is in how many namespaces a table may be for these to be compared. More are shards.
+const maxNamesakes = 4
+
+// Splits returns the namespaces that have the same tables. Copies have these too, so it leaves out those between which data flows, and
+// those that the same kind of source tells apart. Only the jobs and data stores that have been added count for that.
+func (v *Survey) Splits() (splits []Split) {
+	s := v.snapshot
+	sizes, perScheme := map[place]int{}, map[string]int{}
+	for store := range s.DataStores() {
+		at := placeOf(s.Name(store))
+		if sizes[at]++; sizes[at] == 1 {
+			perScheme[naming.PlatformOf(at.namespace).Scheme]++
+		}
+	}
+	namesakes := map[graph.Name][]snapshot.Node{}
+	for store := range s.DataStores() {
+		n := s.Name(store)
+		if scheme := naming.PlatformOf(n.Namespace).Scheme; scheme != "" && perScheme[scheme] > 1 && !naming.IsStorage(n.Namespace) {
+			key := graph.Name{Region: n.Region, Namespace: scheme, Name: strings.ToLower(n.Name)}
+			namesakes[key] = append(namesakes[key], store)
+		}
+	}
+	pairs := map[[2]place][][2]snapshot.Node{}
+	for _, stores := range namesakes {
+		for i := 0; i < len(stores) && len(stores) <= maxNamesakes; i++ {
+			for _, other := range stores {
+				if a, b := placeOf(s.Name(stores[i])), placeOf(s.Name(other)); a.namespace < b.namespace {
+					pairs[[2]place{a, b}] = append(pairs[[2]place{a, b}], [2]snapshot.Node{stores[i], other})
+				}
+			}
+		}
+	}
+
+	for places, twins := range pairs {
+		why := likeness(places[0].namespace, places[1].namespace)
+		isMost := len(twins) > 1 && 2*len(twins) >= min(sizes[places[0]], sizes[places[1]])
+		if why == "" && !isMost || v.areCopies(twins) {
+			continue
+		}
+		split := Split{Region: places[0].region, From: places[0].namespace, To: places[1].namespace, Twins: twins, Why: why}
+		if v.compareNames(places[0], places[1], sizes) > 0 {
+			split.From, split.To = split.To, split.From
+			for i := range twins {
+				twins[i][0], twins[i][1] = twins[i][1], twins[i][0]
+			}
+		}
+		splits = append(splits, split)
+	}
+	slices.SortFunc(splits, func(a, b Split) int {
+		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Region, b.Region))
+	})
+	return splits
+}
+
+// areCopies reports whether tables with the same names are certainly different ones.
+func (v *Survey) areCopies(twins [][2]snapshot.Node) bool {
+	s := v.snapshot
+	writtenBy := func(store snapshot.Node) (all sources) {
+		for _, writer := range s.Writers(store) {
+			all |= v.jobs[writer].sources
+		}
+		return all
+	}
+	otherColumns := 0
+	for _, pair := range twins {
+		a, b := pair[0], pair[1]
+		flows := slices.Contains(s.Inputs(nil, a), b) || slices.Contains(s.Inputs(nil, b), a)
+		if flows || writtenBy(a)&writtenBy(b)&^only(graph.ByState) != 0 {
+			return true
+		}
+		if v.columns[a] != nil && v.columns[b] != nil {
+			return true
+		}
+		// Only a catalog is sure to have all columns.
+		if v.columns[a] != nil && s.Columns(b).All > s.Columns(a).All || v.columns[b] != nil && s.Columns(a).All > s.Columns(b).All {
+			otherColumns++
+		}
+	}
+	return 2*otherColumns > len(twins)
+}
+
+// hostOf returns the host of a namespace, without its port.
+func hostOf(namespace string) string {
+	_, host, _ := strings.Cut(namespace, "://")
+	if i := strings.LastIndexByte(host, ':'); i > 0 {
+		host = host[:i]
+	}
+	return strings.Trim(host, "[]")
+}
+
+func isAddress(host string) bool {
+	_, err := netip.ParseAddr(host)
+	return err == nil || host == "localhost"
+}
+
+// likeness says why two namespaces may be addresses of one server, or returns "".
+func likeness(a, b string) string {
+	x, y := hostOf(a), hostOf(b)
+	switch {
+	case x == y:
+		return "one host with two ports"
+	case isAddress(x) != isAddress(y):
+		return "an address and a name"
+	case !isAddress(x) && (strings.HasPrefix(x, y+".") || strings.HasPrefix(y, x+".")):
+		return "one host with and without its domain"
+	}
+	return ""
+}
+
+// compareNames orders two names of a server, the better one last: that of its catalog, a name, a longer one, the one with more tables.
+func (v *Survey) compareNames(a, b place, sizes map[place]int) int {
+	isListed := func(at place) bool { return v.servers[at] != nil && v.servers[at].listed > 0 }
+	x, y := hostOf(a.namespace), hostOf(b.namespace)
+	return cmp.Or(graph.CompareBools(isListed(a), isListed(b)), graph.CompareBools(!isAddress(x), !isAddress(y)),
+		cmp.Compare(strings.Count(x, "."), strings.Count(y, ".")), cmp.Compare(sizes[a], sizes[b]))
+}
+
+var plainArgument = regexp.MustCompile(`^[\w@%+=:,./][\w@%+=:,./-]*$`)
+
+// command returns a command line that can be pasted into a shell.
+func command(arguments ...string) string {
+	for i, a := range arguments {
+		if !plainArgument.MatchString(a) {
+			arguments[i] = "'" + strings.ReplaceAll(a, "'", `'\''`) + "'"
+		}
+	}
+	return "headwater " + strings.Join(arguments, " ")
+}
+
+// Connections returns the report on which sources are connected, and which do not meet. Nothing may be added afterwards.
+func (v *Survey) Connections() *report.Report {
+	v.findTwins()
+	add := func(at place, kind, reason, fix string) {
+		v.rows = append(v.rows, report.Row{
+			Subject:     report.Subject{Kind: kind, Name: at.namespace, Namespace: at.namespace},
+			Explanation: report.Explanation{Reason: reason}, Cells: []report.Cell{report.TextCell(fix)},
+		})
+	}
+	split := map[place]bool{}
+	for _, s := range v.Splits() {
+		reason := fmt.Sprintf("It has %s in common with %s", report.Plural(len(s.Twins), "table"), s.To)
+		if s.Why != "" {
+			reason += ", and they are " + s.Why
+		}
+		add(place{s.Region, s.From}, splitServer, reason+".", command("admin", "naming", "set", s.From, s.To))
+		split[place{s.Region, s.From}], split[place{s.Region, s.To}] = true, true
+	}
+	for at, c := range v.servers {
+		platform := naming.PlatformOf(at.namespace)
+		if c.tables == 0 || platform.Dialect == "" {
+			continue
+		}
+		add(at, server, fmt.Sprintf("%s, %d of them in its catalog. %s: %d defined, %d with runs, %d in its log.",
+			report.Plural(c.tables, "table"), c.listed, report.Plural(c.jobs, "job"), c.defined, c.run, c.logged), "")
+		if split[at] { // its sources may be those of its other name
+			continue
+		}
+		if scheme, address, _ := strings.Cut(at.namespace, "://"); c.listed == 0 && slices.Contains(scannable, platform.Scheme) {
+			add(at, notConnected, "Its catalog is not connected, so its columns and types are only what jobs report.",
+				fmt.Sprintf("sources: [{from: %q, secretFile: FILE}]", scheme+"://USER@"+address+"/DATABASE"))
+		}
+		if c.defined == 0 {
+			add(at, notConnected, "No repository is connected, so its jobs have no files and few owners, and deleted ones stay.",
+				fmt.Sprintf("sources: [{from: FOLDER, namespace: %q}]", at.namespace+"/DATABASE"))
+		}
+		if c.run == 0 {
+			add(at, notConnected, "No events of runs are connected, so failures and delays are not known.", "export OPENLINEAGE_URL=URL-OF-THIS-SERVER")
+		}
+		if c.logged == 0 && platform.Scheme == "postgres" {
+			add(at, notConnected, "No statement of its log writes a table. Without the log, readers and jobs that report nothing are not known.",
+				fmt.Sprintf("sources: [{from: \"log+postgres:FOLDER\", namespace: %q}]", at.namespace))
+		}
+	}
+	r := v.report(connectionKinds)
+	r.Summary = []report.Figure{v.Confirmed()}
+	return r
+}
+
+// scannable are the platforms whose catalogs can be read at the address in their namespaces.
+var scannable = []string{"postgres", "mysql", "hive"}

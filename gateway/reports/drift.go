@@ -1,0 +1,102 @@
+package reports
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"headwater/analysis/report"
+	"headwater/gateway/internal/drift"
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+)
+
+var (
+	driftReport = Definition{
+		Name: "drift", Title: "Drift", Description: "Where the repository, the database and the runs disagree.",
+		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+			return in.surveyReport(ctx, (*drift.Survey).Drift)
+		},
+	}
+	connectionsReport = Definition{
+		Name: "connections", Title: "Connections", Description: "Which sources report on each server, which do not meet, and how to mend that.",
+		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+			return in.surveyReport(ctx, (*drift.Survey).Connections)
+		},
+	}
+)
+
+func (in *Input) surveyReport(ctx context.Context, of func(*drift.Survey) *report.Report) (*report.Report, error) {
+	s, err := in.Snapshot(ctx)
+	if err != nil {
+		return nil, err
+	}
+	nodes := make([]snapshot.Node, s.Len())
+	for i := range nodes {
+		nodes[i] = snapshot.Node(i)
+	}
+	survey := drift.NewSurvey(s)
+	if err := in.survey(ctx, s, survey, nodes); err != nil {
+		return nil, err
+	}
+	return of(survey), nil
+}
+
+// survey adds nodes to a survey. They are sorted, so data stores come first.
+func (in *Input) survey(ctx context.Context, s *snapshot.Snapshot, survey *drift.Survey, nodes []snapshot.Node) error {
+	nodes = slices.DeleteFunc(nodes, func(n snapshot.Node) bool { return s.IsProcess(n) && s.Deleted(n) || in.isGap(s.Name(n).Region) })
+	for batch := range slices.Chunk(nodes, batchSize) {
+		versions := make(map[snapshot.Node][]plan.Version, len(batch))
+		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
+			return v.Contributions(ctx, graph.SortedSet(s.IDs(batch...)), func(c plan.Version) error {
+				n := s.Find(c.Record.Subject.ID())
+				versions[n] = append(versions[n], c)
+				return nil
+			})
+		}); err != nil {
+			return fmt.Errorf("sources: %w", err)
+		}
+		for _, n := range batch {
+			if s.IsProcess(n) {
+				survey.AddJob(n, versions[n])
+			} else {
+				survey.AddStore(n, versions[n])
+			}
+		}
+	}
+	return nil
+}
+
+// maxSurveyed is how many processes the report on quality reads to see how many flows are confirmed, and maxTwins how many pairs of
+// tables it reads to tell a server with two names from two servers.
+const maxSurveyed, maxTwins = 5000, 200
+
+// readAgreement finds the servers that have two names, and how far the sources agree.
+func (m *qualityMeasurement) readAgreement(ctx context.Context) error {
+	s := m.snapshot
+	m.agreement = drift.NewSurvey(s)
+	sample := slices.Collect(s.Processes())
+	if m.sampled = len(sample) > maxSurveyed; m.sampled {
+		sample = sample[:maxSurveyed] // a random sample, since nodes are sorted by a hash
+	}
+	suspected := m.agreement.Splits()
+	for _, split := range suspected {
+		for _, pair := range split.Twins[:min(len(split.Twins), maxTwins)] {
+			sample = slices.Concat(sample, pair[:], s.Writers(pair[0]), s.Writers(pair[1]))
+		}
+	}
+	slices.Sort(sample)
+	if err := m.survey(ctx, s, m.agreement, slices.Compact(sample)); err != nil || len(suspected) == 0 {
+		return err
+	}
+	m.query.Twins = map[snapshot.Node]snapshot.Node{}
+	for _, split := range m.agreement.Splits() {
+		for i := 0; i < len(split.Twins) && split.Why != ""; i++ {
+			a, b := split.Twins[i][0], split.Twins[i][1]
+			m.query.Twins[a], m.query.Twins[b] = b, a
+		}
+	}
+	return nil
+}
