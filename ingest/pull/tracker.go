@@ -141,6 +141,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 		}
 	}
 	result.Accepted, problems = len(events), append(problems, result.Rejected...)
+	events = withoutReplaced(events)
 	var vanished []key
 	switch {
 	case u.Err != nil:
@@ -244,6 +245,21 @@ func (t *Tracker) decode(ctx context.Context, name string, u *Update) ([]ingest.
 		return nil, fmt.Errorf("the listing %w", err)
 	}
 	return decoded, nil
+}
+
+// withoutReplaced removes the events of a listing that a later one replaces. Otherwise each pull would go back and forth between them.
+func withoutReplaced(events [][]graph.Delta) [][]graph.Delta {
+	later := make(map[key]bool, len(events))
+	for i, deltas := range slices.Backward(events) {
+		if d := &deltas[0]; len(deltas) == 1 && d.Run == "" {
+			k := key{Subject: d.Subject, Origin: d.Origin}
+			if later[k] {
+				events[i] = nil
+			}
+			later[k] = true
+		}
+	}
+	return slices.DeleteFunc(events, func(deltas []graph.Delta) bool { return deltas == nil })
 }
 
 // deletions returns the events that delete reports of a source, unless another source has them too.

@@ -19,6 +19,8 @@ type event struct {
 	run   string
 	rows  int64
 	tests []Test
+	// skippedTests is set if some tests were reported as failed that have not run. It is not stored.
+	skippedTests bool
 
 	// These are for a process. ownTests is set if the tests are about no data store.
 	nominal             int64
@@ -31,6 +33,9 @@ type event struct {
 	by         graph.ID
 	partitions []string
 }
+
+// skipped is the state of an event that shows its run to have done nothing. Such a run is left out of the history.
+const skipped = graph.Deleting
 
 // Limits of what is kept of one event.
 const (
@@ -157,8 +162,10 @@ func (e *event) addDatasetFacet(name string, facet []byte) {
 		for _, a := range v.Assertions {
 			// openlineage-dbt reports a test that was skipped as failed. Its versions that send params also send the actual
 			// number of failures, if the test has run.
-			skipped := strings.Contains(v.Producer, "/integration/dbt") && a.Params != nil && a.Actual == nil
-			if a.Success != nil && (*a.Success || !skipped) {
+			fromDbt := v.Producer == "" || strings.Contains(v.Producer, "/integration/dbt")
+			if a.Success != nil && !*a.Success && fromDbt && a.Params != nil && a.Actual == nil {
+				e.skippedTests = true
+			} else if a.Success != nil {
 				e.addTest(Test{Name: cmp.Or(a.Name, a.Assertion), Column: a.Column, Passed: *a.Success, Warning: isWarning(a.Severity)})
 			}
 		}

@@ -210,6 +210,7 @@ func (h *History) fold(kind graph.Kind, events []event) {
 	if h.Plan.Schedule == unscheduled {
 		h.Plan = Plan{}
 	}
+	h.Runs = slices.DeleteFunc(h.Runs, func(r Run) bool { return r.State == skipped })
 	h.sort()
 	h.joinEnds()
 	h.markBackfills()
@@ -221,7 +222,7 @@ func (e *event) ends() bool {
 }
 
 func (r *Run) add(e *event) {
-	if e.ends() {
+	if e.ends() || e.state == skipped {
 		r.State, r.End = e.state, e.time
 	}
 	r.Nominal, r.Error, r.Cost = cmp.Or(e.nominal, r.Nominal), cmp.Or(e.message, r.Error), cmp.Or(e.cost, r.Cost)

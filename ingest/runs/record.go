@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"hash/crc32"
+	"slices"
 	"strconv"
 	"time"
 
@@ -77,6 +78,12 @@ func (r *Recorder) Record(d *graph.Delta) {
 			})
 		}
 	}
+	if run.skippedTests && run.state == graph.Failed && !slices.ContainsFunc(run.tests, func(t Test) bool { return !t.Passed }) {
+		run.state = graph.Completed
+		if len(run.tests) == 0 {
+			run.state = skipped
+		}
+	}
 	// Some producers send a great many events while they run.
 	if d.Subject.Kind == graph.ProcessKind && d.Run != "" && (d.State != graph.Running || run.hasResults()) {
 		r.add(subject, &run)
@@ -88,6 +95,7 @@ func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, ru
 	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: subject}
 	e.partitions = seen.Partitions[max(len(seen.Partitions)-maxPartitions, 0):]
 	_ = graph.EachFacet(seen.Facets, e.addDatasetFacet)
+	run.skippedTests = run.skippedTests || e.skippedTests
 	if !e.hasResults() {
 		return
 	}

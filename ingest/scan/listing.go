@@ -24,7 +24,11 @@ func (s *scanner) list(projects []*project) {
 			if len(t.Owners) == 0 {
 				t.Owners = s.owners.of(s.prefix + t.file)
 			}
-			t.Reporter, t.URL = cmp.Or(t.Reporter, s.reporter()), cmp.Or(t.URL, s.link(t.file, t.line))
+			reporter := s.reporter()
+			if declared := s.catalog.declared[n]; declared != nil && declared != t { // one must not replace the other
+				reporter += "-described"
+			}
+			t.Reporter, t.URL = cmp.Or(t.Reporter, reporter), cmp.Or(t.URL, s.link(t.file, t.line))
 			l.Items = append(l.Items, ingest.Item{Where: t.file, Body: t.Message()})
 		}
 	}

@@ -117,7 +117,8 @@ func (s *NodeSource) describeStore(n *view.Node, v *plan.Version) {
 
 // addFacts adds the reported facts, and compares them with the merged ones.
 func (s *NodeSource) addFacts(reported, merged *graph.Facts) {
-	samePath := func(a, b graph.Field) bool { return strings.EqualFold(a.Path, b.Path) }
+	// A column without an ordinal is in no schema: only flows name it.
+	samePath := func(a, merged graph.Field) bool { return merged.Ordinal > 0 && strings.EqualFold(a.Path, merged.Path) }
 	s.add(FactKind, reported.Kind != "", reported.Kind == merged.Kind)
 	s.add(FactColumns, len(reported.Columns) > 0, !slices.ContainsFunc(reported.Columns, func(c graph.Field) bool {
 		return !slices.ContainsFunc(merged.Columns, func(m graph.Field) bool { return samePath(c, m) })

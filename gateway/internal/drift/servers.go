@@ -80,9 +80,12 @@ func (v *Survey) Splits() (splits []Split) {
 // areCopies reports whether tables with the same names are certainly different ones.
 func (v *Survey) areCopies(twins [][2]snapshot.Node) bool {
 	s := v.snapshot
-	writtenBy := func(store snapshot.Node) (all sources) {
+	// A job that writes both says nothing: its sources may spell the server in two ways.
+	writtenBy := func(store, twin snapshot.Node) (all sources) {
 		for _, writer := range s.Writers(store) {
-			all |= v.jobs[writer].sources
+			if !slices.Contains(s.Writers(twin), writer) {
+				all |= v.jobs[writer].sources
+			}
 		}
 		return all
 	}
@@ -90,7 +93,7 @@ func (v *Survey) areCopies(twins [][2]snapshot.Node) bool {
 	for _, pair := range twins {
 		a, b := pair[0], pair[1]
 		flows := slices.Contains(s.Inputs(nil, a), b) || slices.Contains(s.Inputs(nil, b), a)
-		if flows || writtenBy(a)&writtenBy(b)&^only(graph.ByState) != 0 {
+		if flows || writtenBy(a, b)&writtenBy(b, a)&^only(graph.ByState) != 0 {
 			return true
 		}
 		if v.columns[a] != nil && v.columns[b] != nil {

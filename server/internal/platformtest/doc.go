@@ -1,0 +1,2 @@
+// Package platformtest tests servers with a small platform that all kinds of sources report at once. It has only tests.
+package platformtest

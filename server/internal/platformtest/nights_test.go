@@ -1,0 +1,235 @@
+package platformtest
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"headwater/server"
+)
+
+func suspects(t *testing.T, s *site, p platform, since time.Time) (found []string) {
+	t.Helper()
+	a := ask[struct {
+		RootCause struct {
+			Suspects []struct {
+				Cause struct {
+					Node           named
+					Kind, Evidence string
+				}
+			}
+		}
+	}](t, s.url, `{ rootCause(of: {namespace: %q, name: "ferry.books.entries"}, since: %q) { suspects { cause { node { name } kind evidence } } } }`,
+		p.namespace, since.Format(time.RFC3339Nano))
+	for _, suspect := range a.RootCause.Suspects {
+		if f := suspect.Cause; f.Kind != "MISSING_RUN" { // the nights are days ago
+			what, _, _ := strings.Cut(f.Evidence, ", since ")
+			found = append(found, f.Node.Name+" "+what)
+		}
+	}
+	return found
+}
+
+func TestQuietNightHasNoSuspectAndAChangeHasOne(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.inOrder(p, allSources, 0, 2)
+	if found := suspects(t, s, p, p.start.Add(time.Hour)); len(found) > 0 {
+		t.Errorf("a quiet night has suspects: %q", found)
+	}
+	s.inOrder(p, allSources, 2, 3)
+	want := []string{"ferry.mart.line.fares has new SQL, which changes the column net"}
+	if diff := cmp.Diff(want, suspects(t, s, p, p.start.Add(time.Hour))); diff != "" {
+		t.Error(diff)
+	}
+
+	type change struct {
+		Kind   string
+		Others int
+		Node   named
+	}
+	var modified []string
+	added := 0
+	for _, c := range ask[struct{ RecentChanges struct{ Changes []change } }](t, s.url,
+		`{ recentChanges(meaningful: true) { changes { kind others node { name } } } }`).RecentChanges.Changes {
+		if added += c.Others; c.Kind == "MODIFIED" {
+			modified = append(modified, c.Node.Name)
+		}
+	}
+	if slices.Sort(modified); !slices.Equal(modified, []string{"cron/export.sql", "ferry.mart.line.fares"}) {
+		t.Errorf("these have changed: %q", modified)
+	}
+}
+
+func TestCatalogHasTheColumnsAndDefinitionTheOwner(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.send(batch(p.described("app.trips", "catalog", "integer", "postgres", []string{"id", "fare"})), p.report(repository, 0))
+	n := ask[struct {
+		Node struct {
+			Owners     []string
+			Columns    struct{ Nodes []struct{ Path, Type string } }
+			ReportedBy []struct {
+				Authority string
+				Overruled []string
+			}
+		}
+	}](t, s.url, `{ node(of: {namespace: %q, name: "ferry.app.trips"}) {
+		owners ... on DataStore { columns(first: 2) { nodes { path type } } reportedBy { authority overruled } } } }`, p.namespace).Node
+	if got, want := fmt.Sprint(n), "{[backend] {[{id integer} {fare integer}]} [{STATE [OWNERS]} {DEFINITION [COLUMNS]}]}"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestEditorsSplitAndJoin(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.inOrder(p, []string{repository, events}, 0, 1)
+	const definition, refunds, fares = `{namespace: "repo-db", name: "dags/sql/book_fares.sql"}`, `{namespace: "repo-db", name: "cron/refunds.sql"}`,
+		`{namespace: "airflow-db", name: "books.book_fares"}`
+	for _, step := range []struct {
+		change  string
+		writers int
+	}{
+		{"action: REMOVE, of: " + definition, 4},
+		{"action: WITHDRAW, of: " + definition, 3},
+		{"action: REMOVE, of: " + fares + ", from: " + definition, 4},
+		{"action: WITHDRAW, of: " + fares + ", from: " + definition, 3},
+		{"action: DECLARE, of: " + refunds + ", from: " + fares, 2},
+		{"action: WITHDRAW, of: " + refunds + ", from: " + fares, 3},
+		{"action: DECLARE, of: " + fares + ", from: " + definition, 3}, // the job takes the name of its file
+	} {
+		ask[any](t, s.url, `mutation { declare(changes: [{kind: JOB, %s}]) { position } }`, step.change)
+		s.restart()
+		s.settle()
+		if got := draw(t, s.url, p, "")["books.entries"].Writers; len(got) != step.writers {
+			t.Fatalf("after %s: %q", step.change, got)
+		}
+	}
+	if got := draw(t, s.url, p, "")["books.entries"].Writers; !slices.Contains(got, "dags/sql/book_fares.sql SQL[team-airflow]") {
+		t.Errorf("the writers are %q", got)
+	}
+}
+
+func TestRemovingTheRepositoryEndsNoJob(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.inOrder(p, []string{repository, events}, 0, 1)
+	s.send(request{http.MethodDelete, "/api/v1/sources/repository-db", ""})
+	s.settle()
+	if got := draw(t, s.url, p, "")["mart.fares"]; !slices.Equal(got.Writers, []string{"ferry.mart.line.fares DBT[]"}) || len(got.Flows) != 3 {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestDrift(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.inOrder(p, allSources, 0, 2)
+	task := func(id, sql string) object {
+		return object{"task": object{"namespace": "other", "id": id, "sql": sql, "database": object{"namespace": p.namespace, "schema": "ferry.public"}}}
+	}
+	s.send(p.report(repository, 2), batch(
+		task("planned", "insert into crm.plans select age from app.riders"),
+		task("stale", "insert into crm.old select a from app.gone"),
+		p.described("app.riders", "scan-1-contract-1", "date", "privacy", []string{"mail", "born"}),
+		p.query(p.start, "ann", "insert into crm.notes select mail from app.riders"),
+		p.query(p.start.Add(time.Hour), "ann", "insert into crm.notes select mail from app.riders"),
+	))
+	s.settle()
+	var got []string
+	for _, row := range findings(t, s.url, "drift") {
+		got = append(got, strings.ReplaceAll(row, "ferry.", ""))
+	}
+	want := []string{
+		"broken-contract app.riders: Unlike its contract, the table in the database lacks born, and has mail as integer instead of date.",
+		"missing-column planned: It reads age of app.riders, which the database lacks.",
+		"missing-table stale: It reads app.gone, which the database lacks.",
+		"not-deployed cron/export.sql: Its definition computes contact of crm.people otherwise than its statements in the log.",
+		"not-deployed mart.line.fares: Its definition computes net of mart.fares otherwise than its last run.",
+		"never-run planned: It is defined to write crm.plans, but neither a run nor a log shows that.",
+		"never-run stale: It is defined to write crm.old, but neither a run nor a log shows that.",
+	}
+	if len(got) != len(want)+1 || !slices.Equal(got[:len(want)], want) || !strings.HasPrefix(got[len(want)], "undefined INSERT crm.notes") {
+		t.Error(cmp.Diff(want, got))
+	}
+}
+
+func TestOneServerHoweverItIsSpelled(t *testing.T) {
+	t.Parallel()
+	// elsewhere has the events call the server by another name.
+	elsewhere := func(s *site, p platform, host string) {
+		for night := range nights {
+			for _, source := range allSources {
+				r := p.report(source, night)
+				if source == events {
+					r.body = strings.ReplaceAll(r.body, p.namespace, newPlatform(host).namespace)
+				}
+				s.send(r)
+			}
+		}
+		s.settle()
+	}
+	s, p := newSite(t), newPlatform("localhost")
+	if elsewhere(s, p, "127.0.0.1"); !cmp.Equal(truth, draw(t, s.url, p, "")) {
+		t.Error("loopback:", cmp.Diff(truth, draw(t, s.url, p, "")))
+	}
+
+	s, p = newSite(t), newPlatform("db.example")
+	elsewhere(s, p, "db")
+	isSplit := func(row string) bool { return strings.HasPrefix(row, "split") }
+	if rows := findings(t, s.url, "connections"); !strings.HasPrefix(rows[0], "split-server postgres://db:5432: It has 5 tables in common with postgres://db.example:5432") {
+		t.Errorf("connections: %q", rows)
+	}
+	if !slices.ContainsFunc(findings(t, s.url, "quality"), isSplit) {
+		t.Error("the split does not lower the quality")
+	}
+	ask[any](t, s.url, `mutation { setNamingRule(namespace: "postgres://db:5432", toNamespace: %q) { changed } }`, p.namespace)
+	for range 2 {
+		s.settle()
+		if diff := cmp.Diff(truth, draw(t, s.url, p, "")); diff != "" || slices.ContainsFunc(findings(t, s.url, "connections"), isSplit) {
+			t.Error("after the rule:", diff)
+		}
+		s.restart()
+	}
+
+	// A copy has the same tables, but sources of its own.
+	s.inOrder(newPlatform("10.0.0.7"), allSources, 0, 1)
+	if rows := findings(t, s.url, "connections"); slices.ContainsFunc(rows, isSplit) {
+		t.Errorf("a second server counts as the same: %q", rows)
+	}
+}
+
+func TestFollowedLogKeepsReadsOfPropagatedTags(t *testing.T) {
+	t.Parallel()
+	file, p := filepath.Join(t.TempDir(), "postgresql.json"), newPlatform("db")
+	s := newSite(t, func(c *server.RegionConfig) {
+		c.Sources = []server.SourceConfig{{From: "log+postgres:" + file, Namespace: []string{p.namespace}, Every: server.Duration(5 * time.Millisecond)}}
+	})
+	s.inOrder(p, []string{repository}, 0, 1)
+	ask[any](t, s.url, `mutation { declare(changes: [{kind: TAG, value: "pii", of: {namespace: %q, name: "ferry.app.riders", column: "mail"}}]) { position } }`, p.namespace)
+	s.stop()
+	line := encode(object{
+		"timestamp": time.Now().UTC().Format("2006-01-02 15:04:05.000 UTC"), "user": "bob", "dbname": "ferry", "session_id": "1", "line_num": 1,
+		"error_severity": "LOG", "message": "duration: 1.0 ms  statement: select contact from crm.people",
+	})
+	s.start()
+	ask[any](t, s.url, `{ tagged(tag: "pii") { totalCount } }`) // it waits for the tags
+	if err := os.WriteFile(file, []byte(line+"\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	until(t, func() string {
+		got := fmt.Sprint(ask[any](t, s.url, `{ reads(user: "bob") { reads { dataStore { name } tags } } }`))
+		if !strings.Contains(got, "ferry.crm.people") || !strings.Contains(got, "pii") {
+			return got
+		}
+		return ""
+	})
+}
