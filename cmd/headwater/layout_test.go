@@ -35,10 +35,10 @@ var layout = map[string][]string{
 	"ingest":             {"graph"},
 	"ingest/application": {"graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
 	"ingest/openlineage": {"graph", "ingest", "ingest/naming", "internal/budget"},
-	"ingest/jobname":     {"graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
+	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
-	"ingest/dbt":         {"ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
+	"ingest/dbt":         {"ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
@@ -54,7 +54,7 @@ var layout = map[string][]string{
 	"ingest/declared":           {"graph"},
 	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "internal/usertext", "internal/budget"},
 	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
-	"ingest/pull":               {"graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
+	"ingest/pull":               {"ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 
 	// Dashboards, and the tools that have them.
 	"ingest/dashboard":      {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},
@@ -91,17 +91,19 @@ var layout = map[string][]string{
 	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
-	"analysis/quality": {"analysis/report", "graph/snapshot"},
-	"graph/snapshot":   {"graph", "graph/view"},
-	"analysis/report":  {"graph", "graph/snapshot", "graph/view"},
-	"analysis/dag":     {"graph/snapshot"},
-	"analysis/heat":    {"analysis/report", "graph", "graph/snapshot", "graph/view"},
-	"analysis/cost":    {"analysis/dag", "analysis/report", "graph/snapshot"},
-	"analysis/layers":  {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":  {"gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	"analysis/quality":       {"analysis/report", "graph/snapshot"},
+	"graph/snapshot":         {"graph", "graph/view"},
+	"analysis/report":        {"graph", "graph/snapshot", "graph/view"},
+	"analysis/dag":           {"graph/snapshot"},
+	"analysis/heat":          {"analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"analysis/cost":          {"analysis/dag", "analysis/report", "graph/snapshot"},
+	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
+	"gateway/reports":        {"gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage"},
+	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// Patterns with *.
 	"internal/wildcard":        {},
 	"internal/columntype":      {},
+	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
 	"internal/retry": {},
@@ -121,17 +123,18 @@ var layout = map[string][]string{
 	"internal/apiclient": {},
 
 	// A region.
-	"region":              {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log", "internal/retry", "internal/scrub"},
-	"region/lifetime":     {"graph", "graph/plan", "graph/view"},
-	"region/log":          {"graph", "graph/pebble/disk"},
-	"region/bus":          {"graph", "graph/plan"},
-	"region/bus/embedded": {"graph", "region/bus"},
-	"region/bus/kafka":    {"broker", "graph", "region/bus"},
-	"region/cdc":          {"internal/columntype", "graph", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
-	"region/forward":      {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
-	"region/standby":      {"graph", "region/log", "region/term", "internal/retry"},
-	"region/term":         {},
-	"region/rpc":          {"analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},
+	"region":               {"region/internal/jobs", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log", "internal/retry", "internal/scrub"},
+	"region/lifetime":      {"graph", "graph/plan", "graph/view"},
+	"region/internal/jobs": {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/sqlshape"},
+	"region/log":           {"graph", "graph/pebble/disk"},
+	"region/bus":           {"graph", "graph/plan"},
+	"region/bus/embedded":  {"graph", "region/bus"},
+	"region/bus/kafka":     {"broker", "graph", "region/bus"},
+	"region/cdc":           {"internal/columntype", "graph", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
+	"region/forward":       {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
+	"region/standby":       {"graph", "region/log", "region/term", "internal/retry"},
+	"region/term":          {},
+	"region/rpc":           {"analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
@@ -156,7 +159,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern"},
+	"gateway/internal/api": {"analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern"},
 	// It generates a part of gateway/internal/api.
 	"gateway/internal/writergen": {},
 
@@ -173,10 +176,11 @@ var layout = map[string][]string{
 	"tracelog": {},
 
 	// Programs, and what they share.
-	"server":        {"*"},
-	"demo":          {"*"},
-	"demo/shop":     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
-	"cmd/headwater": {"*"},
+	"server":                       {"*"},
+	"server/internal/platformtest": {},
+	"demo":                         {"*"},
+	"demo/shop":                    {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
+	"cmd/headwater":                {"*"},
 	// The deprecated headwater sql score needs it.
 	"internal/sqlscore/score": {"ingest/sql"},
 

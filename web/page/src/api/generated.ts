@@ -3,6 +3,19 @@ type Exact<T extends { [key: string]: unknown }> = { [K in keyof T]: T[K] };
 /** Internal type. DO NOT USE DIRECTLY. */
 export type Incremental<T> = T | { [P in keyof T]?: P extends ' $fragmentName' | '__typename' ? T[P] : never };
 import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
+/** A kind of source. Where sources disagree, each fact is taken from the kind that knows it best. */
+export type Authority =
+  /** A person. */
+  | 'DECLARATION'
+  /** A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone. */
+  | 'DEFINITION'
+  /** A query log or traces. They know that a statement ran. */
+  | 'OBSERVATION'
+  /** Events. They know that and when a job ran, and what it read and wrote. */
+  | 'RUN'
+  /** The catalog of a database, or a schema registry. It knows what exists, with its columns and types. */
+  | 'STATE';
+
 /** How far a task is for one deadline. */
 export type ChainTaskState =
   /** It has completed. */
@@ -49,7 +62,7 @@ export type DeclarationAction =
 export type DeclarationInput = {
   /** What to do. */
   action?: DeclarationAction;
-  /** The data store or column where the flow begins. */
+  /** The data store or column where the flow begins, or the other process of a job. */
   from?: NodeRef | null | undefined;
   /** What it is about. */
   kind: DeclarationKind;
@@ -67,6 +80,11 @@ export type DeclarationKind =
   | 'DESCRIPTION'
   /** A flow between data stores or columns. */
   | 'FLOW'
+  /**
+   * That two processes are one job: `of` becomes another name of `from`. Removing it keeps the two apart, and without `from` it
+   * makes `of` a job of its own. Names count as they are given, even if they are one node already.
+   */
+  | 'JOB'
   /** One owner of a data store or a process. */
   | 'OWNER'
   /**
@@ -111,6 +129,25 @@ export type Direction =
   | 'DOWNSTREAM'
   /** Towards the sources of the data. */
   | 'UPSTREAM';
+
+/** Something that a source can report about a node. */
+export type Fact =
+  /** The columns of a data store. */
+  | 'COLUMNS'
+  /** The description. */
+  | 'DESCRIPTION'
+  /** The kind of a data store or process. */
+  | 'KIND'
+  /** What a process reads and writes. */
+  | 'LINEAGE'
+  /** The owners. */
+  | 'OWNERS'
+  /** The runs of a process. */
+  | 'RUNS'
+  /** The text of a process. */
+  | 'SQL'
+  /** Tags. */
+  | 'TAGS';
 
 /** What is wrong with a node, or has changed. */
 export type FindingKind =
@@ -366,6 +403,19 @@ export type DeclareMutationVariables = Exact<{
 
 
 export type DeclareMutation = { declare: { position: string } };
+
+export type ReportedSourceFragment = { origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } };
+
+export type ReportedByQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type ReportedByQuery = { node:
+    | { __typename: 'Column' }
+    | { __typename: 'DataStore', reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
+    | { __typename: 'Process', reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, writes: Array<{ producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }> }
+   | null };
 
 type PathNode_Column_Fragment = { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } };
 
@@ -720,7 +770,7 @@ export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id:
 export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
-export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, node:
+export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, others: number, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
@@ -732,9 +782,9 @@ export type DetailsQueryVariables = Exact<{
 
 
 export type DetailsQuery = { node:
-    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
-    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
+    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
    | null };
 
 export type SqlOfColumnQueryVariables = Exact<{
@@ -842,6 +892,23 @@ export const PlanOperatorFragmentDoc = new TypedDocumentString(`
   snippet
 }
     `, {"fragmentName":"PlanOperator"}) as unknown as TypedDocumentString<PlanOperatorFragment, unknown>;
+export const ReportedSourceFragmentDoc = new TypedDocumentString(`
+    fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}
+    `, {"fragmentName":"ReportedSource"}) as unknown as TypedDocumentString<ReportedSourceFragment, unknown>;
 export const PathNodeFragmentDoc = new TypedDocumentString(`
     fragment PathNode on Node {
   __typename
@@ -1147,6 +1214,45 @@ export const DeclareDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<DeclareMutation, DeclareMutationVariables>;
+export const ReportedByDocument = new TypedDocumentString(`
+    query ReportedBy($of: NodeRef!) {
+  node(of: $of) {
+    __typename
+    ... on DataStore {
+      reportedBy {
+        ...ReportedSource
+      }
+    }
+    ... on Process {
+      reportedBy {
+        ...ReportedSource
+      }
+      writes {
+        producers {
+          id
+          region
+          namespace
+          name
+        }
+      }
+    }
+  }
+}
+    fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}`) as unknown as TypedDocumentString<ReportedByQuery, ReportedByQueryVariables>;
 export const ReportListDocument = new TypedDocumentString(`
     query ReportList {
   reports {
@@ -2109,10 +2215,11 @@ fragment NodeSummary on Node {
 }`) as unknown as TypedDocumentString<OverviewQuery, OverviewQueryVariables>;
 export const RecentChangesDocument = new TypedDocumentString(`
     query RecentChanges {
-  recentChanges(first: 40) {
+  recentChanges(first: 40, meaningful: true) {
     changes {
       time
       kind
+      others
       node {
         ...NodeSummary
         ... on Process {
@@ -2188,6 +2295,11 @@ export const DetailsDocument = new TypedDocumentString(`
     declarations {
       kind
       removed
+      of {
+        region
+        namespace
+        name
+      }
       column
       from {
         region

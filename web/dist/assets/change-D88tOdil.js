@@ -1,1 +1,0 @@
-import{i as e,jn as t,qn as n,vn as r}from"./index-A1d9kPlb.js";var i=n();function a(){let{mutate:n,error:a,variables:o,isPending:s}=t({mutationFn:e=>e(),networkMode:`always`,onSuccess:()=>r.invalidateQueries()});return{send:n,pending:s,failure:a&&i.jsx(e,{error:a,retry:()=>n(o)})}}export{a as t};
