@@ -23,6 +23,13 @@ func (p *Platform) addNight(ctx context.Context, now time.Time) error {
 	if err := p.appendEvents(ctx, events, now); err != nil {
 		return err
 	}
+	others, err := shop.OtherSources(now)
+	if err == nil {
+		err = p.send(ctx, others)
+	}
+	if err != nil {
+		return err
+	}
 	return p.change(ctx, []catalog.Change{catalog.SetDeadline{Deadline: catalog.Deadline{
 		Name: shop.CashDeadline, At: shop.CashDue, TimeZone: zone, Why: "Treasury moves money by it when the banks open.",
 		Of: catalog.Node{Kind: graph.DataStoreKind, Region: shop.Reports, Namespace: shop.Namespace, Name: shop.CashTable},

@@ -117,7 +117,7 @@ func aliasDelta(from, to graph.Name, at int64) graph.Delta {
 
 // withRules appends to events the aliases that naming rules give to names seen for the first time.
 func (n *Node) withRules(events [][]graph.Delta) [][]graph.Delta {
-	if len(n.rules.all.Load().Naming) == 0 {
+	if r := n.rules.all.Load(); r == nil || len(r.Naming) == 0 {
 		return events
 	}
 	for i, deltas := range events {

@@ -111,13 +111,20 @@ func TestWhatFollowsFromHiddenNodesIsHidden(t *testing.T) {
 		// A column is dropped, a log reports a write, and a process with such a name has been deleted.
 		store("crm.users", `"columns": [{"name": "id"}]`)
 		admin.post(eu+"/api/v1/logs/queries?wait=applied&namespace=db", queryLog(0, "ann: insert into hr.zqxlayoffs select id from crm.users"))
-		task("WRITE hr.zqxlayoffs", "insert into hr.zqxlayoffs select id from crm.users")
+		task("WRITE hr.zqxlayoffs", "insert into hr.zqxlayoffs select id from mart.star")
 		admin.want(`mutation { deleteNode(of: {namespace: "jobs", name: "WRITE hr.zqxlayoffs"}) { position } }`, `"position"`)
+
+		// A job with a harmless name is also a logged statement, and an editor has decided about both.
+		admin.post(eu+"/api/v1/logs/queries?wait=applied&namespace=db", queryLog(0, "bob: delete from hr.zqxlayoffs where id in (select id from mart.ids)"))
+		task("tidy", "delete from hr.zqxlayoffs where id in (select id from mart.ids)")
+		task("also hr.zqxlayoffs", "insert into hr.zqxlayoffs select id from mart.codes")
+		admin.want(`mutation { declare(changes: [{kind: JOB, of: {namespace: "jobs", name: "also hr.zqxlayoffs"}, from: {namespace: "jobs", name: "tidy"}}]) { position } }`, `"position"`)
 
 		const query = `{ search(query: "", first: 100) { nodes { ...texts } } recentChanges { changes { node { ...texts } } }
 			lineage(of: {namespace: "db", name: "crm.users"}) { edges { sources { process { ...texts } } } } }
-			fragment texts on Node { name ... on Process { sql } ... on DataStore { columns { nodes { path } } } }`
-		for _, text := range []string{"INSERT hr.zqxlayoffs", "WRITE hr.zqxlayoffs", "zqxcode", "where zqxcvc"} {
+			fragment texts on Node { name declarations { of { name } from { name } } ... on Process { sql reportedBy { name { name } } }
+				... on DataStore { columns { nodes { path } } reportedBy { name { name } } } }`
+		for _, text := range []string{"INSERT hr.zqxlayoffs", "WRITE hr.zqxlayoffs", `{"name":{"name":"DELETE hr.zqxlayoffs`, "also hr.zqxlayoffs", "zqxcode", "where zqxcvc"} {
 			admin.await(query, text)
 		}
 		if answer := c.ask("reader", query); strings.Contains(answer, marker) || !strings.Contains(answer, "mart.codes") {

@@ -34,6 +34,8 @@ type Table struct {
 type Task struct {
 	Name, Kind   string
 	SQL, Dialect string
+	// Template is the source of a model of dbt, if it is known. Switch then edits that.
+	Template string
 	// File is where SQL was read from. It is empty for SQL from the server, whose secrets are redacted.
 	File          string
 	Reads, Writes []*Table

@@ -187,6 +187,36 @@ func TestSwitch(t *testing.T) {
 	}
 }
 
+func TestSwitchKeepsTemplates(t *testing.T) {
+	from, to, other := table("s.o", "id", "a"), table("s.n", "id", "b"), table("s.u", "id")
+	for _, c := range []struct{ template, compiled, want string }{
+		{
+			"{{ config(unique_key='a') }}\nselect a from {{ ref('o') }} {# old #}\n{% if is_incremental() %}where a > (select max(x) from {{ this }} t){% endif %}",
+			"select a from o",
+			"{{ config(unique_key='a') }}\nselect b AS a from {{ ref('n') }} {# old #}\n{% if is_incremental() %}where b > (select max(x) from {{ this }} t){% endif %}",
+		},
+		{
+			`select o.a from {{ source("s", "o") }} join {{ ref('u') }} on u.id = o.id`, `select o.a from "s"."o" join s.u on u.id = o.id`,
+			`select n.b AS a from {{ source('s', 'n') }} join {{ ref('u') }} on u.id = n.id`,
+		},
+		{
+			"select 1 from {{ ref('o') }} join {{ ref('u') }} using (a)", "select 1 from o join u using (a)",
+			"select 1 from (SELECT id, b AS a FROM {{ ref('n') }}) o join {{ ref('u') }} using (a)",
+		},
+		// These get their compiled SQL.
+		{"select {{ cents('a') }} as c from {{ ref('o') }}", "select a * 100 as c from o", "select b * 100 as c from n"},
+		{"select {{ star(ref('o')) }} from {{ ref('o') }}", "select id from o", "select id from n"},
+		{"select id from {% if x %}{{ ref('o') }} where id{% else %}{{ ref('o') }} where a{% endif %}", "select id from o", "select id from n"},
+	} {
+		task := &Task{Name: "job", SQL: c.compiled, Template: c.template, Dialect: "postgres", Reads: []*Table{from, other}}
+		p, err := Switch(from, to, []Mapping{{"a", "b"}}, []*Task{task})
+		check(t, c.template, outcome(t, p, err), c.want)
+		if isCompiled := !strings.Contains(c.want, "{{"); isCompiled != strings.Contains(p.Files[0].Text, "by hand") {
+			t.Errorf("%s has the notes %q", c.template, p.Files[0].Notes)
+		}
+	}
+}
+
 func TestSwitchByMap(t *testing.T) {
 	known, unknown := table("s.o", "id", "a", "b"), table("s.o")
 	for _, c := range []struct {

@@ -142,7 +142,13 @@ func Switch(from, to *Table, mappings []Mapping, readers []*Task) (*Plan, error)
 			p.leaveOut(t, r)
 			continue
 		}
-		first = cmp.Or(first, s)
+		if first = cmp.Or(first, s); t.Template != "" {
+			if text, note, r := m.rewriteTemplate(t, result); r != nil {
+				result.notes = append(result.notes, "This is the compiled SQL, so change the model by hand: "+r.reason+".")
+			} else if result.text = text; note != "" {
+				result.notes = append(result.notes, note)
+			}
+		}
 		p.Files = append(p.Files, newFile(Run, t.Name, result.text, append(s.sessionNotes(), result.notes...)...))
 		if result.comparisons != "" {
 			comparisons = append(comparisons, newFile(Compare, t.Name, result.comparisons, s.sessionNotes()...))
@@ -193,6 +199,7 @@ func (m *migration) compareTables(s *script) string {
 type switched struct {
 	text, comparisons string
 	notes             []string
+	edits             []edit
 }
 
 func (m *migration) rewrite(s *script) (result switched, r *refusal) {
@@ -244,7 +251,7 @@ func (m *migration) rewrite(s *script) (result switched, r *refusal) {
 	if all == nil {
 		return result, refuse(nowhere, "its SQL does not name %s as a table", m.from.Name)
 	}
-	result.text = apply(s.SQL, s.whole(), all)
+	result.text, result.edits = apply(s.SQL, s.whole(), all), all
 	a, r := s.reanalyze(result.text)
 	if r != nil {
 		return result, r

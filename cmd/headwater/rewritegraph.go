@@ -100,7 +100,7 @@ func (r *chainReader) task(ctx context.Context, of apiclient.NodeRef) (*rewrite.
 		return nil, err
 	}
 	n := data.Node
-	t := &rewrite.Task{Name: fullName(n), Kind: n.Kind, SQL: n.SQL, Dialect: n.Dialect}
+	t := &rewrite.Task{Name: fullName(n), Kind: n.Kind, SQL: n.SQL, Dialect: n.Dialect, Template: n.Facets.Task.Template}
 	for i, store := range slices.Concat(n.Reads, n.Writes) {
 		table, err := r.table(ctx, apiclient.NodeRef{ID: store.ID})
 		switch {

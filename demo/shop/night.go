@@ -45,11 +45,9 @@ const nights, failing = 9, 2
 // Night returns the runs of the chain behind the report of the cash position: nine nights in which it was ready at about 04:40,
 // and one in which a task has failed. The chain runs in the time zone whose clocks show between 04:30 and 05:30 at now.
 func Night(now time.Time) (events []Event, timeZone string, err error) {
-	east := (5-now.UTC().Add(30*time.Minute).Hour()+36)%24 - 12
-	timeZone = fmt.Sprintf("Etc/GMT%+d", -east) // these names count westwards
-	year, month, day := now.In(time.FixedZone("", east*3600)).Date()
+	tonight, timeZone := lastNight(now)
 	for ago := nights; ago >= 0; ago-- {
-		nominal := time.Date(year, month, day-ago, 2, 0, 0, 0, time.FixedZone("", east*3600))
+		nominal := tonight.AddDate(0, 0, -ago)
 		written := map[string]time.Time{"/settlements": nominal, "/statements": nominal}
 		for i, s := range cashChain {
 			start, ready := nominal, true
@@ -81,6 +79,31 @@ func Night(now time.Time) (events []Event, timeZone string, err error) {
 	return events, timeZone, nil
 }
 
+// lastNight returns the nominal time of the last night, and the name of its time zone.
+func lastNight(now time.Time) (time.Time, string) {
+	east := (5-now.UTC().Add(30*time.Minute).Hour()+36)%24 - 12
+	zone := time.FixedZone("", east*3600)
+	year, month, day := now.In(zone).Date()
+	return time.Date(year, month, day, 2, 0, 0, 0, zone), fmt.Sprintf("Etc/GMT%+d", -east) // these names count westwards
+}
+
+// OtherSources returns what the repository and the query log report about the task that fails in [Night], each under a name of its own.
+func OtherSources(now time.Time) (Request, error) {
+	const file = "finance/settlements.sql"
+	s := &cashChain[failing]
+	tonight, _ := lastNight(now)
+	body, err := json.Marshal([]object{
+		{"task": object{
+			"namespace": "shop-warehouse", "id": file, "file": file, "type": "sql", "owner": s.owner, "sql": s.statement(), "dialect": "hive",
+			"database": object{"namespace": lake}, "description": "Paid settlements, net of fees.", "updatedAt": tonight.AddDate(0, 0, -nights-1),
+		}},
+		{"query": object{"namespace": lake, "user": "airflow", "statement": s.statement(), "time": tonight.AddDate(0, 0, -1).Add(30 * time.Minute)}},
+	})
+	return Request{s.region, "/api/v1/lineage/batch?wait=applied", "application/json", body}, err
+}
+
+func (s *step) statement() string { return "insert overwrite table " + s.writes + "\n" + s.sql }
+
 func cashDataset(name string) object {
 	switch {
 	case name[0] == '/':
@@ -103,7 +126,7 @@ func (s *step) event(state string, nominal, at time.Time, timeZone string) objec
 	}
 	if s.sql != "" {
 		ofJob["jobType"].(object)["integration"] = "HIVE"
-		ofJob["sql"] = facet("1-1-0/SQLJobFacet", object{"query": "insert overwrite table " + s.writes + "\n" + s.sql, "dialect": "hive"})
+		ofJob["sql"] = facet("1-1-0/SQLJobFacet", object{"query": s.statement(), "dialect": "hive"})
 	}
 	output := cashDataset(s.writes)
 	output["facets"] = object{"ownership": ownership("1-0-1/OwnershipDatasetFacet", s.owner)}

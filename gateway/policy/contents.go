@@ -42,6 +42,10 @@ func (v *View) Contributions(ctx context.Context, subjects []graph.ID, emit func
 		if v.hides(nodes[i]) && !byPlaceholder[nodes[i]] {
 			continue
 		}
+		// It has names of processes as they were given, and these may be made from the name of any table.
+		if c.Content != nil && c.Content.Declaration != nil && c.Content.Declaration.Kind == graph.JobDeclaration {
+			continue
+		}
 		if s := secrets[nodes[i]]; s.any() {
 			c = contentFilter{v, resolved, s}.version(c)
 		}

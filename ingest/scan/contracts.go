@@ -66,7 +66,8 @@ func (s *scanner) readContract(f *file) error {
 		err = root.Decode(&c)
 	}
 	if err != nil {
-		return fmt.Errorf("the contract could not be read: %w", err)
+		reason := misplacedValue.ReplaceAllString(strings.TrimPrefix(err.Error(), "yaml: unmarshal errors:"), "the standard has another kind of value here")
+		return errors.New("the contract could not be read: " + strings.Join(strings.Fields(reason), " "))
 	}
 	if len(c.Schema) == 0 || strings.EqualFold(c.Status, "retired") {
 		return nil
@@ -79,7 +80,7 @@ func (s *scanner) readContract(f *file) error {
 			places = append(places, at)
 		}
 	}
-	if given := mainNamespace(s.settings.Namespaces); len(c.Servers) == 0 && given != "" {
+	if given := mainNamespace(s.settings.of(f.path).Namespaces); len(c.Servers) == 0 && given != "" {
 		at := databaseAt(given)
 		places = []metadata.Ref{{Namespace: at.Namespace, Name: at.Schema}}
 	}
@@ -98,6 +99,8 @@ func (s *scanner) readContract(f *file) error {
 	}
 	return nil
 }
+
+var misplacedValue = regexp.MustCompile(`cannot unmarshal .*`)
 
 var errNoServer = errors.New("the contract names no server of a database or of Kafka; add one, or scan with --namespace")
 

@@ -328,6 +328,9 @@ func (p *project) modelJob(namespace string, n *dbt.Node) *job {
 	if n.Language != "python" {
 		step.SQL = cmp.Or(n.CompiledCode, n.CompiledSQL)
 	}
+	if n.Language != "python" && n.ResourceType == "model" {
+		j.Template = n.RawCode
+	}
 	switch {
 	case n.Problem != "":
 		j.report(ingest.Problem{Reason: n.Problem})

@@ -64,6 +64,8 @@ type Settings struct {
 	Priority Text    `json:"priority,omitempty"`
 	Cost     float64 `json:"cost,omitzero"`
 	Version  Text    `json:"version,omitempty"`
+	// Template is the source from which dbt has compiled the SQL.
+	Template string `json:"template,omitempty"`
 	// Problems are what was not understood, by the sender or by the parser.
 	Problems []string `json:"problems,omitempty"`
 }

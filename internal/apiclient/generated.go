@@ -12687,6 +12687,7 @@ query TaskWithSQL ($of: NodeRef!) {
 			kind
 			sql
 			dialect
+			facets
 			reads {
 				id
 			}

@@ -37,6 +37,7 @@ type Node struct {
 
 	// Of a process.
 	SQL, Dialect string
+	Facets       struct{ Task struct{ Template string } }
 	Unresolved   []string
 	Provisional  bool
 	ReportedBy   []NodeSource

@@ -19,6 +19,8 @@ type benchServer struct {
 	Log   *log.Log
 	// Syncs counts the fsyncs of the log, Waiting its events that have not been applied.
 	Syncs, Pending func() uint64
+	// Settle waits until nothing more follows from the events.
+	Settle func()
 	// Stop stops the server and waits for its end.
 	Stop func() error
 }
@@ -57,6 +59,13 @@ func start(c server.RegionConfig, dir string) (*benchServer, error) {
 		return &benchServer{
 			URL: url, Store: s.Store, Log: s.Log, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
 			Pending: func() uint64 { st := s.Node.Status(); return st.Last - min(st.Last, st.Mark.Position) },
+			Settle: func() {
+				for ; ; time.Sleep(time.Millisecond) {
+					if last := s.Node.Receipt(); s.Node.WaitApplied(ctx, last) != nil || s.Node.Unexamined() == 0 && s.Node.Receipt() == last {
+						return
+					}
+				}
+			},
 		}, nil
 	}
 }

@@ -102,7 +102,7 @@ func TestReadsOnlySelectedFields(t *testing.T) {
 			"Flows": 1},
 		`nodes { node { ... on DataStore { columns { edges { node { producers { name } } } } } } }`: {"Nodes": 3,
 			"Flows": 2},
-		`nodes { node { ... on DataStore { producers { sql lastRun { runId } parent { id } } } } }`: {"Nodes": 3,
+		`nodes { node { ... on DataStore { producers { sql lastRun { runId } parent { id } } } } }`: {"Nodes": 4,
 			"Flows": 2, "Contributions": 1},
 	} {
 		s.reader.calls = nil

@@ -53,13 +53,13 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	lineage(of: $col, direction: BOTH, granularity: COLUMN, depth: 3, limit: 5, filter: {passThrough: true}) {
 		root { ...all }
 		nodes { node { ...all } distance upstream downstream }
-		edges { from to kinds coarse crossRegion viaGlobal sources { process { id } declaration { who } origin kinds expression operators { kind snippet } provisional } }
+		edges { from to kinds coarse crossRegion viaGlobal sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
 		groups(by: TAG) { groups { ...group } flows { from to count } }
 		complete truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
 	}
 	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete gaps { region reason } }
 	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete gaps { region reason } }
-	recentChanges(first: 1) { changes { node { id } time kind } complete gaps { region reason } }
+	recentChanges(first: 1) { changes { node { id } time kind others } complete gaps { region reason } }
 	usage(of: $ds) { from logged reads readsOfUnknownColumns users lastRead days { day reads } columns { path reads } complete gaps { region } }
 	reads(of: $ds) { from audited readers { user dataStore { id } tags reads lastRead } next complete gaps { region }
 		reads { time user dataStore { id } through tags columns allColumnsKnown statement } }
@@ -83,10 +83,10 @@ fragment graph on Overview { groups { ...group } flows { from to count } }
 fragment numbers on Traffic { firstSeen lastSeen calls callsPerDay errorRate p50 p99 }
 fragment all on Node {
 	id region namespace name description owners tags { name value from possible level why } updatedAt deletedAt facets notices { name } hiddenBy { name }
-	declarations { kind removed column from { id } fromColumn value who time why } restricted
+	declarations { kind of { name } removed column from { id } fromColumn value who time why } restricted
 	... on DataStore {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind platform url aliases
-		columnTags { name }
+		columnTags { name } reportedBy { origin }
 		columns(first: 2) { nodes { path } edges { cursor node { id path type } } pageInfo { hasNextPage } totalCount }
 		partitions(first: 2) { nodes { name createdAt expectedBy } edges { cursor node { name } } pageInfo { hasNextPage } }
 		producers { id } consumers { id }
@@ -97,6 +97,7 @@ fragment all on Node {
 	}
 	... on Process {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind parent { id } sql dialect
+		reportedBy { origin authority name { name } evidence facts overruled since until }
 		plan { number operator inputs snippet } unresolved overruled { from to kinds } reads { id } writes { id } lastRun { id runId state startedAt endedAt } provisional
 	}
 }
