@@ -133,6 +133,9 @@ func Switch(from, to *Table, mappings []Mapping, readers []*Task) (*Plan, error)
 	var comparisons []File
 	var first *script
 	for _, t := range slices.SortedStableFunc(slices.Values(readers), func(a, b *Task) int { return cmp.Compare(a.Name, b.Name) }) {
+		if readsThroughEphemeral(t, from) {
+			continue
+		}
 		s, r := parse(t)
 		var result switched
 		if r == nil {

@@ -97,3 +97,9 @@ func (m *migration) rewriteTemplate(t *Task, compiled switched) (text, note stri
 	}
 	return apply(plain.SQL, s.whole(), edits), note, nil
 }
+
+// readsThroughEphemeral reports whether a model reads a table only through an ephemeral model, which is switched in its place.
+func readsThroughEphemeral(t *Task, table *Table) bool {
+	isNamed := strings.Contains(strings.ToLower(t.Template+" "+t.SQL), strings.ToLower(last(table.parts())))
+	return t.Template != "" && !isNamed && slices.ContainsFunc(t.Reads, func(read *Table) bool { return strings.EqualFold(read.Kind, "ephemeral") })
+}

@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
+	"headwater/ingest/pull"
 	"headwater/internal/apiclient"
 )
 
@@ -71,8 +73,11 @@ func (d diagnosis) failing() (n int) {
 	return n
 }
 
+const problemsShown = 3
+
 func (d diagnosis) print(out io.Writer) error {
 	var rows [][]any
+	var problems []string
 	for _, region := range d.Regions {
 		for _, s := range region.Sources {
 			state := "not read yet"
@@ -83,13 +88,20 @@ func (d diagnosis) print(out io.Writer) error {
 				state = fmt.Sprintf("read %s ago", time.Since(s.LastSuccess).Round(time.Second))
 			}
 			if s.ProblemCount > 0 {
-				state += fmt.Sprintf("; %s, which the page lists", plural(s.ProblemCount, "problem"))
+				state += "; " + plural(s.ProblemCount, "problem")
+			}
+			for _, p := range s.Problems[:min(len(s.Problems), problemsShown)] {
+				problems = append(problems, escapeControls(p.Where+": "+p.Reason))
+			}
+			var items any = s.Items
+			if s.Kind == pull.LogFiles { // its statements are no items of the source
+				items = "-"
 			}
 			name := s.Name
 			if len(d.Regions) > 1 {
 				name = region.Name + ": " + name
 			}
-			rows = append(rows, []any{name, s.Kind, s.Items, state})
+			rows = append(rows, []any{name, s.Kind, items, state})
 		}
 	}
 	if len(rows) == 0 {
@@ -97,6 +109,9 @@ func (d diagnosis) print(out io.Writer) error {
 	}
 	if err := printTable(out, "SOURCE\tKIND\tITEMS\tSTATE", rows); err != nil {
 		return err
+	}
+	if len(problems) > 0 {
+		fmt.Fprintf(out, "\nNot understood (up to %d for each source; the page lists more)\n  %s\n", problemsShown, strings.Join(problems, "\n  "))
 	}
 
 	for _, section := range []struct {

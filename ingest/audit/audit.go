@@ -36,6 +36,8 @@ const (
 	seenPrefix    = "audit/seen/"
 	sessionPrefix = "audit/session/"
 	viewPrefix    = "audit/view/"
+	// succeededPrefix is followed by the ID of each process that has been reported. Like these, they do not expire.
+	succeededPrefix = "audit/succeeded/"
 )
 
 // Options configure a Decoder. Region, Graph and Retention are required.

@@ -57,14 +57,19 @@ func (t *turn) handle(e *execution, statements []*statement) {
 		return
 	}
 	t.updateSession(e, func(s *session) {
+		failed := *e
 		if running := s.Running; running != nil && !e.Time.Truncate(time.Millisecond).Before(running.Time.Truncate(time.Millisecond)) {
 			s.Running, s.Since = nil, time.Time{}
 			// The error of a statement that could not even begin is not that of the one before.
 			if e.State != querylog.Failed || e.Statement != "" && redact.SQL(e.Statement) != running.Statement {
 				t.execute(running, t.statements(running.database(), running.Statement), s)
+			} else {
+				failed = *running
 			}
 		}
 		switch {
+		case e.State == querylog.Failed && failed.Statement != "":
+			t.fail(&failed, s)
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
 			s.Running, s.Since = new(*e), t.now
@@ -106,18 +111,9 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 			}
 			done = last(t.statements(e.database(), runs))
 		}
-		if done.text == "" {
+		done, script, temporaries := t.inSession(e, done, s, len(statements) > 1)
+		if done == nil {
 			continue
-		}
-		script, temporaries := s.script(done)
-		if direct := withoutSwap(done.text, slices.Concat(temporaries, done.makes)); direct == "" {
-			continue
-		} else if direct != done.text {
-			done = last(t.statements(e.database(), direct))
-			script, temporaries = s.script(done)
-		}
-		if len(script) != len(done.text) || len(statements) > 1 {
-			done = last(t.statements(e.database(), script))
 		}
 		if done.problem != "" && len(e.Flows) == 0 {
 			t.warn("statement", "was not understood completely: "+done.problem)
@@ -142,6 +138,42 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		t.warn("statement", "the tags of its tables could not be read, so it may be missing among the kept reads: "+c.err.Error())
 	}
 }
+
+// inSession returns what a statement does behind those that make its temporary tables, with the script of them all, or nil if it does
+// nothing. isPart is set if it has been analyzed as a part of a longer text.
+func (t *turn) inSession(e *execution, own *statement, s *session, isPart bool) (_ *statement, script string, temporaries []string) {
+	if own.text == "" {
+		return nil, "", nil
+	}
+	script, temporaries = s.script(own)
+	if direct := withoutSwap(own.text, slices.Concat(temporaries, own.makes)); direct == "" {
+		return nil, "", nil
+	} else if direct != own.text {
+		own = last(t.statements(e.database(), direct))
+		script, temporaries = s.script(own)
+	}
+	if len(script) != len(own.text) || isPart {
+		own = last(t.statements(e.database(), script))
+	}
+	return own, script, temporaries
+}
+
+// fail reports a failed run of each statement of a query that has succeeded before. Others are mostly mistakes in typing.
+func (t *turn) fail(e *execution, s *session) {
+	statements := t.statements(e.database(), e.Statement)
+	for i, own := range statements {
+		own, script, temporaries := t.inSession(e, own, s, len(statements) > 1)
+		if own == nil || len(own.writes) == 0 {
+			continue
+		}
+		if subject := t.processOf(e, own, own.writes[0], script, temporaries); t.state.Get(succeededKey(subject)) != nil {
+			at := e.Time.UnixNano() + int64(i)
+			t.result.Deltas = append(t.result.Deltas, graph.Delta{Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Failed, Time: at})
+		}
+	}
+}
+
+func succeededKey(process graph.Name) string { return succeededPrefix + process.ID().String() }
 
 // maxIndirections allows for EXPLAIN ANALYZE EXECUTE.
 const maxIndirections = 2
@@ -176,6 +208,18 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 	if len(writes) == 0 {
 		return
 	}
+	subject := t.processOf(e, s, writes[0], script, temporaries)
+	if key := succeededKey(subject); t.state.Get(key) == nil {
+		t.state.Set(key, []byte{1})
+	}
+	t.result.Deltas = append(t.result.Deltas, graph.Delta{
+		Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
+		Observed: []graph.Observation{{Name: subject, Facets: e.facets()}},
+	})
+}
+
+// processOf returns the name of the process for a statement, given the first table that it writes.
+func (t *turn) processOf(e *execution, s *statement, table graph.Name, script string, temporaries []string) graph.Name {
 	var ruled []string
 	for _, r := range s.reads {
 		if t.options.Temporary(r.table) {
@@ -183,19 +227,15 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 		}
 	}
 	// A statement that defines a whole table replaces the one that did before. Others are distinguished by their text.
-	name := cmp.Or(s.mode, "WRITE") + " " + writes[0].Name
+	name := cmp.Or(s.mode, "WRITE") + " " + table.Name
 	if !slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, s.mode) {
-		text := strings.ToLower(temporary.Anonymize(script, temporaries) + in.Schema + fmt.Sprint(e.Flows))
+		text := strings.ToLower(temporary.Anonymize(script, temporaries) + e.database().Schema + fmt.Sprint(e.Flows))
 		name += fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(text)))
 		if len(ruled) > 0 { // package temporary tells it from others by their sources
 			name += " from " + strings.Join(ruled[:min(len(ruled), maxNamed)], ", ")
 		}
 	}
-	subject := graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
-	t.result.Deltas = append(t.result.Deltas, graph.Delta{
-		Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
-		Observed: []graph.Observation{{Name: subject, Facets: e.facets()}},
-	})
+	return graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
 }
 
 // facets returns those of the process of a query.

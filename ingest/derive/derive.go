@@ -143,15 +143,10 @@ func (m *contentBuilder) build() *graph.Content {
 	for _, n := range m.names.tables(m.analysis.Outputs) {
 		m.write(n)
 	}
-	// renamedTarget reads the changes of each flow's table, which only a script with renames needs.
-	renames := slices.ContainsFunc(m.analysis.Changes, func(c sql.Change) bool { return isRename(&c) })
 	for _, f := range m.analysis.Flows {
 		n, ok := m.names.written(f)
 		if !ok || f.NoFlow {
 			continue
-		}
-		if renames {
-			n = m.renamedTarget(f, n)
 		}
 		m.addFlow(m.write(n), f)
 	}

@@ -27,17 +27,6 @@ func (d *Deriver) Replaces(subject graph.Name, c *graph.Content) (replaced []gra
 // isRename reports whether a change gives a table another name.
 func isRename(c *sql.Change) bool { return c.Verb == "RENAME" || c.Verb == "SWAP" }
 
-// renamedTarget returns the data store in which the rows of a flow are when the script ends. That is n, which becomes an
-// alias if the table is renamed, unless the script gives the name to another table.
-func (m *contentBuilder) renamedTarget(f *sql.Target, n graph.Name) graph.Name {
-	if last, taken := m.timeline.nameAtEnd(f.Table, f.Statement.Start); taken {
-		if to, ok := m.names.dataStore(last); ok {
-			return to
-		}
-	}
-	return n
-}
-
 // applyRenames adds what the renames and swaps of a script amount to: a table that passes through a spare name is renamed once.
 func (m *contentBuilder) applyRenames() {
 	seen := map[*sql.Table]bool{}
@@ -74,6 +63,9 @@ func (m *contentBuilder) rename(t *sql.Table, offset int32) {
 		}
 	}
 	if taken {
+		if w.Lifecycle == graph.LifecycleDrop { // it has only made room, so nothing needs to find it under its last name
+			w.RenamedFrom = graph.Name{}
+		}
 		if w := m.write(from); w.RenamedFrom.IsZero() && w.Lifecycle != graph.LifecycleDrop {
 			w.Lifecycle = graph.LifecycleRecreate
 		}

@@ -20,9 +20,10 @@ const (
 // isMoment reports whether only the end of a run is known.
 func (r *Run) isMoment() bool { return r.Start == r.End }
 
-// absorb adds what another source reports about the same run. A failure counts, whoever has seen it.
+// absorb adds what another source reports about the same run. A failure counts, unless it is that of one statement in a run
+// that has got over it.
 func (r *Run) absorb(o *Run) {
-	if r.End != 0 && r.State == graph.Completed && o.End != 0 && o.State != graph.Completed {
+	if r.End != 0 && r.State == graph.Completed && o.End != 0 && o.State != graph.Completed && (r.isMoment() || !o.isMoment()) {
 		r.State = o.State
 	}
 	r.Error, r.Parent, r.Nominal, r.Cost = cmp.Or(r.Error, o.Error), cmp.Or(r.Parent, o.Parent), cmp.Or(r.Nominal, o.Nominal), cmp.Or(r.Cost, o.Cost)

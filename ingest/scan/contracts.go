@@ -19,7 +19,7 @@ import (
 // contractKind is the kind of a file in the Open Data Contract Standard, version 3.
 const contractKind = "contract"
 
-var contractHead = regexp.MustCompile(`(?m)^kind:\s*["']?DataContract\b|"kind"\s*:\s*"DataContract"`)
+var contractHead = regexp.MustCompile(`(?im)^kind:\s*["']?DataContract\b|"kind"\s*:\s*"DataContract"`)
 
 func isContract(file, text string) bool {
 	return hasExtension(file, ".yaml", ".yml", ".json") && contractHead.MatchString(text)

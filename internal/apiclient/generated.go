@@ -4963,6 +4963,8 @@ type SourceStatesRegionsRegionSourcesSource struct {
 	Items int `json:"items"`
 	// The number of all of these.
 	ProblemCount int `json:"problemCount"`
+	// The first of the things that the last one did not understand.
+	Problems []SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem `json:"problems"`
 }
 
 // GetName returns SourceStatesRegionsRegionSourcesSource.Name, and is useful for accessing the field via an interface.
@@ -4985,6 +4987,32 @@ func (v *SourceStatesRegionsRegionSourcesSource) GetItems() int { return v.Items
 
 // GetProblemCount returns SourceStatesRegionsRegionSourcesSource.ProblemCount, and is useful for accessing the field via an interface.
 func (v *SourceStatesRegionsRegionSourcesSource) GetProblemCount() int { return v.ProblemCount }
+
+// GetProblems returns SourceStatesRegionsRegionSourcesSource.Problems, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSource) GetProblems() []SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem {
+	return v.Problems
+}
+
+// SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem includes the requested fields of the GraphQL type SourceProblem.
+// The GraphQL type's documentation follows.
+//
+// Something in a source that was not understood.
+type SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem struct {
+	// The file, table or routine, or null if it concerns the source as a whole.
+	Where string `json:"where"`
+	// What was not understood.
+	Reason string `json:"reason"`
+}
+
+// GetWhere returns SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem.Where, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem) GetWhere() string {
+	return v.Where
+}
+
+// GetReason returns SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem.Reason, and is useful for accessing the field via an interface.
+func (v *SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem) GetReason() string {
+	return v.Reason
+}
 
 // SourceStatesResponse is returned by SourceStates on success.
 type SourceStatesResponse struct {
@@ -12273,6 +12301,10 @@ query SourceStates {
 			error
 			items
 			problemCount
+			problems {
+				where
+				reason
+			}
 		}
 	}
 }

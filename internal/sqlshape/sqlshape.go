@@ -55,14 +55,14 @@ func isWordByte(c byte) bool {
 }
 
 // ShareStatement reports whether two lists of scripts fill a table in the same way: they share a statement that names the table and
-// selects rows, or one has a query with which a statement of the other ends. table is the last part of its name, in lower case.
-func ShareStatement(a, b []Script, table string) bool {
+// selects rows, or one has a query with which a statement of the other ends. names are the last parts of those under which it is filled, in lower case.
+func ShareStatement(a, b []Script, names ...string) bool {
 	matches := func(x, y string) bool {
 		isQuery := strings.HasPrefix(x, " select ") || strings.HasPrefix(x, " with ")
 		if isQuery && len(x) < len(y) {
 			return strings.HasSuffix(y, x)
 		}
-		return x == y && (isQuery || strings.Contains(x, " "+table+" ") && selectsRows(x))
+		return x == y && (isQuery || selectsRows(x) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(x, " "+name+" ") }))
 	}
 	for _, x := range slices.Concat(a...) {
 		for _, y := range slices.Concat(b...) {

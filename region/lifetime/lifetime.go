@@ -102,10 +102,12 @@ func (c *Conclusion) bind(u *user, binding func(*plan.Contribution) graph.Bindin
 	}
 }
 
-// preferLastSchema dates the facts of writers by their last write, if they disagree about the schema.
+// preferLastSchema dates the facts of writers by their last write, if they disagree about the schema. A definition that is read again
+// has written nothing, and neither has a second source of one job.
 func (c *Conclusion) preferLastSchema(writers []*user) {
-	writers = slices.DeleteFunc(writers, func(u *user) bool { return len(u.lastWrite().columns) == 0 })
-	if !slices.ContainsFunc(writers, func(u *user) bool { return !sameColumns(u.lastWrite().columns, writers[0].lastWrite().columns) }) {
+	writers = slices.DeleteFunc(writers, func(u *user) bool { return len(u.lastWrite().columns) == 0 || u.defined })
+	if !slices.ContainsFunc(writers, func(u *user) bool { return u.job != writers[0].job }) ||
+		!slices.ContainsFunc(writers, func(u *user) bool { return !sameColumns(u.lastWrite().columns, writers[0].lastWrite().columns) }) {
 		return
 	}
 	for _, u := range writers {

@@ -49,6 +49,8 @@ type user struct {
 	kind, pipeline string
 	// declared is set if it has no runs that end, and current if it still mentions the name.
 	declared, current bool
+	// defined is set if it is what a repository or a catalog lists.
+	defined bool
 	// view is set if it defines a view, which reads whichever table has the name.
 	view          bool
 	reads, writes []use
@@ -160,6 +162,8 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 		})
 		prefix, _, _ := strings.Cut(record.Subject.Name, ".")
 		u.kind, u.pipeline = r.Content.Facts.Kind, cmp.Or(r.Content.Parent.Name, prefix)
+		authority := graph.AuthorityOf(record.Origin, u.kind)
+		u.defined = authority == graph.ByDefinition || authority == graph.ByState
 		u.declared = r.Run.Streaming || r.Run.ID == "" && !strings.Contains(record.Origin, carriedOrigin)
 	}
 	return nil

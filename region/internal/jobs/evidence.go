@@ -63,10 +63,11 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 
 	// What they do. Without a source in common, such as when both only add a row to a log, that says nothing.
 	related := slices.ContainsFunc(a.sources, func(id graph.ID) bool { return slices.Contains(b.sources, id) })
+	names := slices.Concat(a.names, b.names)
 	unknown := len(a.sources) == 0 || len(b.sources) == 0
-	if related && sqlshape.ShareStatement(a.scripts, b.scripts, a.name) {
+	if related && sqlshape.ShareStatement(a.scripts, b.scripts, names...) {
 		e |= sameText
-	} else if !unknown && (sqlshape.ShareStatement(a.scripts, b.earlier, a.name) || sqlshape.ShareStatement(a.earlier, b.scripts, a.name)) {
+	} else if !unknown && (sqlshape.ShareStatement(a.scripts, b.earlier, names...) || sqlshape.ShareStatement(a.earlier, b.scripts, names...)) {
 		e |= earlierStatement
 	}
 	if len(a.flows) > 0 && slices.Equal(a.flows, b.flows) {

@@ -88,8 +88,8 @@ type output struct {
 	flows   [][2]graph.ID
 	// scripts are the current ones, and earlier those that they have replaced.
 	scripts, earlier []sqlshape.Script
-	// name is the last part of the table's name.
-	name    string
+	// names has the last part of the table's name. If the report has filled a table and renamed it, it has that name too.
+	names   []string
 	creates bool
 }
 
@@ -184,12 +184,12 @@ func (p *process) sum() {
 			}
 			sum := p.outputs[table]
 			if sum == nil {
-				sum = &output{name: o.name}
+				sum = &output{}
 				p.outputs[table] = sum
 			}
 			sum.sources, sum.flows = append(sum.sources, o.sources...), append(sum.flows, o.flows...)
 			sum.scripts, sum.earlier = append(sum.scripts, o.scripts...), append(sum.earlier, o.earlier...)
-			sum.creates = sum.creates || o.creates
+			sum.names, sum.creates = append(sum.names, o.names...), sum.creates || o.creates
 			sum.normalize()
 		}
 	}
@@ -359,7 +359,10 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 			o = &output{}
 			r.outputs[table] = o
 		}
-		o.name, o.creates = shortName(w.Name.Name), o.creates || w.Lifecycle == "CREATE"
+		o.names, o.creates = append(o.names, shortName(w.Name.Name)), o.creates || w.Lifecycle == "CREATE"
+		if !w.RenamedFrom.IsZero() {
+			o.names = append(o.names, shortName(w.RenamedFrom.Name))
+		}
 		lineage := c.InputsOf(w)
 		add := func(column string, inputs []graph.Source) {
 			for _, in := range inputs {

@@ -233,3 +233,61 @@ func TestFollowedLogKeepsReadsOfPropagatedTags(t *testing.T) {
 		return ""
 	})
 }
+
+// script returns the listing of a repository with one script for MySQL.
+func script(namespace, sql string) request {
+	task := object{"namespace": "repo", "id": "job.sql", "sql": sql, "dialect": "mysql", "database": object{"namespace": namespace}}
+	return request{http.MethodPut, "/api/v1/sources/repo?wait=applied", encode(object{"kind": "folder", "items": []object{{"message": object{"task": task}}}})}
+}
+
+func TestScriptThatSwapsItsTableIsOneJobAndFailsInTheLog(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	p.namespace = "mysql://db:3306"
+	statements := []string{
+		"create table ferry.t_new (total int)", "insert into ferry.t_new (total) select sum(fare) from ferry.trips",
+		"rename table ferry.t to ferry.t_old, ferry.t_new to ferry.t", "drop table ferry.t_old",
+	}
+	s.send(script(p.namespace, strings.Join(statements, ";\n")))
+	want := tablePicture{Writers: []string{"job.sql SQL[]"}, Flows: []string{"trips#fare > t#total"}}
+	for night := range 3 {
+		if s.settle(); !cmp.Equal(want, draw(t, s.url, p, "")["t"]) {
+			t.Fatal(night, cmp.Diff(want, draw(t, s.url, p, "")["t"]))
+		}
+		for i, statement := range statements {
+			s.send(batch(p.query(p.began(night, 0).Add(time.Duration(i)*time.Second), "cron", statement)))
+		}
+		want.Runs++
+	}
+
+	failing := func(statement string) object {
+		q := p.query(p.began(3, 0), "cron", statement)
+		q["query"].(object)["state"] = "failed"
+		return q
+	}
+	s.send(batch(failing(statements[1]), failing("insert into ferry.typo select fare from ferry.trips")))
+	s.settle()
+	got := fmt.Sprint(ask[any](t, s.url, `{ runs(of: {namespace: "repo", name: "job.sql"}) { runs { state } } search(query: "typo") { totalCount } }`))
+	if !strings.Contains(got, "runs:[map[state:FAIL] map[state:COMPLETE]") || !strings.Contains(got, "totalCount:0") {
+		t.Error(got)
+	}
+}
+
+func TestRepeatedPullsOfABrokenViewChangeNothing(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	p.namespace = "mysql://db:3306"
+	view := object{"namespace": p.namespace, "id": "ferry.v (view)", "type": "view", "dialect": "mysql", "database": object{"namespace": p.namespace},
+		"sql": "create view ferry.v as select id, toll from ferry.trips"}
+	listed := request{http.MethodPut, "/api/v1/sources/db?wait=applied", encode(object{"kind": "database", "items": []object{
+		{"message": p.described("trips", "catalog", "int", "root", []string{"id"})}, {"message": object{"task": view}},
+	}})}
+	defined := script(p.namespace, "create view ferry.v as select * from ferry.trips")
+	s.send(defined, listed)
+	before := s.settle()
+	for _, pull := range []request{defined, listed, defined} {
+		if s.send(pull); s.settle() != before {
+			t.Fatal("a pull has changed the graph:", pull.path)
+		}
+	}
+}
