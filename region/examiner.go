@@ -13,11 +13,15 @@ const (
 	examineBatch = 1000
 	// examinePause is how many times as long as it has worked an examination rests, so that it leaves the cores to intake.
 	examinePause = 9
+	// maxDeferral is how long an examination waits for another before it takes a batch anyway.
+	maxDeferral = 10 * time.Second
 )
 
 // suspects are the names that wait to be examined, with the best reason for each.
 type suspects struct {
 	wake chan struct{}
+	// after, unless nil, are suspects that go first if they are many, since their conclusions settle most of these.
+	after *suspects
 
 	mu    sync.Mutex // guards the fields below
 	names map[graph.ID]suspicion
@@ -86,10 +90,12 @@ func (n *Node) Unexamined() int { return n.rules.stale.len() + n.suspects.len() 
 func (n *Node) keepExamining(
 	ctx context.Context, s *suspects, what string, examine func(context.Context, map[graph.ID]suspicion) ([]graph.Delta, error),
 ) {
-	for failed := false; ; {
+	for failed, examined := false, time.Now(); ; {
 		var rested <-chan time.Time
 		wake := s.wake
-		if names := s.take(); len(names) > 0 {
+		if s.after != nil && s.after.len() > maxExaminedNames && time.Since(examined) < maxDeferral {
+			wake, rested = nil, time.After(maxDeferral/100)
+		} else if names := s.take(); len(names) > 0 {
 			began := time.Now()
 			deltas, err := examine(ctx, names)
 			var pause time.Duration
@@ -109,7 +115,7 @@ func (n *Node) keepExamining(
 				pause = time.Second
 			}
 			s.done()
-			failed, wake, rested = err != nil, nil, time.After(pause)
+			failed, examined, wake, rested = err != nil, time.Now(), nil, time.After(pause)
 		}
 		select {
 		case <-wake:

@@ -161,6 +161,15 @@ func (x *examination) name(ctx context.Context, name graph.ID, why suspicion) er
 // namesOf examines the names that a process uses.
 func (x *examination) namesOf(ctx context.Context, process graph.ID) error {
 	names := map[graph.ID]suspicion{}
+	// What was concluded before it was joined with others may no longer hold.
+	if err := view.StoredRecords(ctx, x.view, process, func(r *plan.Record) error {
+		for _, binding := range r.Bindings {
+			names[binding.Name.ID()] = reused
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
 	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
 		if _, err := x.view.Flows(ctx, []graph.ID{process}, view.FlowQuery{Layer: graph.UseLayer, Dir: dir}, func(flows []view.Flow) error {
 			x.suspects.mu.Lock()
@@ -169,7 +178,7 @@ func (x *examination) namesOf(ctx context.Context, process graph.ID) error {
 				if x.suspects.contested[f.To] {
 					names[f.To] = reused
 				} else if dir == graph.Downstream {
-					names[f.To] = newWriter
+					names[f.To] = max(names[f.To], newWriter)
 				}
 			}
 			return nil
@@ -226,15 +235,16 @@ func (x *examination) replaces(subject graph.Name, c *graph.Content) []graph.Nam
 	return nil
 }
 
+// hasSeveralWriters reports whether several jobs write a name.
 func hasSeveralWriters(ctx context.Context, v view.View, name graph.ID) (several bool, err error) {
 	var first graph.ID
 	q := view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream, FromDeleted: true}
 	_, err = v.Flows(ctx, []graph.ID{name}, q, func(flows []view.Flow) error {
 		for _, f := range flows {
 			if first.IsZero() {
-				first = f.Contribution.Subject
+				first = f.To
 			}
-			several = several || f.Contribution.Subject != first
+			several = several || f.To != first
 		}
 		return nil
 	})

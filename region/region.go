@@ -198,6 +198,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	o.defaults()
 	n := &Node{options: o, store: store, log: l, moved: make(chan struct{}), removals: newRemovalTracker()}
 	n.suspects, n.jobSuspects = nameSuspects{newSuspects(), map[graph.ID]bool{}}, newSuspects()
+	n.suspects.after = n.jobSuspects
 	if o.Jobs {
 		n.jobSuspects.examining = 1 // until joinJobs knows whether it must begin with all
 	}

@@ -125,7 +125,7 @@ func (s *step) event(state string, nominal, at time.Time, timeZone string) objec
 		"jobType":   facet("2-0-3/JobTypeJobFacet", object{"processingType": batch, "integration": "SYNC", "jobType": "TASK"}),
 	}
 	if s.sql != "" {
-		ofJob["jobType"].(object)["integration"] = "HIVE"
+		ofJob["jobType"].(object)["integration"] = "AIRFLOW"
 		ofJob["sql"] = facet("1-1-0/SQLJobFacet", object{"query": s.statement(), "dialect": "hive"})
 	}
 	output := cashDataset(s.writes)

@@ -174,6 +174,7 @@ func (v *Survey) Connections() *report.Report {
 		split[place{s.Region, s.From}], split[place{s.Region, s.To}] = true, true
 	}
 	for at, c := range v.servers {
+		onlyRead := c.jobs == 0 && len(v.jobs) > 0 // such as the database of an application
 		platform := naming.PlatformOf(at.namespace)
 		if c.tables == 0 || platform.Dialect == "" {
 			continue
@@ -186,6 +187,9 @@ func (v *Survey) Connections() *report.Report {
 		if scheme, address, _ := strings.Cut(at.namespace, "://"); c.listed == 0 && slices.Contains(scannable, platform.Scheme) {
 			add(at, notConnected, "Its catalog is not connected, so its columns and types are only what jobs report.",
 				fmt.Sprintf("sources: [{from: %q, secretFile: FILE}]", scheme+"://USER@"+address+"/DATABASE"))
+		}
+		if onlyRead {
+			continue
 		}
 		if c.defined == 0 {
 			add(at, notConnected, "No repository is connected, so its jobs have no files and few owners, and deleted ones stay.",

@@ -137,6 +137,17 @@ test('an editor adds a tag, makes an exception, and withdraws both', {timeout: 2
   await tag.waitFor({state: 'detached'})
 })
 
+test('an editor splits a name off a job, and joins it again', {timeout: 2 * patience}, async () => {
+  await search('finance_nightly.dwd_settlements')
+  const statement = pane.getByRole('listitem').filter({hasText: 'it has the same statement'}).filter({hasText: 'OVERWRITE'})
+  await statement.waitFor()
+  await expectAccessible(page, 'reported by')
+  await statement.getByRole('button', {name: 'Split off'}).click()
+  await statement.waitFor({state: 'detached'})
+  await click('Same job')
+  await pane.getByText('an editor has confirmed it').waitFor()
+})
+
 test('readers flag flows, and editors decide', {timeout: patience}, async () => {
   const flags = pane.getByRole('region', {name: 'Flagged by readers'})
   await search('internal.report.daily_revenue')
