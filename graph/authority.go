@@ -30,6 +30,9 @@ const ManifestOrigin = "openlineage/dbt"
 // ViewSuffix ends the name of the process that the catalog of a database has for a view.
 const ViewSuffix = " (view)"
 
+// RuleOrigin is that of the aliases that naming rules give. They say nothing about whether a table exists.
+const RuleOrigin = "rule"
+
 // AuthorityOf returns the authority of a contribution, given its origin and the kind that it reports for its subject.
 func AuthorityOf(origin, kind string) Authority {
 	_, origin = splitMember(origin)

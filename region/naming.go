@@ -11,6 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/graph/view"
 	"headwater/ingest/naming"
 )
 
@@ -184,4 +185,25 @@ func (n *Node) newAlias(name graph.Name) (graph.Delta, bool) {
 	}
 	_, done := n.ruledNames.LoadOrStore(name.ID(), true)
 	return aliasDelta(name, to, ruleTime), !done
+}
+
+// removeDropped removes the aliases that would bring a dropped table back under a name that nothing has reported. It gets its alias when
+// it is reported again.
+func removeDropped(ctx context.Context, v view.View, aliases map[graph.ID][2]graph.Name) error {
+	targets := map[graph.ID]graph.ID{} // by the dropped name
+	if _, err := v.Nodes(ctx, slices.SortedFunc(maps.Keys(aliases), graph.ID.Compare), view.WantUncached, func(n view.Node) error {
+		if pair, ok := aliases[n.ID]; ok && n.Deleted != 0 {
+			targets[n.ID] = pair[1].ID()
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	known, _, err := view.NodesOf(ctx, v, slices.Collect(maps.Values(targets)))
+	for name, target := range targets {
+		if known[target].IsZero() {
+			delete(aliases, name)
+		}
+	}
+	return err
 }

@@ -22,7 +22,7 @@ const (
 	// OriginDeclared has what people declare, such as deletions.
 	OriginDeclared = "declared"
 	// OriginRule has the aliases that follow from the configuration.
-	OriginRule = "rule"
+	OriginRule = graph.RuleOrigin
 )
 
 // Rules are the aliases and naming rules of a configuration.
@@ -233,6 +233,9 @@ func (n *Node) ApplyRules(ctx context.Context) error {
 		}
 		return nil
 	})
+	if err == nil {
+		err = removeDropped(ctx, v, want)
+	}
 	if err = errors.Join(err, v.Close()); err != nil {
 		return err
 	}

@@ -55,7 +55,7 @@ func (c *RegionConfig) openSources(known parser.Catalog, accept pull.AcceptLog) 
 		}
 		opened, err := open(pull.Config{
 			From: s.From, Schemas: s.Schemas, SecretFile: s.SecretFile, Patience: pullPatience, ReadFolder: c.folderReader(&s),
-			Options: scan.Options{Name: s.Name, Namespaces: s.Namespace, Dialect: s.Dialect, Variables: s.Variables, Known: known},
+			Options: scan.Options{Name: s.Name, Namespaces: s.Namespace, Dialect: s.Dialect, Variables: s.Variables, Known: known, Repeated: true},
 		})
 		switch {
 		case err != nil:

@@ -125,6 +125,7 @@ func TestAnalyze(t *testing.T) {
 		want       string
 	}{
 		{"same name in another table", "t#c", drop, "CREATE VIEW v AS SELECT t.id, o.c FROM t JOIN o ON o.id = t.id", ""},
+		{"the only column", "one#c", drop, "CREATE TABLE one (c int)|CREATE VIEW v AS SELECT c FROM one", "v NAMES_COLUMN"},
 		{"using", "t#c", drop, "CREATE VIEW v AS SELECT t.id FROM t JOIN o USING (c)", "v NAMES_COLUMN"},
 		{"exclude", "t#c", drop, "CREATE VIEW v AS SELECT * EXCLUDE (c) FROM t", "v NAMES_COLUMN"},
 		{"order by", "t#c", rename, "CREATE VIEW v AS SELECT id FROM t ORDER BY c", "v NAMES_COLUMN"},

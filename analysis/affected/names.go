@@ -37,6 +37,7 @@ func (c *catalog) node(name []string) (id graph.ID) {
 func (c *catalog) Columns(table []string) ([]string, bool) {
 	id := c.node(table)
 	columns := slices.Clone(c.code.Schema(id))
+	known := len(columns) > 0
 	for _, a := range c.altered {
 		if a.step.node.ID != id || len(columns) == 0 {
 			continue
@@ -54,7 +55,10 @@ func (c *catalog) Columns(table []string) ([]string, bool) {
 		}
 		columns = slices.DeleteFunc(columns, func(path string) bool { return path == "" })
 	}
-	return columns, len(columns) > 0
+	if known && len(columns) == 0 { // no columns would mean any
+		columns = []string{"(none)"}
+	}
+	return columns, known
 }
 
 // within reports whether a path is a column or one of its fields.

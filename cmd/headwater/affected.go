@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"headwater/internal/apiclient"
@@ -167,7 +168,11 @@ func printAffected(w *lineWriter, e *apiclient.Affected, names map[string]string
 	}
 	detail("columns: ", columns, ", ")
 	if e.Process != nil {
-		detail("task: ", []string{fullName(*e.Process)}, "")
+		task := []string{fullName(*e.Process)}
+		if len(e.Process.Owners) > 0 && !slices.Equal(e.Process.Owners, e.Owners) {
+			task = append(task, "owned by "+strings.Join(e.Process.Owners, ", "))
+		}
+		detail("task: ", task, ", ")
 	}
 	for _, id := range e.Path {
 		path = append(path, cmp.Or(names[id], id))

@@ -41,6 +41,9 @@ func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
 	var deletions Deletions
 	var writes []int64
 	for _, c := range writers {
+		if c.Record.Origin == graph.RuleOrigin {
+			continue
+		}
 		for i := range c.Record.Runs {
 			run := &c.Record.Runs[i]
 			if !run.effective() || run.Deletes || c.Record.repeatsDefinition(i) {

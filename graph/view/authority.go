@@ -2,6 +2,8 @@ package view
 
 import (
 	"cmp"
+	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 
@@ -117,4 +119,15 @@ func describeColumns(columns, described []graph.Field) {
 	for i := 0; i < len(columns) && descriptions != nil; i++ {
 		columns[i].Description = cmp.Or(descriptions[strings.ToLower(columns[i].Path)], columns[i].Description)
 	}
+}
+
+// withMissingMembers returns a facet of a job with the members that only another of its names has: a view in a catalog has no file.
+func withMissingMembers(facet, other []byte) []byte {
+	var members, others map[string]json.RawMessage
+	if json.Unmarshal(facet, &members) != nil || json.Unmarshal(other, &others) != nil || len(others) == 0 {
+		return facet
+	}
+	maps.Copy(others, members)
+	merged, _ := json.Marshal(others) // they have just been decoded
+	return merged
 }

@@ -280,8 +280,11 @@ func addObserved(ctx context.Context, engine RowReader, node *Node, names []grap
 				node.Observed = map[string][]byte{}
 			}
 			for k, b := range seen {
-				if _, ok := node.Observed[k]; !ok || n == node.ID {
+				switch have, ok := node.Observed[k]; {
+				case !ok || n == node.ID:
 					node.Observed[k] = b
+				case n.Kind() == graph.ProcessKind:
+					node.Observed[k] = withMissingMembers(have, b)
 				}
 			}
 		}

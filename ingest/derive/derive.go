@@ -125,6 +125,8 @@ type contentBuilder struct {
 	names      *Names
 	result     graph.Content
 	writeIndex map[graph.Name]int // of a written table: 1 + index in result.Writes
+	// spare are the names under which the script has made tables that it then renames.
+	spare []graph.Name
 	// reported is the content with the SQL, or nil.
 	reported *graph.Content
 	// stars has the written tables that get columns from a star whose columns are not known.
@@ -154,6 +156,7 @@ func (m *contentBuilder) build() *graph.Content {
 		m.applyChange(&m.analysis.Changes[i])
 	}
 	m.applyRenames()
+	m.removeSpare()
 	if len(m.result.Reads)+len(m.result.Writes) == 0 {
 		return nil
 	}

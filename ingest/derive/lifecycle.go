@@ -2,6 +2,7 @@ package derive
 
 import (
 	"regexp"
+	"slices"
 
 	"headwater/graph"
 	"headwater/ingest/sql"
@@ -62,6 +63,12 @@ func (m *contentBuilder) rename(t *sql.Table, offset int32) {
 			w.Lifecycle = graph.LifecycleRename
 		}
 	}
+	if !taken && m.creates(t, offset) && !m.isReported(from) { // it has had its first name only while the script ran
+		if first := m.write(from); len(m.write(to).Facts.Columns) == 0 {
+			m.write(to).Facts.Columns = first.Facts.Columns
+		}
+		m.spare = append(m.spare, from)
+	}
 	if taken {
 		if w.Lifecycle == graph.LifecycleDrop { // it has only made room, so nothing needs to find it under its last name
 			w.RenamedFrom = graph.Name{}
@@ -69,5 +76,34 @@ func (m *contentBuilder) rename(t *sql.Table, offset int32) {
 		if w := m.write(from); w.RenamedFrom.IsZero() && w.Lifecycle != graph.LifecycleDrop {
 			w.Lifecycle = graph.LifecycleRecreate
 		}
+	}
+}
+
+// creates reports whether the script creates a table before an offset, and writes none of its name after it.
+func (m *contentBuilder) creates(t *sql.Table, offset int32) bool {
+	return m.timeline.lastWrite[t] < offset && slices.ContainsFunc(m.timeline.changesOf[t], func(i int) bool {
+		c := &m.analysis.Changes[i]
+		return c.Table == t && c.Statement.Start < offset && (c.Verb == "CREATE" || c.Verb == "LIKE")
+	})
+}
+
+// isReported reports whether the producer names a data store as an output.
+func (m *contentBuilder) isReported(n graph.Name) bool {
+	return m.reported != nil && slices.ContainsFunc(m.reported.Writes, func(w graph.Dataset) bool { return w.Name == n })
+}
+
+// removeSpare removes the writes of names that no table has when the script ends.
+func (m *contentBuilder) removeSpare() {
+	if len(m.spare) == 0 {
+		return
+	}
+	spare := map[graph.Name]bool{}
+	for _, n := range m.spare {
+		spare[n] = true
+	}
+	m.result.Writes = slices.DeleteFunc(m.result.Writes, func(w graph.Dataset) bool { return spare[w.Name] })
+	clear(m.writeIndex)
+	for i := range m.result.Writes {
+		m.writeIndex[m.result.Writes[i].Name] = i + 1
 	}
 }

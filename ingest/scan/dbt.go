@@ -150,6 +150,14 @@ func (s *scanner) compile(p *project) (err error) {
 	}
 	target := dbt.TargetOf(files, env)
 	p.dialect, p.database.Namespace = target.Type, target.Namespace
+	if p.manifest != nil && s.repeated {
+		for id, own := range source.Nodes {
+			if n, ok := p.manifest.Nodes[id]; ok && own.Problem == "" {
+				n.CompiledCode, n.CompiledSQL = "", ""
+				p.manifest.Nodes[id] = n
+			}
+		}
+	}
 	source.Place(target, p.manifest)
 	for _, problem := range source.Problems {
 		p.problems = append(p.problems, ingest.Problem{Where: p.root + problem.Path, Reason: problem.Reason, Unread: true})

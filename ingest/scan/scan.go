@@ -35,6 +35,8 @@ type scanner struct {
 	name     string
 	progress func(step string, done, total int)
 	settings *settings
+	// repeated is Options.Repeated.
+	repeated bool
 	// owners are the rules of the repository, in which the paths of files begin with prefix.
 	owners codeOwners
 	prefix string
@@ -100,7 +102,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s: %w", SettingsFile, err)
 	}
-	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
+	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, repeated: o.Repeated, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}

@@ -214,3 +214,27 @@ func TestCheckout(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedScanDoesNotDependOnWhatDbtHasCompiled(t *testing.T) {
+	scanWith := func(compiled string, repeated bool) (items string) {
+		manifest := `{"metadata": {"project_name": "line", "adapter_type": "postgres", "dbt_schema_version": "https://schemas.getdbt.com/dbt/manifest/v12.json"},
+			"nodes": {"model.line.a": {"resource_type": "model", "package_name": "line", "name": "a", "database": "ferry", "schema": "mart",
+			"original_file_path": "models/a.sql", "raw_code": "select 1 as id", "compiled_code": "` + compiled + `"}}}`
+		folder := writeFiles(t, map[string]string{"dbt_project.yml": "name: line", "models/a.sql": "select 1 as id", "target/manifest.json": manifest})
+		l, err := Folder(t.Context(), folder, Options{Repeated: repeated})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, item := range l.Items {
+			items += string(item.Body)
+		}
+		return items
+	}
+	const compiled = "select 1 as id -- by dbt"
+	if with, without := scanWith(compiled, true), scanWith("", true); with != without || !strings.Contains(with, "ferry.mart.a") {
+		t.Errorf("with compiled SQL: %s\nwithout: %s", with, without)
+	}
+	if !strings.Contains(scanWith(compiled, false), compiled) {
+		t.Error("a single scan does not use the compiled SQL")
+	}
+}

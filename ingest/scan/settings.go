@@ -30,6 +30,9 @@ type Options struct {
 	// Dialect is that of all files of SQL.
 	Dialect   string
 	Variables map[string]string
+	// Repeated is set if the folder is read again and again. The SQL of dbt's models is then rendered from their source wherever that is
+	// possible, since each command of dbt leaves another part of them compiled.
+	Repeated bool
 	// Known, unless nil, has data stores that other sources describe. It counts where no file does, and is called concurrently.
 	Known parser.Catalog
 	// Progress, unless nil, is called as the files are read and analyzed. It is called concurrently.

@@ -9330,6 +9330,7 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 			process {
 				namespace
 				name
+				owners
 			}
 			columns {
 				path

@@ -43,7 +43,7 @@ type request struct {
 	Folder, Name, Dialect string
 	Namespaces            []string
 	Variables             map[string]string
-	HasCatalog            bool
+	HasCatalog, Repeated  bool
 	Memory                int64
 }
 
@@ -92,7 +92,7 @@ func (p Process) Folder(ctx context.Context, folder string, o scan.Options) (ing
 		return ingest.Listing{}, fmt.Errorf("start the process that reads the folder: %w", err)
 	}
 
-	q := request{folder, o.Name, o.Dialect, o.Namespaces, o.Variables, o.Known != nil, p.Memory}
+	q := request{folder, o.Name, o.Dialect, o.Namespaces, o.Variables, o.Known != nil, o.Repeated, p.Memory}
 	result, err := converse(in, out, q, o)
 	// A child that has died keeps its status. One that is still running has no more to say.
 	timedOut := limited.Err() != nil

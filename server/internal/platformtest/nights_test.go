@@ -250,6 +250,9 @@ func TestScriptThatSwapsItsTableIsOneJobAndFailsInTheLog(t *testing.T) {
 	}
 	s.send(script(p.namespace, strings.Join(statements, ";\n")))
 	want := tablePicture{Writers: []string{"job.sql SQL[]"}, Flows: []string{"trips#fare > t#total"}}
+	if got := fmt.Sprint(ask[any](t, s.url, `{ node(of: {namespace: "repo", name: "job.sql"}) { ... on Process { writes { name } } } }`)); strings.Contains(got, "t_new") {
+		t.Error("the job writes a table that does not exist:", got)
+	}
 	for night := range 3 {
 		if s.settle(); !cmp.Equal(want, draw(t, s.url, p, "")["t"]) {
 			t.Fatal(night, cmp.Diff(want, draw(t, s.url, p, "")["t"]))
@@ -288,6 +291,39 @@ func TestRepeatedPullsOfABrokenViewChangeNothing(t *testing.T) {
 	for _, pull := range []request{defined, listed, defined} {
 		if s.send(pull); s.settle() != before {
 			t.Fatal("a pull has changed the graph:", pull.path)
+		}
+	}
+}
+
+func TestNamingRuleRevivesNoTable(t *testing.T) {
+	t.Parallel()
+	s, p, full := newSite(t), newPlatform("db"), newPlatform("db.example")
+	const fill = "create table stage.load as select id from app.trips"
+	s.send(batch(p.query(p.start, "cron", fill), p.query(p.start.Add(time.Second), "cron", "drop table stage.load")))
+	ask[any](t, s.url, `mutation { setNamingRule(namespace: %q, toNamespace: %q) { changed } }`, p.namespace, full.namespace)
+	isDropped := func() bool {
+		s.settle()
+		return ask[struct{ Node struct{ DeletedAt string } }](t, s.url, `{ node(of: {namespace: %q, name: "ferry.stage.load"}) { deletedAt } }`, p.namespace).Node.DeletedAt != ""
+	}
+	if !isDropped() {
+		t.Error("the rule has brought the table back")
+	}
+	if s.send(batch(p.query(p.start.Add(time.Hour), "cron", fill))); isDropped() {
+		t.Error("the table does not return when it is written")
+	}
+}
+
+func TestViewOfDbtHasTheFileOfItsModel(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	for _, host := range []string{"a", "b", "c", "d"} { // their names have IDs in different orders
+		p := newPlatform(host)
+		r := p.report(repository, 0)
+		r.body = strings.ReplaceAll(r.body, `"id":"models/trips.sql"`, `"id":"models/trips.sql","file":"models/trips.sql"`)
+		s.send(r, p.report(catalog, 0), p.report(events, 0))
+		s.settle()
+		if got := fmt.Sprint(ask[any](t, s.url, `{ node(of: {namespace: "repo-%s", name: "models/trips.sql"}) { facets } }`, host)); !strings.Contains(got, "file:models/trips.sql") {
+			t.Error(got)
 		}
 	}
 }

@@ -139,7 +139,10 @@ test('an editor adds a tag, makes an exception, and withdraws both', {timeout: 2
 
 test('an editor splits a name off a job, and joins it again', {timeout: 2 * patience}, async () => {
   await search('finance_nightly.dwd_settlements')
-  const statement = pane.getByRole('listitem').filter({hasText: 'it has the same statement'}).filter({hasText: 'OVERWRITE'})
+  const statement = pane
+    .getByRole('listitem')
+    .filter({hasText: 'it has the same statement'})
+    .filter({hasText: 'OVERWRITE'})
   await statement.waitFor()
   await expectAccessible(page, 'reported by')
   await statement.getByRole('button', {name: 'Split off'}).click()
