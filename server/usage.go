@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"headwater/graph/view"
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/audit"
 	"headwater/ingest/querylog"

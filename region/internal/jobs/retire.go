@@ -185,11 +185,15 @@ func longestPause(runs []int64) (longest int64) {
 
 // isInText reports whether a statement is in the current text of a job, and wasInText whether it is in an earlier one.
 func (x *Examination) isInText(s statement, job *process, table graph.ID) bool {
-	return x.anyText(job, table, func(o *output) bool { return sqlshape.ShareStatement(s.scripts, o.scripts, slices.Concat(s.names, o.names)...) })
+	return x.anyText(job, table, func(o *output) bool {
+		return sqlshape.ShareStatement(s.scripts, o.scripts, slices.Concat(s.names, o.names)...)
+	})
 }
 
 func (x *Examination) wasInText(s statement, job *process, table graph.ID) bool {
-	return x.anyText(job, table, func(o *output) bool { return sqlshape.ShareStatement(s.scripts, o.earlier, slices.Concat(s.names, o.names)...) })
+	return x.anyText(job, table, func(o *output) bool {
+		return sqlshape.ShareStatement(s.scripts, o.earlier, slices.Concat(s.names, o.names)...)
+	})
 }
 
 // anyText reports whether a function holds for what one of a job's other names writes to a table.
