@@ -22,10 +22,24 @@ func TestCompareSQL(t *testing.T) {
 		{"no SQL", "print(1)", "has other SQL, which was not understood"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got, _ := compareMeanings(meaningOf(t.Context(), before, "hive"), meaningOf(t.Context(), c.after, "hive")); got.Evidence != c.want {
+			if got, _ := compareMeanings(meaningOf(t.Context(), before, "hive", nil), meaningOf(t.Context(), c.after, "hive", nil)); got.Evidence != c.want {
 				t.Errorf("got %q, want %q", got.Evidence, c.want)
 			}
 		})
+	}
+}
+
+func TestChangeHasTheNamesOfColumnsFilledByPosition(t *testing.T) {
+	columns := func(table string) []string { return map[string][]string{"t": {"id", "segment"}}[table] }
+	for after, want := range map[string]string{
+		"insert into s.t select id, b as tier from u":                "has new SQL, which changes the column segment",
+		"insert into s.t select id, a as tier from u":                "has new SQL, which computes the same",
+		"insert into s.t (segment, id) select a, id as other from u": "has new SQL, which computes the same",
+	} {
+		was := meaningOf(t.Context(), "insert into s.t select id, a as level from u", "postgres", columns)
+		if got, _ := compareMeanings(was, meaningOf(t.Context(), after, "postgres", columns)); got.Evidence != want {
+			t.Errorf("%s: got %q, want %q", after, got.Evidence, want)
+		}
 	}
 }
 

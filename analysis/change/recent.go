@@ -85,7 +85,7 @@ func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int6
 	}
 	hasOtherFacts := changed && (len(compareFacts(was.node, now.node)) > 0 || !slices.Equal(was.node.Facts.Owners, now.node.Facts.Owners))
 	u.matters = u.matters || isDeclared || hasOtherFacts || was.node.Deleted != 0 ||
-		slices.ContainsFunc(jobChanges(ctx, was.versions, texts), func(c Change) bool { return !c.Echo })
+		slices.ContainsFunc(jobChanges(ctx, was.versions, texts, nil), func(c Change) bool { return !c.Echo })
 	return u, gaps, ctx.Err()
 }
 

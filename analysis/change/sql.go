@@ -31,14 +31,24 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 	if err != nil {
 		return nil, nil, err
 	}
+	written := map[graph.ID][]graph.Dataset{}
 	more, err := now.Contributions(ctx, processes, func(v plan.Version) error {
-		if id := v.Record.Subject.ID(); v.Content != nil && v.Content.SQL != "" {
-			after[id] = append(after[id], v)
+		if id := v.Record.Subject.ID(); v.Content != nil {
+			if written[id] = append(written[id], v.Content.Writes...); v.Content.SQL != "" {
+				after[id] = append(after[id], v)
+			}
 		}
 		return nil
 	})
 	for job, versions := range after {
-		for _, c := range jobChanges(ctx, before, versions) {
+		// Without the columns of a table, a change has the names that the query gives them.
+		columns := func(table string) (paths []string) {
+			if i := slices.IndexFunc(written[job], func(d graph.Dataset) bool { return strings.EqualFold(lastPart(d.Name.Name), table) }); i >= 0 {
+				paths, _, _ = view.ColumnPaths(ctx, now, written[job][i].Name)
+			}
+			return paths
+		}
+		for _, c := range jobChanges(ctx, before, versions, columns) {
 			c.Node = job
 			changes = append(changes, c)
 		}
@@ -48,7 +58,7 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 
 // jobChanges returns the changes of one job's SQL. Several sources report a change, each in its own words and at its own time. It is
 // returned once, for the source that had it first.
-func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions []plan.Version) (changes []Change) {
+func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions []plan.Version, columns columnsOf) (changes []Change) {
 	// A catalog and a log do not have the text as it was written.
 	isWritten := func(v plan.Version) bool { return v.Authority() == graph.ByDefinition || v.Authority() == graph.ByRun }
 	if slices.ContainsFunc(versions, isWritten) {
@@ -60,7 +70,7 @@ func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions
 		if old == nil || ctx.Err() != nil || withoutDates(old.SQL) == withoutDates(v.Content.SQL) {
 			continue
 		}
-		was, now := meaningOf(ctx, old.SQL, v.Content.Dialect), meaningOf(ctx, v.Content.SQL, v.Content.Dialect)
+		was, now := meaningOf(ctx, old.SQL, v.Content.Dialect, columns), meaningOf(ctx, v.Content.SQL, v.Content.Dialect, columns)
 		if v.Content.Facts.Kind == "DBT" && now.readsAny(v.Content.Writes) != was.readsAny(v.Content.Writes) {
 			was.rows = now.rows // an incremental model reads its own table in all runs but a full one
 			if maps.EqualFunc(was.columns, now.columns, slices.Equal) {
@@ -73,7 +83,7 @@ func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions
 		}
 		c.Time = time.Unix(0, v.From).UTC()
 		c.Echo = slices.ContainsFunc(versions[:i], func(other plan.Version) bool {
-			return meaningOf(ctx, other.Content.SQL, other.Content.Dialect).hasChange(was, now)
+			return meaningOf(ctx, other.Content.SQL, other.Content.Dialect, columns).hasChange(was, now)
 		})
 		if !slices.ContainsFunc(changes, func(first Change) bool { return c.Echo || first.Evidence == c.Evidence }) {
 			changes = append(changes, c)
@@ -85,7 +95,7 @@ func jobChanges(ctx context.Context, before map[graph.Key]plan.Version, versions
 // readsAny reports whether a script reads one of some tables.
 func (m meaning) readsAny(tables []graph.Dataset) bool {
 	return slices.ContainsFunc(tables, func(d graph.Dataset) bool {
-		return slices.Contains(m.inputs, strings.ToLower(d.Name.Name[strings.LastIndexByte(d.Name.Name, '.')+1:]))
+		return slices.Contains(m.inputs, strings.ToLower(lastPart(d.Name.Name)))
 	})
 }
 
@@ -138,7 +148,22 @@ type meaning struct {
 	inputs []string
 }
 
-func meaningOf(ctx context.Context, text, dialect string) meaning {
+func lastPart(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
+
+// A columnsOf returns the columns of a written table, given the last part of its name.
+type columnsOf func(table string) []string
+
+// filledBy returns the columns that a write fills by position, or nil if it names them or they are not known. f may be nil.
+func (f columnsOf) filledBy(t *sql.Target) []string {
+	if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); ok && f != nil && len(insert.Columns) == 0 && !insert.ByName {
+		if paths := f(t.Table.Name); len(paths) == len(t.Outputs) {
+			return paths
+		}
+	}
+	return nil
+}
+
+func meaningOf(ctx context.Context, text, dialect string, columns columnsOf) meaning {
 	if syntax.Lookup(dialect) == nil {
 		dialect = ""
 	}
@@ -163,8 +188,12 @@ func meaningOf(ctx context.Context, text, dialect string) meaning {
 		for _, r := range definer.Rows(t) {
 			m.rows = append(m.rows, r.Text)
 		}
+		filled := columns.filledBy(t)
 		for i, o := range t.Outputs {
 			definition := definer.Column(t, i).Text
+			if filled != nil {
+				o.Name = filled[i]
+			}
 			// Without a name in the table that is written, it cannot be told which column a definition is for.
 			if o.Name == "" || o.Star || t.Table.Temporary {
 				m.rows = append(m.rows, o.Name+" = "+definition)
