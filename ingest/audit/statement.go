@@ -229,6 +229,8 @@ func (t *translator) addChange(c *sql.Change) {
 	case c.Table.Temporary:
 		t.fills = append(t.fills, last)
 	case !ok:
+	case c.Verb == "REFRESH":
+		t.writes, t.mode = append(t.writes, name), cmp.Or(t.mode, c.Verb)
 	case c.Verb == "DROP" || c.Verb == "CREATE":
 		t.changes = append(t.changes, graph.Dataset{Name: name, Lifecycle: c.Verb})
 	case c.Verb == "RENAME":

@@ -327,6 +327,8 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 			l, from := m.write(n).Lineage, graph.Source{Name: n.Of(c.From), Kinds: graph.Identity}
 			l.Columns = append(l.Columns, graph.ColumnLineage{Column: c.Columns[0].Name, Inputs: []graph.Source{from}})
 		}
+	case "REFRESH": // the view has the sources
+		m.write(n)
 	case "TRUNCATE":
 		if w := m.write(n); w.Lifecycle == "" {
 			w.Lifecycle = "TRUNCATE"

@@ -142,6 +142,9 @@ func summarize(step *task.Step) *summary {
 		if n, ok := names.DataStore(c.Table); ok {
 			to, _ := names.DataStore(c.To)
 			m.changes = append(m.changes, newChange(c, n, to, lineOf(int(c.Span.Start))))
+			if c.Verb == "REFRESH" && !slices.Contains(m.writes, n) {
+				m.writes = append(m.writes, n)
+			}
 		}
 	}
 	for _, c := range a.Changes {

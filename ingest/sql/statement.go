@@ -116,6 +116,8 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 			id := r.resolveTable(t)
 			if strings.HasPrefix(x.Verb, "ANALYZE") {
 				r.addChange(Change{Verb: "ANALYZE", Table: r.tables[id], Span: t.Span})
+			} else if strings.HasPrefix(x.Verb, "REFRESH") && strings.Contains(strings.ToUpper(r.analysis.Text[x.Start:t.Start]), "MATERIALIZED") {
+				r.addChange(Change{Verb: "REFRESH", Table: r.tables[id], Span: t.Span})
 			}
 		}
 	}

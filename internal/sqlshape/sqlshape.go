@@ -76,7 +76,7 @@ func ShareStatement(a, b []Script, names ...string) bool {
 
 // selectsRows is false for statements such as TRUNCATE, which any writer of a table may have.
 func selectsRows(statement string) bool {
-	return strings.Contains(statement, " select ") || strings.Contains(statement, " using ") || strings.Contains(statement, " set ")
+	return strings.HasPrefix(statement, " refresh ") || strings.Contains(statement, " select ") || strings.Contains(statement, " using ") || strings.Contains(statement, " set ")
 }
 
 var (

@@ -20,7 +20,10 @@ func (p *parser) mentionedTables(o *Other) {
 		p.shownTables(o)
 	case "ANALYZE", "REFRESH", "MSCK", "OPTIMIZE", "UNCACHE", "REPAIR", "CHECKSUM", "INVALIDATE", "CHECK", "LOCK",
 		"COMPUTE":
-		if p.skipPastTable() {
+		if p.take("REFRESH", "MATERIALIZED", "VIEW") {
+			p.take("CONCURRENTLY")
+			p.addTable(o)
+		} else if p.skipPastTable() {
 			p.take("IF", "EXISTS")
 			p.addTables(o)
 		}

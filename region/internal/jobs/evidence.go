@@ -65,7 +65,7 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 	related := slices.ContainsFunc(a.sources, func(id graph.ID) bool { return slices.Contains(b.sources, id) })
 	names := slices.Concat(a.names, b.names)
 	unknown := len(a.sources) == 0 || len(b.sources) == 0
-	if related && sqlshape.ShareStatement(a.scripts, b.scripts, names...) {
+	if (related || isRefresh(p)) && sqlshape.ShareStatement(a.scripts, b.scripts, names...) {
 		e |= sameText
 	} else if !unknown && (sqlshape.ShareStatement(a.scripts, b.earlier, names...) || sqlshape.ShareStatement(a.earlier, b.scripts, names...)) {
 		e |= earlierStatement
@@ -97,6 +97,9 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 	}
 	return e
 }
+
+// isRefresh reports whether a process is a logged refresh of a materialized view, which names no source.
+func isRefresh(p *process) bool { return p.class == statementClass && verb(p) == "REFRESH" }
 
 // ranTogether reports whether p ran during runs of q. One time may be chance, so it must be at least half of the runs that p had
 // while q's are known.

@@ -59,7 +59,7 @@ func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64
 				if same && other.history.changed > r.last+tolerance {
 					consider(other.history.changed)
 				}
-			case p.class == statementClass:
+			case p.class == statementClass && isRefresh(p) == isRefresh(q): // a refresh needs the statement that has made the view
 				consider(x.succession(statement{p, r, r.outputs[table]}, statement{q, other, other.outputs[table]}, table))
 			}
 		}

@@ -327,3 +327,21 @@ func TestViewOfDbtHasTheFileOfItsModel(t *testing.T) {
 		}
 	}
 }
+
+func TestRefreshIsAJobBesideItsView(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	const create, refresh = "create materialized view mart.sums as select sum(fare) as total from app.trips", "REFRESH MATERIALIZED VIEW CONCURRENTLY mart.sums"
+	task := func(id, sql string) object {
+		return object{"task": object{"namespace": "repo", "id": id, "sql": sql, "database": object{"namespace": p.namespace, "schema": "ferry.public"}}}
+	}
+	s.send(batch(task("001.sql", create), task("nightly.sql", refresh), p.query(p.start, "dba", create)))
+	for night := 1; night < nights; night++ {
+		s.send(batch(p.query(p.began(night, 0), "cron", refresh)))
+	}
+	s.settle()
+	want := tablePicture{[]string{"001.sql SQL[]", "nightly.sql SQL[]"}, []string{"app.trips#fare > mart.sums#total"}, nights}
+	if diff := cmp.Diff(want, draw(t, s.url, p, "")["mart.sums"]); diff != "" {
+		t.Error(diff)
+	}
+}
