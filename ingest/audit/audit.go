@@ -36,7 +36,7 @@ const (
 	seenPrefix    = "audit/seen/"
 	sessionPrefix = "audit/session/"
 	viewPrefix    = "audit/view/"
-	// succeededPrefix is followed by the ID of each process that has been reported. Like these, they do not expire.
+	// succeededPrefix has the processes by the days on which they have run.
 	succeededPrefix = "audit/succeeded/"
 )
 
@@ -214,6 +214,7 @@ func (d *Decoder) Expire(s ingest.State, now time.Time) ingest.Expired {
 	events := t.settle()
 	ingest.ExpireDays(s, viewPrefix, now.Add(-24*time.Hour))
 	ingest.ExpireDays(s, seenPrefix, now.Add(-max(d.options.Retention.Counts, d.options.Retention.Reads)))
+	ingest.ExpireDays(s, succeededPrefix, now.AddDate(0, 0, -succeededDays))
 	ingest.ExpireDays(s, sessionPrefix, now.Add(-sessionDays*24*time.Hour))
 	d.options.Retention.Expire(s, now)
 	return ingest.Expired{Events: events}

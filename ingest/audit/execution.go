@@ -166,14 +166,28 @@ func (t *turn) fail(e *execution, s *session) {
 		if own == nil || len(own.writes) == 0 {
 			continue
 		}
-		if subject := t.processOf(e, own, own.writes[0], script, temporaries); t.state.Get(succeededKey(subject)) != nil {
+		if subject := t.processOf(e, own, own.writes[0], script, temporaries); t.hasSucceeded(subject, e.Time) {
 			at := e.Time.UnixNano() + int64(i)
 			t.result.Deltas = append(t.result.Deltas, graph.Delta{Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Failed, Time: at})
 		}
 	}
 }
 
-func succeededKey(process graph.Name) string { return succeededPrefix + process.ID().String() }
+func succeededKey(process graph.Name, at time.Time) string {
+	return ingest.DayKey(succeededPrefix, at) + process.ID().String()
+}
+
+// succeededDays is how far back hasSucceeded looks. It allows for a monthly job.
+const succeededDays = 35
+
+func (t *turn) hasSucceeded(process graph.Name, before time.Time) bool {
+	for ago := range succeededDays + 1 {
+		if t.state.Get(succeededKey(process, before.AddDate(0, 0, -ago))) != nil {
+			return true
+		}
+	}
+	return false
+}
 
 // maxIndirections allows for EXPLAIN ANALYZE EXECUTE.
 const maxIndirections = 2
@@ -209,7 +223,7 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 		return
 	}
 	subject := t.processOf(e, s, writes[0], script, temporaries)
-	if key := succeededKey(subject); t.state.Get(key) == nil {
+	if key := succeededKey(subject, e.Time); t.state.Get(key) == nil {
 		t.state.Set(key, []byte{1})
 	}
 	t.result.Deltas = append(t.result.Deltas, graph.Delta{
