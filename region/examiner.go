@@ -133,11 +133,11 @@ const (
 )
 
 // WaitExamined waits a moment until what has been applied has also been examined, so that a client which has sent a source finds its
-// jobs joined. It returns at once if that would take long.
+// jobs joined. It returns at once if that would take long, and does not wait for lifetimes, which can.
 func (n *Node) WaitExamined(ctx context.Context) {
 	const poll = 2 * time.Millisecond
 	for waited := time.Duration(0); waited < maxExaminedWait && ctx.Err() == nil; waited += poll {
-		if pending := n.Unexamined(); pending == 0 || pending > maxExaminedNames {
+		if pending := n.rules.stale.len() + n.jobSuspects.len(); pending == 0 || pending > maxExaminedNames {
 			return
 		}
 		time.Sleep(poll)
