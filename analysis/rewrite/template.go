@@ -83,7 +83,7 @@ func (m *migration) rewriteTemplate(t *Task, compiled switched) (text, note stri
 		case i < 0 && !strings.HasPrefix(tag.text, "{#") && reference == nil && strings.Contains(strings.ReplaceAll(tag.text, `"`, "'"), "'"+oldName+"'"):
 			return "", "", refuse(tag.Start, "a macro or a setting names %s", oldName)
 		case i < 0:
-			edits = append(edits, edit{tag.Span, tag.text})
+			edits = append(edits, edit(tag))
 		case reference == nil || edits[i].Start != tag.Start || !table.MatchString(edits[i].text):
 			return "", "", refuse(tag.Start, "a tag is in the way")
 		default:
