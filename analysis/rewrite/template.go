@@ -9,7 +9,7 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
-// A model of dbt is switched as its author wrote it. Its tags are replaced by SQL that stands for them, the result is edited like any
+// A model of dbt is switched as its author wrote it. Its tags are replaced by placeholders, the result is edited like any
 // script, and the tags are put back. Nothing is rendered, so the branch for incremental runs is edited too.
 
 var (
@@ -19,16 +19,10 @@ var (
 	silentTag    = regexp.MustCompile(`^\{[%#]|^\{\{-?\s*config\s*\(`)
 )
 
-// A tag is a part of a template that is no SQL. Its span is that of what stands for it.
-type tag struct {
-	syntax.Span
-	text string
-}
-
-// withoutTags returns a model's template as SQL.
-func withoutTags(t *Task) (string, []tag) {
+// withoutTags returns a model's template as SQL, and the edits that put its tags back in place of their placeholders.
+func withoutTags(t *Task) (string, []edit) {
 	var b strings.Builder
-	var tags []tag
+	var tags []edit
 	at := 0
 	for _, found := range jinjaTag.FindAllStringIndex(t.Template, -1) {
 		text, sql := t.Template[found[0]:found[1]], "template_expression"
@@ -40,7 +34,7 @@ func withoutTags(t *Task) (string, []tag) {
 			sql = " "
 		}
 		b.WriteString(t.Template[at:found[0]])
-		tags = append(tags, tag{syntax.Span{Start: int32(b.Len()), End: int32(b.Len() + len(sql))}, text})
+		tags = append(tags, edit{syntax.Span{Start: int32(b.Len()), End: int32(b.Len() + len(sql))}, text})
 		b.WriteString(sql)
 		at = found[1]
 	}
@@ -50,7 +44,7 @@ func withoutTags(t *Task) (string, []tag) {
 // rewriteTemplate returns the switched template of a task, with a note. compiled is the result for its SQL.
 func (m *migration) rewriteTemplate(t *Task, compiled switched) (text, note string, r *refusal) {
 	plain := *t
-	var tags []tag
+	var tags []edit
 	plain.SQL, tags = withoutTags(t)
 	s, r := parse(&plain)
 	if r != nil {
@@ -83,7 +77,7 @@ func (m *migration) rewriteTemplate(t *Task, compiled switched) (text, note stri
 		case i < 0 && !strings.HasPrefix(tag.text, "{#") && reference == nil && strings.Contains(strings.ReplaceAll(tag.text, `"`, "'"), "'"+oldName+"'"):
 			return "", "", refuse(tag.Start, "a macro or a setting names %s", oldName)
 		case i < 0:
-			edits = append(edits, edit(tag))
+			edits = append(edits, tag)
 		case reference == nil || edits[i].Start != tag.Start || !table.MatchString(edits[i].text):
 			return "", "", refuse(tag.Start, "a tag is in the way")
 		default:

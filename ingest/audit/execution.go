@@ -57,19 +57,19 @@ func (t *turn) handle(e *execution, statements []*statement) {
 		return
 	}
 	t.updateSession(e, func(s *session) {
-		failed := *e
+		failed := e
 		if running := s.Running; running != nil && !e.Time.Truncate(time.Millisecond).Before(running.Time.Truncate(time.Millisecond)) {
 			s.Running, s.Since = nil, time.Time{}
 			// The error of a statement that could not even begin is not that of the one before.
 			if e.State != querylog.Failed || e.Statement != "" && redact.SQL(e.Statement) != running.Statement {
 				t.execute(running, t.statements(running.database(), running.Statement), s)
 			} else {
-				failed = *running
+				failed = running
 			}
 		}
 		switch {
 		case e.State == querylog.Failed && failed.Statement != "":
-			t.fail(&failed, s)
+			t.fail(failed, s)
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
 			s.Running, s.Since = new(*e), t.now

@@ -299,7 +299,7 @@ func (p *project) addNode(file, name, text string) {
 	p.manifest.Nodes[join(kind, p.Name, n.Name)] = n
 }
 
-// schemaVariable stands for the schema of the target, which fromTarget finds in the setting of a snapshot.
+// schemaVariable is the placeholder for the schema of the target, which fromTarget finds in the setting of a snapshot.
 const schemaVariable = "${schema}"
 
 var fromTarget = regexp.MustCompile(`target_schema\s*=[^,)]*\btarget\.schema\b`)
