@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -269,6 +270,15 @@ func TestEmptiedTopic(t *testing.T) {
 	defer p.shutdown(t)
 	if _, _, err := g.follow(written[4].Cursor(), 7); !errors.Is(err, bus.ErrExpired) {
 		t.Errorf("%v, want ErrExpired", err)
+	}
+
+	// The publisher begins a generation at the start of the stream, finds that trimmed, and begins another at the head.
+	// Entry 8 must come after that, or it is not published.
+	atHead := func(record string) bool { return strings.HasSuffix(record, ":7.0") }
+	for deadline := time.Now().Add(time.Minute); !slices.ContainsFunc(g.records(), atHead); {
+		if time.Now().After(deadline) {
+			t.Fatalf("no generation begins at entry 7: %s", g.records())
+		}
 	}
 	g.apply(1)
 	if diff := cmp.Diff(g.region.Entries(8), g.mustFollow(g.region.Entries(7)[0].Cursor(), 8)); diff != "" {
