@@ -190,7 +190,9 @@ func (g *collector) answerEdges(a *Answer, nodes []sortedNode, from, to int, inc
 		}
 		pos := max(x, y, found)
 		if pos >= from && pos < to || pos == len(nodes) && to == len(nodes) && !incomplete {
-			sources += int(e.count)
+			if !g.query.OmitSources {
+				sources += int(e.count)
+			}
 			g.indexed = append(g.indexed, indexedEdge{x: uint32(x), y: uint32(y), at: uint32(i)})
 		}
 	}
@@ -201,7 +203,10 @@ func (g *collector) answerEdges(a *Answer, nodes []sortedNode, from, to int, inc
 	for i, p := range g.indexed {
 		e, edge, n := &g.edges.list[p.at], &a.Edges[i], len(all)
 		*edge = Edge{From: nodes[p.x].id, To: nodes[p.y].id, Kinds: e.kinds, Coarse: e.coarse}
-		if all = g.edges.sourcesOf(e, g.handles.Contribution, all); len(all) > n {
+		if !g.query.OmitSources {
+			all = g.edges.sourcesOf(e, g.handles.Contribution, all)
+		}
+		if len(all) > n {
 			edge.Sources = all[n:len(all):len(all)]
 		}
 		if own != nil {

@@ -22,6 +22,8 @@ type LineageQuery struct {
 	After string
 	// NodesOnly omits the edges.
 	NodesOnly bool
+	// OmitSources leaves Edge.Sources empty. That saves a third of the time if three sources report each job.
+	OmitSources bool
 	// Hiding, unless nil, leaves out unimportant nodes.
 	Hiding *Hiding
 }

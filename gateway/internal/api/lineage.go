@@ -131,6 +131,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	}
 	sel := selected(ctx)
 	walkQuery.After, walkQuery.NodesOnly = deref(after), !sel.has("edges", "groups") && !sel.at("hidden").has("temporary")
+	walkQuery.OmitSources = !sel.at("edges").has("sources") && !sel.has("groups")
 	at, err := parseAt(asOf, atLeast, of)
 	if err != nil {
 		return nil, err
