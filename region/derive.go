@@ -111,7 +111,38 @@ func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan
 	if _, is := graph.SourceOrigin(d.Origin); is || !p.Change.History {
 		return nil
 	}
+	if d.Task == graph.Retire {
+		if err := n.retireDerived(ctx, s, d, planned); err != nil {
+			return err
+		}
+	}
 	return n.deriveFrom(ctx, s, d, planned)
+}
+
+// retireDerived applies a task graph.Retire to the derived lineage too. If that were deleted instead, and derived again when the task
+// is taken back, it would count as a new write, and bring back a table that has been dropped since.
+func (n *Node) retireDerived(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
+	next := graph.Delta{Task: graph.Retire, Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Time: d.Time}
+	if err := n.loadWhole(ctx, s, next.Subject, next.Origin); err != nil {
+		return err
+	}
+	c := s.Contribution(next.Key())
+	if c == nil {
+		return nil
+	}
+	for _, run := range c.Record.Runs {
+		if next.Time != 0 && !run.Retires() {
+			next.Time = max(next.Time, run.Start+1)
+		}
+	}
+	p, err := n.plan(ctx, s, &next)
+	if err != nil {
+		return err
+	}
+	if planned(p); p.Change == nil {
+		return nil
+	}
+	return n.trackSchemas(ctx, p.Change)
 }
 
 // deriveFrom plans the lineage derived from what d's subject reports now.

@@ -58,6 +58,11 @@ func (s *nameSuspects) note(b *plan.Batch) {
 		for _, e := range c.Aliases {
 			if e.From.Kind() == graph.ProcessKind { // the names of one job write one table
 				s.add(e.From, newWriter)
+			} else if c.Key.Origin == graph.RuleOrigin { // one of the two may have been dropped
+				s.add(e.From, reused)
+				if !e.To.IsZero() {
+					s.add(e.To, reused)
+				}
 			}
 		}
 		if len(c.Index) == 0 && c.Key.Subject.Kind() == graph.ProcessKind { // a first run has completed what it had announced

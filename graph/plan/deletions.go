@@ -38,6 +38,12 @@ func (l Deletions) equal(o Deletions) bool { return slices.Equal(l, o) }
 
 // DeletionsOf computes the deletions of a data store from all contributions that wrote or dropped it.
 func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
+	return JointDeletions([]graph.ID{node}, writers)
+}
+
+// JointDeletions is like [DeletionsOf] for a data store with several names. A drop or a write under one of them counts for all.
+func JointDeletions(names []graph.ID, writers []*Contribution) (Deletions, error) {
+	isName := func(id graph.ID) bool { return slices.Contains(names, id) }
 	var deletions Deletions
 	var writes []int64
 	for _, c := range writers {
@@ -53,11 +59,11 @@ func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
 			if err != nil {
 				return nil, err
 			}
-			if slices.Contains(wrote, node) {
+			if slices.ContainsFunc(wrote, isName) {
 				writes = append(writes, run.End)
 			}
 			for _, d := range drops {
-				if d.node == node {
+				if isName(d.node) {
 					deletions = append(deletions, Deletion{Dropped: d.at, RenamedTo: d.to})
 					if d.taken {
 						writes = append(writes, d.at+1)

@@ -55,6 +55,9 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 	if err != nil {
 		return c, err
 	}
+	if c.Reports, err = existence(h); err != nil {
+		return c, err
+	}
 	t.join()
 	// While a renamed table is the only one that has had the name, the name is simply its alias.
 	// Once the lineage has been carried to the new name, it stays there.
@@ -66,7 +69,7 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 		if reused {
 			c.Related = t.renamedFrom
 		}
-		c.Reports = t.carry()
+		c.Reports = append(c.Reports, t.carry()...)
 		if t.endOf(t.present).renamed() {
 			t.present = len(t.ends)
 		}

@@ -110,7 +110,7 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 	}
 	for _, c := range h.Contributions {
 		k := c.Record.Key()
-		if _, derived := graph.SourceOrigin(k.Origin); derived || c.Record.DeletedAt() != 0 || k.Origin == graph.RuleOrigin {
+		if _, derived := graph.SourceOrigin(k.Origin); derived || c.Record.DeletedAt() != 0 || k.Origin == graph.RuleOrigin || k.Origin == existenceOrigin {
 			continue
 		}
 		u := &user{contributions: []*plan.Contribution{c}, job: cmp.Or(h.Jobs[k.Subject], k.Subject)}

@@ -313,6 +313,45 @@ func TestNamingRuleRevivesNoTable(t *testing.T) {
 	}
 }
 
+func TestDropAndRenameCountUnderEachNameOfAServer(t *testing.T) {
+	t.Parallel()
+	s, short, full := newSite(t), newPlatform("db"), newPlatform("db.example")
+	clock := short.start
+	run := func(p platform, statement string) {
+		clock = clock.Add(time.Hour)
+		s.send(batch(p.query(clock, "cron", statement)))
+	}
+	expect := func(when, table, want string) {
+		t.Helper()
+		s.settle()
+		n := ask[struct{ Node struct{ Name, DeletedAt string } }](t, s.url, `{ node(of: {namespace: %q, name: %q}) { name deletedAt } }`, full.namespace, table).Node
+		if n.DeletedAt != "" {
+			n.Name = "deleted"
+		}
+		if n.Name != want {
+			t.Errorf("%s, %s is %s, want %s", when, table, n.Name, want)
+		}
+	}
+	const table, create = "ferry.stage.load", "create table stage.load as select id from app.trips"
+	run(full, create)
+	run(short, create)
+	run(short, "drop table stage.load")
+	expect("before the rule", table, table)
+	ask[any](t, s.url, `mutation { setNamingRule(namespace: %q, toNamespace: %q) { changed } }`, short.namespace, full.namespace)
+	expect("with the rule", table, "deleted")
+	run(short, create)
+	expect("after it was created again", table, table)
+	run(short, "drop table stage.load")
+	expect("after the second drop", table, "deleted")
+	ask[any](t, s.url, `mutation { removeNamingRule(namespace: %q) { changed } }`, short.namespace)
+	expect("without the rule", table, table)
+
+	ask[any](t, s.url, `mutation { setNamingRule(namespace: %q, toNamespace: %q) { changed } }`, short.namespace, full.namespace)
+	run(full, "create table stage.old as select id from app.trips")
+	run(short, "alter table stage.old rename to new")
+	expect("after the rename", "ferry.stage.old", "ferry.stage.new")
+}
+
 func TestViewOfDbtHasTheFileOfItsModel(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
