@@ -2,9 +2,11 @@ package cause
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 
+	"headwater/analysis/change"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -66,6 +68,51 @@ func (e *explainer) concerns(s columnSet, f *Finding) bool {
 		store := e.IDs[i]
 		return s[store] || slices.ContainsFunc(columns, func(c string) bool { return s[store.Column(c)] })
 	})
+}
+
+// maxSchemaChanges is how many changes markUnused examines. Each needs a view of its own.
+const maxSchemaChanges = 50
+
+// markUnused marks the changes of schemas that do not concern a root which is a data store. A column that is gone has no lineage any
+// more, so it is followed as it was before the change.
+func (r *ranker) markUnused(ctx context.Context, reader view.Reader) error {
+	if r.columns != nil || r.IDs[0].Kind() != graph.DataStoreKind {
+		return nil
+	}
+	var changes []*Finding
+	for node, findings := range r.findings {
+		for _, f := range findings {
+			if node != 0 && f.change != nil && f.change.Kind == change.Schema {
+				changes = append(changes, f)
+			}
+		}
+	}
+	slices.SortFunc(changes, compareFindings)
+	for _, f := range changes[max(0, len(changes)-maxSchemaChanges):] {
+		before, err := reader.View(ctx, view.At{AsOf: f.Since.Add(-1)})
+		if err != nil {
+			return err
+		}
+		used, err := mayLeadTo(ctx, before, f.Node, f.columns(), r.IDs[0])
+		if err = errors.Join(err, before.Close()); err != nil {
+			return err
+		}
+		f.unused = !used
+	}
+	return nil
+}
+
+// mayLeadTo reports whether one of some columns of a data store leads to another, or whether that cannot be ruled out.
+func mayLeadTo(ctx context.Context, v view.View, store graph.ID, columns []string, to graph.ID) (bool, error) {
+	for _, column := range columns {
+		lineage, err := walk.Lineage(ctx, v, walk.LineageQuery{
+			Root: store.Column(column), Granularity: graph.Columns, Depth: math.MaxInt32, Limit: maxTestedSources, NodesOnly: true,
+		})
+		if err != nil || !lineage.Complete() || slices.ContainsFunc(lineage.Nodes, func(n walk.AnswerNode) bool { return n.ID.Base() == to }) {
+			return true, err
+		}
+	}
+	return false, nil
 }
 
 // The lineage of at most maxTested columns is read, each with up to maxTestedSources others.

@@ -42,6 +42,8 @@ type Finding struct {
 	node int
 	// sources has what the column of a failed test depends on.
 	sources columnSet
+	// unused is set for a change of a schema whose columns did not lead to the root.
+	unused bool
 }
 
 // withholds reports whether the finding is about data that is missing, rather than wrong.

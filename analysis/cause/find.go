@@ -83,6 +83,9 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 	if err := r.load(ctx, s); err != nil {
 		return a, err
 	}
+	if err := r.markUnused(ctx, s.Reader); err != nil {
+		return a, err
+	}
 	groups, err := r.groups(ctx, []int{0})
 	for _, group := range groups {
 		if suspect, ok := r.rank(group); ok {
@@ -181,9 +184,12 @@ func (r *ranker) rank(g *group) (s Suspect, ok bool) {
 	raise(r.columns != nil && f.columns() != nil && r.concerns(r.columns, f), 0.3, "the column depends on one that it is about")
 	lower(f.Warning, 0.5, "the test only warns")
 	lower(!concerned, 0.4, "the column is not known to depend on one that it is about")
+	lower(f.unused && !stops, 0.4, "none of these columns was known to lead here")
 	lower(f.Since.Before(r.Since) && !slices.ContainsFunc(open, func(c *Finding) bool { return c.Since.After(r.Since) }), 0.4,
 		"it has lasted for "+health.Duration(r.At.Sub(f.Since)))
-	lower(!stops && !reached, 0.4, "its data has not arrived here yet")
+	// Schedulers skip what lies behind a failed test, so it may be why the data has not arrived.
+	mayHoldBack := f.Kind == health.FailedTest && !f.Warning && f.Until.IsZero() && r.Symptom == ""
+	lower(!stops && !reached && !mayHoldBack, 0.4, "its data has not arrived here yet")
 	lower(r.Symptom == Late && !stops, 0.3, "it delays nothing")
 	lower(r.Symptom == Late && stops && !waits && !r.shows(g, 0), 0.5, "the processes behind it have run nevertheless")
 	lower(r.Symptom == Wrong && f.withholds() && !reached && !r.shows(g, 0), 0.5, "the processes behind it have not run without its data")

@@ -100,6 +100,11 @@ func Find(ctx context.Context, reader view.Reader, now view.View, nodes []*view.
 	if err != nil {
 		return nil, nil, err
 	}
+	changes, more, err := sinceCatalogued(ctx, reader, then, now, changes, updated, since)
+	if err != nil {
+		return nil, nil, err
+	}
+	gaps = append(gaps, more...)
 	scripts, more, err := compareScripts(ctx, then, now, processes)
 	changes = append(changes, scripts...)
 	slices.SortFunc(changes, func(a, b Change) int {

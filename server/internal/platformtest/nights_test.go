@@ -68,6 +68,35 @@ func TestQuietNightHasNoSuspectAndAChangeHasOne(t *testing.T) {
 	}
 }
 
+func TestSchemaChangesAreThoseOfTheCatalog(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	describe := func(reporter string, columns ...string) {
+		s.send(batch(p.described("app.trips", reporter, "int", "backend", columns)))
+		s.settle()
+	}
+	s.send(batch(p.query(p.start, "cron", "insert into books.entries (amount) select t.fare from app.trips t")))
+	describe("scan-1", "id", "fare", "never_deployed")
+	since := time.Now()
+	describe("catalog", "id", "fare", "toll")
+	if found := suspects(t, s, p, since); len(found) > 0 {
+		t.Errorf("connecting the catalog is a change: %q", found)
+	}
+
+	// A column that the table was made of ranks above one that it was not.
+	reasons := func() string {
+		return fmt.Sprint(ask[any](t, s.url, `{ rootCause(of: {namespace: %q, name: "ferry.books.entries"}, since: %q) { suspects { why } } }`,
+			p.namespace, since.Format(time.RFC3339Nano)))
+	}
+	describe("catalog", "id", "fare")
+	if found := suspects(t, s, p, since); !slices.Equal(found, []string{"ferry.app.trips lost the column toll"}) || !strings.Contains(reasons(), "none of these columns") {
+		t.Errorf("without toll: %q, %s", found, reasons())
+	}
+	if describe("catalog", "id"); strings.Contains(reasons(), "none of these columns") {
+		t.Errorf("without fare: %s", reasons())
+	}
+}
+
 func TestCatalogHasTheColumnsAndDefinitionTheOwner(t *testing.T) {
 	t.Parallel()
 	s, p := newSite(t), newPlatform("db")
