@@ -11,6 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 )
@@ -32,6 +33,7 @@ func (s *scanner) list(projects []*project) {
 			l.Items = append(l.Items, ingest.Item{Where: t.file, Body: t.Message()})
 		}
 	}
+	s.listOwnersOfViews()
 	l.Problems = append(l.Problems, s.catalog.problems...)
 	tasks := s.tasks()
 	for _, j := range s.jobs {
@@ -50,6 +52,24 @@ func (s *scanner) list(projects []*project) {
 	}
 	slices.SortStableFunc(l.Problems, func(a, b ingest.Problem) int { return cmp.Or(cmp.Compare(a.Where, b.Where), a.Line-b.Line) })
 	l.Problems = slices.Compact(l.Problems)
+}
+
+// listOwnersOfViews gives each view that nothing describes the owners of the last file that creates it, as a table has them.
+func (s *scanner) listOwnersOfViews() {
+	files := map[graph.Name]string{}
+	for _, j := range s.jobs {
+		for w := range j.derivedWrites {
+			if strings.HasSuffix(w.Facts.Kind, "VIEW") && !w.Drops() && s.catalog.described[w.Name] == nil && s.catalog.declared[w.Name] == nil {
+				files[w.Name] = max(files[w.Name], j.File)
+			}
+		}
+	}
+	for _, n := range slices.SortedFunc(maps.Keys(files), graph.Name.Compare) {
+		if owners := s.owners.of(s.prefix + files[n]); len(owners) > 0 {
+			view := metadata.DataStore{Ref: refOf(n), Reporter: s.reporter(), Owners: owners, URL: s.link(files[n], 0)}
+			s.listing.Items = append(s.listing.Items, ingest.Item{Where: files[n], Body: view.Message()})
+		}
+	}
 }
 
 // reporter tells the descriptions of this folder from those of others.

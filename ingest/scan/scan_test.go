@@ -215,6 +215,16 @@ func TestCheckout(t *testing.T) {
 	}
 }
 
+func TestViewHasTheOwnersOfItsFile(t *testing.T) {
+	l, err := Folder(t.Context(), writeFiles(t, map[string]string{"CODEOWNERS": "/ddl/ @data\n", "ddl/001.sql": "create view v as select x from a"}), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := string(l.Items[0].Body); !strings.Contains(got, `"dataStore"`) || !strings.Contains(got, `"owners":["data"]`) {
+		t.Error(got)
+	}
+}
+
 func TestRepeatedScanDoesNotDependOnWhatDbtHasCompiled(t *testing.T) {
 	scanWith := func(compiled string, repeated bool) (items string) {
 		manifest := `{"metadata": {"project_name": "line", "adapter_type": "postgres", "dbt_schema_version": "https://schemas.getdbt.com/dbt/manifest/v12.json"},
