@@ -69,7 +69,7 @@ func (t *turn) handle(e *execution, statements []*statement) {
 		}
 		switch {
 		case e.State == querylog.Failed && failed.Statement != "":
-			t.fail(failed, s)
+			t.fail(failed, e.Error, s)
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
 			s.Running, s.Since = new(*e), t.now
@@ -159,7 +159,7 @@ func (t *turn) inSession(e *execution, own *statement, s *session, isPart bool) 
 }
 
 // fail reports a failed run of each statement of a query that has succeeded before. Others are mostly mistakes in typing.
-func (t *turn) fail(e *execution, s *session) {
+func (t *turn) fail(e *execution, reason string, s *session) {
 	statements := t.statements(e.database(), e.Statement)
 	for i, own := range statements {
 		own, script, temporaries := t.inSession(e, own, s, len(statements) > 1)
@@ -168,7 +168,12 @@ func (t *turn) fail(e *execution, s *session) {
 		}
 		if subject := t.processOf(e, own, own.writes[0], script, temporaries); t.hasSucceeded(subject, e.Time) {
 			at := e.Time.UnixNano() + int64(i)
-			t.result.Deltas = append(t.result.Deltas, graph.Delta{Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Failed, Time: at})
+			d := graph.Delta{Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Failed, Time: at}
+			if reason != "" {
+				facets, _ := json.Marshal(map[string]any{"run.errorMessage": map[string]string{"message": reason}}) // it has only strings
+				d.Observed = []graph.Observation{{Name: subject, Facets: facets}}
+			}
+			t.result.Deltas = append(t.result.Deltas, d)
 		}
 	}
 }

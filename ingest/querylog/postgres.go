@@ -19,14 +19,34 @@ type postgresRecord struct {
 	Session   string `json:"session_id"`
 	Number    int    `json:"line_num"`
 	Severity  string `json:"error_severity"`
+	Code      string `json:"state_code"`
 	Message   string `json:"message"`
 	Statement string `json:"statement"`
 }
 
-// The positions of these in a csvlog, which has at least csvFields.
+// errorWithoutValues returns as much of an error as can't have a value from a row or a statement.
+func (r *postgresRecord) errorWithoutValues() string {
+	const syntaxError, accessRuleClass = "42601", "42"
+	// The server's own messages quote their values, or have them after a colon. Those of other classes may be a function's.
+	ownClasses := []string{"0A", "21", "22", "23", "25", "2B", "3F", "40", accessRuleClass, "53", "54", "55", "57"}
+	switch class := r.Code[:min(2, len(r.Code))]; {
+	case r.Code == "":
+		return ""
+	case !slices.Contains(ownClasses, class):
+		return "SQLSTATE " + r.Code
+	case class == accessRuleClass && r.Code != syntaxError, class == "23", class == "2B", class == "3F":
+		return r.Message // it quotes only names; the rows that violate a constraint are in the detail
+	}
+	if end := strings.IndexAny(r.Message, `:"'0123456789`); end >= 0 {
+		return strings.TrimSpace(r.Message[:end]) + " … (SQLSTATE " + r.Code + ")"
+	}
+	return r.Message
+}
+
+// The positions of the members in a csvlog, which has at least csvFields.
 const (
 	csvTime, csvUser, csvDatabase, csvSession, csvNumber = 0, 1, 2, 5, 6
-	csvSeverity, csvMessage, csvStatement                = 11, 13, 19
+	csvSeverity, csvCode, csvMessage, csvStatement       = 11, 12, 13, 19
 	csvFields                                            = 23
 )
 
@@ -97,7 +117,7 @@ func (p *postgresReader) readCSVLog() error {
 		number, _ := strconv.Atoi(f[csvNumber]) // it only tells records apart
 		return p.record(l, &postgresRecord{
 			Time: f[csvTime], User: f[csvUser], Database: f[csvDatabase], Session: f[csvSession], Number: number,
-			Severity: f[csvSeverity], Message: f[csvMessage], Statement: f[csvStatement],
+			Severity: f[csvSeverity], Code: f[csvCode], Message: f[csvMessage], Statement: f[csvStatement],
 		})
 	})
 }
@@ -109,7 +129,7 @@ func (p *postgresReader) record(at line, record *postgresRecord) error {
 	running = running || p.Endless
 	switch m := postgresStatement.FindStringSubmatch(record.Message); {
 	case record.Severity == "ERROR" || record.Severity == "FATAL" && record.Statement != "":
-		q.State, q.Statement = Failed, record.Statement
+		q.State, q.Statement, q.Error = Failed, record.Statement, record.errorWithoutValues()
 	case record.Severity != "LOG":
 		return nil
 	case m != nil && m[2] == "":

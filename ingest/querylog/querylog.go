@@ -46,6 +46,8 @@ type Query struct {
 	Statement string `json:"statement,omitempty"`
 	// State is empty for a success. Without a Statement, the message only says how the session's started one has ended.
 	State State `json:"state,omitempty"`
+	// Error says why it has failed. It is stored as it is, so it should have no values.
+	Error string `json:"error,omitempty"`
 
 	// Reads are tables that the database says it has read, and MaterializedViews those that it has chosen to answer with.
 	Reads             []string `json:"reads,omitempty"`

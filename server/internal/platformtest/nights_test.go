@@ -294,13 +294,13 @@ func TestScriptThatSwapsItsTableIsOneJobAndFailsInTheLog(t *testing.T) {
 
 	failing := func(statement string) object {
 		q := p.query(p.began(3, 0), "cron", statement)
-		q["query"].(object)["state"] = "failed"
+		q["query"].(object)["state"], q["query"].(object)["error"] = "failed", "division by zero"
 		return q
 	}
 	s.send(batch(failing(statements[1]), failing("insert into ferry.typo select fare from ferry.trips")))
 	s.settle()
-	got := fmt.Sprint(ask[any](t, s.url, `{ runs(of: {namespace: "repo", name: "job.sql"}) { runs { state } } search(query: "typo") { totalCount } }`))
-	if !strings.Contains(got, "runs:[map[state:FAIL] map[state:COMPLETE]") || !strings.Contains(got, "totalCount:0") {
+	got := fmt.Sprint(ask[any](t, s.url, `{ runs(of: {namespace: "repo", name: "job.sql"}) { runs { state error } } search(query: "typo") { totalCount } }`))
+	if !strings.Contains(got, "runs:[map[error:division by zero state:FAIL] map[error:<nil> state:COMPLETE]") || !strings.Contains(got, "totalCount:0") {
 		t.Error(got)
 	}
 }
