@@ -40,20 +40,28 @@ func compareScripts(ctx context.Context, then, now view.View, processes []graph.
 		}
 		return nil
 	})
+	gaps = append(gaps, more...)
+	paths := map[graph.Name][]string{}
 	for job, versions := range after {
 		// Without the columns of a table, a change has the names that the query gives them.
-		columns := func(table string) (paths []string) {
-			if i := slices.IndexFunc(written[job], func(d graph.Dataset) bool { return strings.EqualFold(lastPart(d.Name.Name), table) }); i >= 0 {
-				paths, _, _ = view.ColumnPaths(ctx, now, written[job][i].Name)
+		columns := func(table string) []string {
+			i := slices.IndexFunc(written[job], func(d graph.Dataset) bool { return strings.EqualFold(lastPart(d.Name.Name), table) })
+			if i < 0 || err != nil {
+				return nil
 			}
-			return paths
+			name := written[job][i].Name
+			if _, read := paths[name]; !read {
+				paths[name], more, err = view.ColumnPaths(ctx, now, name)
+				gaps = append(gaps, more...)
+			}
+			return paths[name]
 		}
 		for _, c := range jobChanges(ctx, before, versions, columns) {
 			c.Node = job
 			changes = append(changes, c)
 		}
 	}
-	return changes, append(gaps, more...), cmp.Or(err, ctx.Err())
+	return changes, gaps, cmp.Or(err, ctx.Err())
 }
 
 // jobChanges returns the changes of one job's SQL. Several sources report a change, each in its own words and at its own time. It is
