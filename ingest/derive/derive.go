@@ -261,7 +261,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 	case "CREATE", "VIEW", "MATERIALIZED VIEW":
 		m.setSchema(w, f)
 	case "QUERY":
-		if len(m.names.result.Facts.Columns) == 0 {
+		if len(m.names.result.Facts.Columns) == 0 || m.names.kind == "DBT" { // dbt may have reported only some: see reconcile
 			m.setSchema(w, f)
 		}
 	}

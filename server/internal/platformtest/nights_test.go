@@ -97,6 +97,19 @@ func TestSchemaChangesAreThoseOfTheCatalog(t *testing.T) {
 	}
 }
 
+func TestModelHasMoreColumnsThanAreDocumented(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	event := p.event(0, 1, "COMPLETE", "dbt", p.start)
+	event["outputs"].([]object)[0]["facets"] = object{"schema": object{"fields": []object{{"name": "net", "description": "After tolls"}}}}
+	s.send(batch(event))
+	s.settle()
+	got := fmt.Sprint(ask[any](t, s.url, `{ node(of: {name: "ferry.mart.fares"}) { ... on DataStore { columns { nodes { path description } } } } }`))
+	if !strings.Contains(got, "[map[description:<nil> path:id] map[description:After tolls path:net]]") {
+		t.Error(got)
+	}
+}
+
 func TestCatalogHasTheColumnsAndDefinitionTheOwner(t *testing.T) {
 	t.Parallel()
 	s, p := newSite(t), newPlatform("db")
