@@ -77,8 +77,8 @@ func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.T
 		}
 	}
 	n.addPartitions(events)
+	n.markCovered(events) // first, so that the names of subqueries get no aliases
 	events = n.withRules(events)
-	n.markCovered(events)
 	return events
 }
 

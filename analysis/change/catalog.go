@@ -2,6 +2,7 @@ package change
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -10,61 +11,61 @@ import (
 	"headwater/graph/view"
 )
 
-// sinceCatalogued replaces the changes of schemas that a database's catalog did not have at the earlier time, by what has changed
-// since it has had them. Other sources often know only some columns, or those of another version, so its first report is no change.
+// sinceCatalogued corrects the changes of the schemas that a database's catalog did not have at the earlier time: they are what has
+// changed since it has had them. Other sources often know no columns, only some, or those of another version, so its first report is
+// no change. nodes had facts at both times.
 func sinceCatalogued(
-	ctx context.Context, reader view.Reader, then, now view.View, changes []Change, nodes map[graph.ID]*view.Node, since time.Time,
-) (kept []Change, gaps []view.Gap, err error) {
+	ctx context.Context, reader view.Reader, then, now view.View, changes []Change, nodes []*view.Node, since time.Time,
+) ([]Change, []view.Gap, error) {
 	var tables []graph.ID
-	for _, c := range changes {
-		if c.Kind == Schema {
-			tables = append(tables, c.Node)
+	for _, n := range nodes {
+		if n.ID.Kind() == graph.DataStoreKind {
+			tables = append(tables, n.ID)
 		}
 	}
-	if len(tables) == 0 {
-		return changes, nil, nil
-	}
-	before, gaps, err := catalogRecords(ctx, then, tables)
+	after, gaps, err := catalogVersions(ctx, now, tables)
 	if err != nil {
 		return nil, nil, err
 	}
-	after, more, err := catalogRecords(ctx, now, tables)
+	maps.DeleteFunc(after, func(_ graph.ID, v plan.Version) bool { return v.From <= since.UnixNano() })
+	before, more, err := catalogVersions(ctx, then, slices.SortedFunc(maps.Keys(after), graph.ID.Compare))
 	if err != nil {
 		return nil, nil, err
 	}
 	gaps = append(gaps, more...)
+	maps.DeleteFunc(after, func(id graph.ID, _ plan.Version) bool { return before[id].Content != nil })
+	changes = slices.DeleteFunc(changes, func(c Change) bool { return c.Kind == Schema && after[c.Node].Content != nil })
 
-	for _, c := range changes {
-		record := after[c.Node]
-		if c.Kind != Schema || record == nil || before[c.Node] != nil {
-			kept = append(kept, c)
-			continue
+	for _, n := range nodes {
+		v := after[n.ID]
+		first := slices.IndexFunc(v.Record.Runs, func(r plan.Run) bool { return r.Start > since.UnixNano() })
+		if first < 0 || v.Record.Runs[first].Start >= v.From {
+			continue // the catalog has reported nothing else since
 		}
-		first := slices.IndexFunc(record.Runs, func(r plan.Run) bool { return r.Start > since.UnixNano() })
-		if first < 0 {
-			continue
-		}
-		later, more, err := Find(ctx, reader, now, []*view.Node{nodes[c.Node]}, time.Unix(0, record.Runs[first].Start))
+		later, more, err := Find(ctx, reader, now, []*view.Node{n}, time.Unix(0, v.Record.Runs[first].Start))
 		if err != nil {
 			return nil, nil, err
 		}
-		kept = append(kept, slices.DeleteFunc(later, func(c Change) bool { return c.Kind != Schema })...)
+		changes = append(changes, slices.DeleteFunc(later, func(c Change) bool { return c.Kind != Schema })...)
 		gaps = append(gaps, more...)
 	}
-	return kept, gaps, nil
+	return changes, gaps, nil
 }
 
-// catalogRecords returns the records of the catalogs that have columns of some tables.
-func catalogRecords(ctx context.Context, v view.View, tables []graph.ID) (map[graph.ID]*plan.Record, []view.Gap, error) {
-	records := map[graph.ID]*plan.Record{}
+// catalogVersions returns the reports of the catalogs that have columns of some tables.
+func catalogVersions(ctx context.Context, v view.View, tables []graph.ID) (map[graph.ID]plan.Version, []view.Gap, error) {
+	if len(tables) == 0 {
+		return nil, nil, nil
+	}
+	versions := map[graph.ID]plan.Version{}
 	hasColumns := func(d graph.Dataset) bool { return len(d.Facts.Columns) > 0 }
 	gaps, err := v.Contributions(ctx, tables, func(version plan.Version) error {
 		if version.Content == nil || version.Authority() != graph.ByState || !slices.ContainsFunc(version.Content.Writes, hasColumns) {
 			return nil
 		}
 		table, err := v.Resolve(ctx, version.Record.Subject.ID())
-		records[table] = &version.Record
+		versions[table] = version
 		return err
 	})
-	return records, gaps, err
+	return versions, gaps, err
 }

@@ -13,6 +13,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/derive"
+	"headwater/ingest/task"
 	"headwater/internal/columntype"
 )
 
@@ -71,13 +73,14 @@ func Find(ctx context.Context, reader view.Reader, now view.View, nodes []*view.
 	defer func() { err = errors.Join(err, then.Close()) }()
 	var changes []Change
 	var bare []graph.ID
+	var existing []*view.Node
 	gaps, err := then.Nodes(ctx, ids, 0, func(was view.Node) error {
 		switch n := updated[was.ID]; {
 		case n == nil || was.Deleted != 0:
 		case was.Updated == 0:
 			bare = append(bare, was.ID)
 		default:
-			changes = append(changes, compareFacts(&was, n)...)
+			changes, existing = append(changes, compareFacts(&was, n)...), append(existing, n)
 		}
 		return nil
 	})
@@ -100,7 +103,7 @@ func Find(ctx context.Context, reader view.Reader, now view.View, nodes []*view.
 	if err != nil {
 		return nil, nil, err
 	}
-	changes, more, err := sinceCatalogued(ctx, reader, then, now, changes, updated, since)
+	changes, more, err := sinceCatalogued(ctx, reader, then, now, changes, existing, since)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -201,10 +204,10 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 	return changes
 }
 
-// missingTags returns the tags that others lacks, as text.
+// missingTags returns the tags that others lacks, as text. Those that only describe headwater's analysis do not count.
 func missingTags(tags, others []graph.Tag) (missing []string) {
 	for _, t := range tags {
-		if slices.Contains(others, t) {
+		if slices.Contains(others, t) || t.Name == task.IncompleteTag || t.Name == derive.TimedOutTag {
 			continue
 		}
 		text := t.Name

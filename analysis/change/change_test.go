@@ -46,7 +46,7 @@ func TestChangeHasTheNamesOfColumnsFilledByPosition(t *testing.T) {
 func TestCompareFacts(t *testing.T) {
 	was := graph.Facts{Tags: []graph.Tag{{Name: "tier", Value: "gold"}}, Columns: []graph.Field{{Path: "ID", Type: "int"}, {Path: "email"}, {Path: "n", Type: "INT"}}}
 	now := graph.Facts{
-		Description: "Users", Tags: []graph.Tag{{Name: "pii", Column: "mail"}},
+		Description: "Users", Tags: []graph.Tag{{Name: "pii", Column: "mail"}, {Name: "lineage-incomplete"}},
 		Columns: []graph.Field{{Path: "id", Type: "bigint"}, {Path: "mail"}, {Path: "n", Type: "integer"}},
 	}
 	want := []string{

@@ -116,7 +116,7 @@ func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) 
 		}
 		return columns, len(columns) > 0
 	})
-	s := &Script{Analysis: trace.Analysis(), nodes: map[*sql.Table]graph.ID{}, schemas: l.schemas}
+	s := &Script{Analysis: trace.Analysis(), Defaults: trace.Defaults(), nodes: map[*sql.Table]graph.ID{}, schemas: l.schemas}
 	s.reported = graph.System(r.Record.Origin) != task.Origin
 	for _, t := range s.Tables {
 		s.nodes[t] = resolve(trace.Name(t))
@@ -155,6 +155,8 @@ type Script struct {
 	*sql.Analysis
 	// Written has the data store that each of Flows writes, or the zero ID if it is none of the graph.
 	Written []graph.ID
+	// Defaults are those of the analysis.
+	Defaults sql.Defaults
 
 	reported bool // by a run
 	nodes    map[*sql.Table]graph.ID

@@ -86,8 +86,8 @@ func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
 	}
 }
 
-// isPartial reports whether a report has only some columns of a data store, and another one has all: it is a contract, or more columns
-// were derived from its own SQL.
+// isPartial reports whether a report has only some columns of a data store, and another one has all: it is a contract, more columns
+// were derived from its own SQL, or it only documents some, without their types.
 func isPartial(p *ReportedFacts, pieces []ReportedFacts) bool {
 	if p.Rank > plan.RankWriter || len(pieces) < 2 {
 		return false
@@ -99,10 +99,25 @@ func isPartial(p *ReportedFacts, pieces []ReportedFacts) bool {
 		if graph.IsContract(p.Contribution.Origin) {
 			return !graph.IsContract(other.Contribution.Origin)
 		}
+		if p.Rank == plan.RankSelf && documentsSome(p.Facts.Columns, other.Facts.Columns) {
+			return true
+		}
 		source, isDerived := graph.SourceOrigin(other.Contribution.Origin)
 		return isDerived && source == p.Contribution.Origin && other.Contribution.Subject == p.Contribution.Subject &&
 			len(other.Facts.Columns) > len(p.Facts.Columns)
 	})
+}
+
+// documentsSome reports whether a list of columns has no types, and only a part of another.
+func documentsSome(columns, all []graph.Field) bool {
+	if len(columns) >= len(all) || slices.ContainsFunc(columns, func(c graph.Field) bool { return c.Type != "" }) {
+		return false
+	}
+	paths := make(map[string]bool, len(all))
+	for _, c := range all {
+		paths[strings.ToLower(c.Path)] = true
+	}
+	return !slices.ContainsFunc(columns, func(c graph.Field) bool { return !paths[strings.ToLower(c.Path)] })
 }
 
 // describeColumns gives columns the descriptions that another list has for them.

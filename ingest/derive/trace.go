@@ -99,6 +99,9 @@ func TraceOf(a *sql.Analysis) *Trace { return &Trace{analysis: a} }
 // Analysis returns the analysis.
 func (t *Trace) Analysis() *sql.Analysis { return t.analysis }
 
+// Defaults returns what has completed the names in the analysis. Another analysis of the script needs it to have the same tables.
+func (t *Trace) Defaults() sql.Defaults { return t.options.Defaults }
+
 // Name returns the name of a table of the analysis, or false if it is not a data store of the graph.
 func (t *Trace) Name(table *sql.Table) (graph.Name, bool) {
 	if t.names == nil {

@@ -2,6 +2,7 @@ package openlineage
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"time"
 
@@ -166,7 +167,17 @@ func (e *event) result(received time.Time) ingest.Decoded {
 // isStep reports whether the event is about a step of another job of Spark, which reports more: it reads files to find out
 // their schema, for instance. Such a step is named after a number that is new in each run, and calls the folder of a file
 // its input.
-func (e *event) isStep() bool { return e.job.kind.job == rddJob && len(e.outputs.list) == 0 }
+//
+// Airflow reports each query of a task as a job, also those by which it finds out about its connection. These are steps too.
+func (e *event) isStep() bool {
+	if e.job.kind.job == "QUERY" && e.job.content.Facts.Kind == "AIRFLOW" && len(e.inputs.list)+len(e.outputs.list) == 0 {
+		return connectionQuery.MatchString(e.job.content.SQL)
+	}
+	return e.job.kind.job == rddJob && len(e.outputs.list) == 0
+}
+
+// connectionQuery matches a statement such as SELECT CURRENT_SCHEMA or SHOW search_path.
+var connectionQuery = regexp.MustCompile(`(?i)^\s*(select|show)\s+[\w@.]+(\(\))?[\s;]*$`)
 
 // envelope checks what every event must have, and returns the event's time. A time that lies too far after received is
 // clamped.

@@ -21,6 +21,8 @@ type event struct {
 	tests []Test
 	// skippedTests is set if some tests were reported as failed that have not run. It is not stored.
 	skippedTests bool
+	// byDbt is set for the event of a job of dbt. It is not stored.
+	byDbt bool
 
 	// These are for a process. ownTests is set if the tests are about no data store.
 	nominal             int64
@@ -162,7 +164,7 @@ func (e *event) addDatasetFacet(name string, facet []byte) {
 		for _, a := range v.Assertions {
 			// openlineage-dbt reports a test that was skipped as failed. Its versions that send params also send the actual
 			// number of failures, if the test has run.
-			fromDbt := v.Producer == "" || strings.Contains(v.Producer, "/integration/dbt")
+			fromDbt := e.byDbt || v.Producer == "" || strings.Contains(v.Producer, "/integration/dbt")
 			if a.Success != nil && !*a.Success && fromDbt && a.Params != nil && a.Actual == nil {
 				e.skippedTests = true
 			} else if a.Success != nil {

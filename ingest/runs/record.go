@@ -62,7 +62,7 @@ func (r *Recorder) Record(d *graph.Delta) {
 		}
 		return
 	}
-	run := event{time: d.Time, state: d.State, run: d.Run, rows: NoRows, streaming: d.Content.Streaming}
+	run := event{time: d.Time, state: d.State, run: d.Run, rows: NoRows, streaming: d.Content.Streaming, byDbt: d.Content.Facts.Kind == "DBT"}
 	for i := range d.Observed {
 		seen := &d.Observed[i]
 		switch {
@@ -92,7 +92,7 @@ func (r *Recorder) Record(d *graph.Delta) {
 
 // recordDataStore records what is reported about a data store, and adds it to the event of the run.
 func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, run *event) {
-	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: subject}
+	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: subject, byDbt: run.byDbt}
 	e.partitions = seen.Partitions[max(len(seen.Partitions)-maxPartitions, 0):]
 	_ = graph.EachFacet(seen.Facets, e.addDatasetFacet)
 	run.skippedTests = run.skippedTests || e.skippedTests

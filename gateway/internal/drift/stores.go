@@ -76,7 +76,8 @@ func (v *Survey) findUnlisted() (unchecked int) {
 	return unchecked
 }
 
-// compareSchemas adds a finding if the real columns of a table lack defined ones, or have other types.
+// compareSchemas adds a finding if the real columns of a table lack defined ones, or have other types. Further columns
+// count if the definition is DDL, which has a type for each.
 func (v *Survey) compareSchemas(store snapshot.Node, kind string, defined, real []graph.Field) {
 	types := make(map[string]string, len(real))
 	for _, c := range real {
@@ -95,6 +96,9 @@ func (v *Survey) compareSchemas(store snapshot.Node, kind string, defined, real 
 		}
 	}
 	var parts []string
+	if further := furtherColumns(defined, real); kind == otherSchema && len(further) > 0 {
+		parts = append(parts, "also has "+report.Enumerate(further))
+	}
 	if len(lacking) > 0 {
 		parts = append(parts, "lacks "+report.Enumerate(lacking))
 	}
@@ -107,6 +111,22 @@ func (v *Survey) compareSchemas(store snapshot.Node, kind string, defined, real 
 			return fmt.Sprintf("Unlike its %s, the table in the database %s.", from, strings.Join(parts, ", and "))
 		})
 	}
+}
+
+// furtherColumns returns the real columns that a definition lacks, or nil if that need not have all.
+func furtherColumns(defined, real []graph.Field) (further []string) {
+	paths := make(map[string]bool, len(defined))
+	for _, c := range defined {
+		if paths[strings.ToLower(c.Path)] = true; c.Type == "" {
+			return nil
+		}
+	}
+	for _, c := range real {
+		if column, _, _ := strings.Cut(strings.ToLower(c.Path), "."); len(defined) > 0 && !paths[column] {
+			further = append(further, c.Path)
+		}
+	}
+	return further
 }
 
 // logicalTypes has, for each logical type of a contract, parts of the names of the types that databases have for it.

@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/graph"
@@ -25,7 +26,10 @@ const (
 	strong = sameModel | sameText | earlierStatement | sameName | sameFlows
 )
 
-const confirmedEvidence = "an editor has confirmed it"
+const (
+	confirmedEvidence = "an editor has confirmed it"
+	queryEvidence     = "it is a query of the task"
+)
 
 // String describes the best sign.
 func (e evidence) String() string {
@@ -65,7 +69,7 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 	related := slices.ContainsFunc(a.sources, func(id graph.ID) bool { return slices.Contains(b.sources, id) })
 	names := slices.Concat(a.names, b.names)
 	unknown := len(a.sources) == 0 || len(b.sources) == 0
-	if (related || isRefresh(p)) && sqlshape.ShareStatement(a.scripts, b.scripts, names...) {
+	if (related || a.refreshes()) && sqlshape.ShareStatement(a.scripts, b.scripts, names...) {
 		e |= sameText
 	} else if !unknown && (sqlshape.ShareStatement(a.scripts, b.earlier, names...) || sqlshape.ShareStatement(a.earlier, b.scripts, names...)) {
 		e |= earlierStatement
@@ -98,8 +102,10 @@ func compare(p, q *process, table graph.ID, writers []*process) (e evidence) {
 	return e
 }
 
-// isRefresh reports whether a process is a logged refresh of a materialized view, which names no source.
-func isRefresh(p *process) bool { return p.class == statementClass && verb(p) == "REFRESH" }
+// refreshes reports whether an output is written by the refresh of a materialized view, which names no source.
+func (o *output) refreshes() bool {
+	return slices.ContainsFunc(slices.Concat(o.scripts...), func(statement string) bool { return strings.HasPrefix(statement, " refresh ") })
+}
 
 // ranTogether reports whether p ran during runs of q. One time may be chance, so it must be at least half of the runs that p had
 // while q's are known.

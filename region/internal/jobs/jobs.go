@@ -6,7 +6,7 @@
 //
 //  1. A conclusion is a function of the stored reports. Their order does not matter, and it is taken back when they change.
 //  2. Nothing that producers have reported is changed.
-//  3. Two processes of one source are never one job, except for the statements of a log.
+//  3. Two processes of one source are never one job, except for the statements of a log and the queries of a task.
 //  4. If two jobs fit equally well, neither is chosen.
 //
 // process.go reads reports, evidence.go compares two processes, and retire.go decides what has become history.
@@ -157,6 +157,13 @@ func (x *Examination) choose(p *process) link {
 	}
 	if p.apart {
 		return link{}
+	}
+	if !p.task.IsZero() {
+		task := x.process(p.task.ID())
+		task.name = p.task // its own events may come later
+		if x.mayJoin(p, task) {
+			return link{task, queryEvidence}
+		}
 	}
 	var best candidate
 	for _, table := range p.tables {

@@ -39,6 +39,8 @@ type process struct {
 	// isDbt is set for a model, and for a statement that dbt has marked. user is who has run a statement.
 	isDbt bool
 	user  string
+	// task is set for a query that Airflow reports as a job below its task.
+	task graph.Name
 
 	reports []*report
 	// outputs are those of all reports, and tables their sorted keys. everWritten adds those of earlier versions.
@@ -273,6 +275,9 @@ func (x *Examination) readReport(p *process, c *plan.Contribution) {
 	if own := classOf(r.authority, c.Record.Origin, kind); len(p.reports) == 0 || own < p.class {
 		p.class, p.system, p.kind = own, graph.System(c.Record.Origin), kind
 	}
+	if parent := current.contents[0].Parent; kind == "AIRFLOW" && isQueryOf(p.name, parent) {
+		p.task = parent
+	}
 	p.reports = append(p.reports, r)
 	p.readRuns(r, &c.Record)
 
@@ -282,6 +287,12 @@ func (x *Examination) readReport(p *process, c *plan.Contribution) {
 		}
 	}
 	r.history = readHistory(versions)
+}
+
+// isQueryOf reports whether a job is named as Airflow names the queries of a task: TASK.query.1.
+func isQueryOf(job, task graph.Name) bool {
+	number, ok := strings.CutPrefix(job.Name, task.Name+".query.")
+	return ok && job.Namespace == task.Namespace && strings.Trim(number, "0123456789") == ""
 }
 
 func classOf(a graph.Authority, origin, kind string) class {

@@ -202,3 +202,6 @@ func (x *Examination) anyText(job *process, table graph.ID, holds func(*output) 
 		return q.class != statementClass && q.deleted == 0 && x.jobOf(q) == job && holds(q.outputs[table])
 	})
 }
+
+// isRefresh reports whether a process is a logged refresh of a materialized view.
+func isRefresh(p *process) bool { return p.class == statementClass && verb(p) == "REFRESH" }
