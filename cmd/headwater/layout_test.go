@@ -79,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/runs":       {"graph", "graph/codec", "ingest"},
 	"analysis/health":   {"graph", "graph/view", "ingest", "ingest/runs"},
 	"analysis/upstream": {"graph", "graph/view"},
-	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
 	"analysis/deadline": {"analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
