@@ -366,7 +366,9 @@ func TestDropAndRenameCountUnderEachNameOfAServer(t *testing.T) {
 	expect := func(when, table, want string) {
 		t.Helper()
 		s.settle()
-		n := ask[struct{ Node struct{ Name, DeletedAt string } }](t, s.url, `{ node(of: {namespace: %q, name: %q}) { name deletedAt } }`, full.namespace, table).Node
+		n := ask[struct {
+			Node struct{ Name, DeletedAt string }
+		}](t, s.url, `{ node(of: {namespace: %q, name: %q}) { name deletedAt } }`, full.namespace, table).Node
 		if n.DeletedAt != "" {
 			n.Name = "deleted"
 		}
