@@ -92,6 +92,7 @@ func isPartial(p *ReportedFacts, pieces []ReportedFacts) bool {
 	if p.Rank > plan.RankWriter || len(pieces) < 2 {
 		return false
 	}
+	_, ofSQL := graph.SourceOrigin(p.Contribution.Origin) // a statement that creates a table has all its columns, often without types
 	return slices.ContainsFunc(pieces, func(other ReportedFacts) bool {
 		if other.Rank > plan.RankWriter || len(other.Facts.Columns) == 0 {
 			return false
@@ -99,7 +100,7 @@ func isPartial(p *ReportedFacts, pieces []ReportedFacts) bool {
 		if graph.IsContract(p.Contribution.Origin) {
 			return !graph.IsContract(other.Contribution.Origin)
 		}
-		if p.Rank == plan.RankSelf && documentsSome(p.Facts.Columns, other.Facts.Columns) {
+		if !ofSQL && documentsSome(p.Facts.Columns, other.Facts.Columns) {
 			return true
 		}
 		source, isDerived := graph.SourceOrigin(other.Contribution.Origin)

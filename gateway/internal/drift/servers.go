@@ -128,6 +128,9 @@ func likeness(a, b string) string {
 	case x == y:
 		return "one host with two ports"
 	case isAddress(x) != isAddress(y):
+		if x == "localhost" || y == "localhost" {
+			return "localhost and a host's name"
+		}
 		return "an address and a name"
 	case !isAddress(x) && (strings.HasPrefix(x, y+".") || strings.HasPrefix(y, x+".")):
 		return "one host with and without its domain"

@@ -76,6 +76,18 @@ func TestDocumentedColumnsAreNoSchema(t *testing.T) {
 	s.expect("[map[path:id] map[path:net]]", `{ node(of: {name: "ferry.mart.fares"}) { ... on DataStore { columns { nodes { path } } } } }`)
 }
 
+func TestColumnsThatAnEventDocumentsAreNoSchema(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.send(batch(p.sqlTask("fares.sql", "create table mart.fares as select id, fare as net from stage.trips")))
+	event := p.event(0, 1, "START", "dbt", time.Now())
+	delete(event["job"].(object)["facets"].(object), "sql")
+	event["outputs"].([]object)[0]["facets"] = object{"schema": object{"fields": []object{{"name": "net"}}}}
+	s.send(batch(event))
+	s.settle()
+	s.expect("[map[path:id] map[path:net]]", `{ node(of: {name: "ferry.mart.fares"}) { ... on DataStore { columns { nodes { path } } } } }`)
+}
+
 func TestChangeIsFoundIfTheTableHadNoColumnsAtFirst(t *testing.T) {
 	t.Parallel()
 	s, p := newSite(t), newPlatform("db")
