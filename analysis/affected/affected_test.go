@@ -126,6 +126,10 @@ func TestAnalyze(t *testing.T) {
 	}{
 		{"same name in another table", "t#c", drop, "CREATE VIEW v AS SELECT t.id, o.c FROM t JOIN o ON o.id = t.id", ""},
 		{"the only column", "one#c", drop, "CREATE TABLE one (c int)|CREATE VIEW v AS SELECT c FROM one", "v NAMES_COLUMN"},
+		{"a migration breaks only at its view", "t#country", drop, "CREATE TABLE z (k int); CREATE VIEW v AS SELECT country FROM t; " +
+			"CREATE VIEW same AS SELECT id FROM t; CREATE VIEW apart AS SELECT id FROM o; CREATE VIEW w AS SELECT * FROM v", "v NAMES_COLUMN, w INPUT_BREAKS"},
+		{"a job with a view breaks as a whole", "t#c", drop, "CREATE VIEW v AS SELECT c FROM t; INSERT INTO fixed (id) SELECT id FROM o",
+			"fixed NAMES_COLUMN?, v NAMES_COLUMN"},
 		{"using", "t#c", drop, "CREATE VIEW v AS SELECT t.id FROM t JOIN o USING (c)", "v NAMES_COLUMN"},
 		{"exclude", "t#c", drop, "CREATE VIEW v AS SELECT * EXCLUDE (c) FROM t", "v NAMES_COLUMN"},
 		{"order by", "t#c", rename, "CREATE VIEW v AS SELECT id FROM t ORDER BY c", "v NAMES_COLUMN"},

@@ -40,6 +40,7 @@ type outputColumn struct {
 func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) error {
 	altered := map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}}
 	inputs := map[graph.ID][]reader{} // by task
+	uses := map[graph.ID][]link{}     // by task
 	findings := map[graph.ID]finding{}
 	for frontier := []graph.ID{at.node.ID}; len(frontier) > 0; {
 		readers, err := s.readers(ctx, frontier)
@@ -63,6 +64,7 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 		}
 		frontier = nil
 		for _, task := range slices.Compact(tasks) {
+			uses[task] = append(uses[task], stored[task]...)
 			f, err := s.inspect(ctx, root, inputs[task], altered, stored[task])
 			if err != nil {
 				return err
@@ -89,7 +91,11 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 		f := findings[task]
 		if f.fails {
 			r := inputs[task][slices.IndexFunc(inputs[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
-			failures = append(failures, failure{r, f.step})
+			failed := failure{reader: r, step: f.step}
+			if err := s.narrowToViews(ctx, &failed, inputs[task], altered, uses[task]); err != nil {
+				return err
+			}
+			failures = append(failures, failed)
 			continue
 		}
 		for _, id := range f.changed {
@@ -134,6 +140,13 @@ func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (ma
 // aliasList matches, among other things, a table with names for its columns: t x (a, b).
 var aliasList = regexp.MustCompile(`(from|join|,)\s*[^\s(]+\s+(as\s+)?[^\s(]+\s*\(`)
 
+// mayName reports whether SQL may refer to an altered column: by its name, a star, a variable or its position.
+func mayName(text string, altered []alteration) bool {
+	text = strings.ToLower(text)
+	return strings.ContainsAny(text, "*{") || aliasList.MatchString(text) ||
+		slices.ContainsFunc(altered, func(a alteration) bool { return strings.Contains(text, strings.ToLower(lastPart(a.column))) })
+}
+
 // inspect returns what altered columns do to the task that has some inputs. The step of the finding has no predecessor if that
 // is nothing.
 func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, altered map[graph.ID][]alteration,
@@ -144,9 +157,7 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		own = append(own, altered[r.store]...)
 	}
 	// Most readers of a wide table have nothing to do with one of its columns, and need no analysis.
-	text := strings.ToLower(s.scripts.Text(task))
-	if text != "" && len(stored) == 0 && !strings.ContainsAny(text, "*{") && !aliasList.MatchString(text) &&
-		!slices.ContainsFunc(own, func(a alteration) bool { return strings.Contains(text, strings.ToLower(lastPart(a.column))) }) {
+	if text := s.scripts.Text(task); text != "" && len(stored) == 0 && !mayName(text, own) {
 		return finding{}, nil
 	}
 	code, err := s.scripts.Script(ctx, task)

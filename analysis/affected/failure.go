@@ -47,6 +47,8 @@ func (s *search) readers(ctx context.Context, stores []graph.ID) ([]reader, erro
 type failure struct {
 	reader
 	step step
+	// others are outputs that it does not fill from this data store, and that may break too.
+	others []graph.ID
 }
 
 // breakReaders breaks all that reads data stores which are missing.
@@ -59,9 +61,9 @@ func (s *search) breakReaders(ctx context.Context, marks []mark) error {
 	var failures []failure
 	for _, r := range readers {
 		if prev := steps[r.store]; prev != nil && prev.prev == nil {
-			failures = append(failures, failure{r, step{prev: prev, cause: InputGone}})
+			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputGone}})
 		} else if prev != nil {
-			failures = append(failures, failure{r, step{prev: prev, cause: InputBreaks}})
+			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputBreaks}})
 		}
 	}
 	return s.fail(ctx, failures)
@@ -83,14 +85,14 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 	for _, l := range writes {
 		written[l.from] = append(written[l.from], l.to)
 	}
-	if err := s.spareServices(ctx, failures, written); err != nil {
+	if err := cmp.Or(s.spareServices(ctx, failures, written), s.scripts.Load(ctx, processes), s.spareViews(ctx, failures, written)); err != nil {
 		return err
 	}
 	var broken []*step
 	var nodes []*state
 	var tasks []graph.ID
 	for _, f := range failures {
-		outputs := graph.SortedSet(slices.Concat(f.outputs, written[f.task]))
+		outputs := graph.SortedSet(slices.Concat(f.outputs, f.others, written[f.task]))
 		if len(outputs) == 0 {
 			outputs = []graph.ID{f.task}
 		}

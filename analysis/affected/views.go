@@ -1,0 +1,75 @@
+package affected
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/sql"
+)
+
+// viewsOf returns the script of a task that defines views and moves no data, as a migration does, or else nil. Its views live
+// in the database, each on its own: if one breaks, the others and the script's tables stay as they are.
+func (s *search) viewsOf(ctx context.Context, task graph.ID) (*script.Script, error) {
+	if err := s.scripts.Load(ctx, []graph.ID{task}); err != nil || !strings.Contains(strings.ToLower(s.scripts.Text(task)), "view") {
+		return nil, err
+	}
+	code, err := s.scripts.Script(ctx, task)
+	moves := func(t *sql.Target) bool { return !t.NoFlow && t.Mode != "VIEW" && t.Mode != "MATERIALIZED VIEW" }
+	if code == nil || len(code.Views) == 0 || code.Opaque() != "" || slices.ContainsFunc(code.Flows, moves) {
+		return nil, err
+	}
+	return code, nil
+}
+
+// narrowToViews leaves a failure with the views that may use an altered column, if its task only defines views. inputs are all
+// that the task reads of altered data stores, and stored are its flows from them.
+func (s *search) narrowToViews(ctx context.Context, f *failure, inputs []reader, altered map[graph.ID][]alteration, stored []link) error {
+	code, err := s.viewsOf(ctx, f.task)
+	if code == nil {
+		return err
+	}
+	var direct []graph.ID
+	for _, r := range inputs {
+		for _, id := range r.outputs {
+			uses := slices.ContainsFunc(stored, func(l link) bool { return l.to.Base() == id }) ||
+				slices.ContainsFunc(code.Writes(id), func(t *sql.Target) bool { return mayName(t.Statement.In(code.Text), altered[r.store]) })
+			if uses && r.store == f.store {
+				direct = append(direct, id)
+			} else if uses {
+				f.others = append(f.others, id)
+			}
+		}
+	}
+	if len(direct) > 0 {
+		f.outputs = direct
+	}
+	return nil
+}
+
+// spareViews removes the tasks that only define views from written, which has the outputs of failing tasks. It also doubts that
+// a new name breaks their views in PostgreSQL.
+func (s *search) spareViews(ctx context.Context, failures []failure, written map[graph.ID][]graph.ID) error {
+	for i := range failures {
+		f := &failures[i]
+		follows := s.Change == Rename && f.step.prev.prev == nil && view.DefaultPlatform(s.Roots[0].Name.Namespace) == "postgres"
+		if !follows && len(written[f.task]) <= len(f.outputs) {
+			continue
+		}
+		code, err := s.viewsOf(ctx, f.task)
+		if err != nil {
+			return err
+		}
+		if code == nil {
+			continue
+		}
+		if delete(written, f.task); follows {
+			f.step.doubt = cmp.Or(f.step.doubt, "PostgreSQL's views follow a new name, so this breaks only if its definition is run again")
+		}
+	}
+	return nil
+}
