@@ -64,8 +64,19 @@ func (e *explainer) reached(f *Finding) map[int]span {
 	if f.Kind == health.FailedTest || f.Kind == health.RowDrop {
 		affected[f.node] = span{e.writtenBy(f.node, f.Since), e.writtenBy(f.node, f.Until)}
 	}
+	// A job that reads its own output would hand the problem from each run to the next for ever, so it returns to no node on its way.
+	came := map[int]int{}
+	passed := func(node, at int) bool {
+		for at != node && at != f.node {
+			at = came[at]
+		}
+		return at == node
+	}
 	for queue := []int{f.node}; len(queue) > 0; queue = queue[1:] {
 		for _, next := range e.Outputs[queue[0]] {
+			if _, seen := affected[next]; seen && passed(next, queue[0]) {
+				continue
+			}
 			s := affected[queue[0]]
 			run, known := e.firstRun(next, s)
 			if known && run == nil {
@@ -83,6 +94,8 @@ func (e *explainer) reached(f *Finding) map[int]span {
 			old, seen := affected[next]
 			if seen {
 				s = s.union(old)
+			} else {
+				came[next] = queue[0]
 			}
 			if !seen || s != old {
 				affected[next], queue = s, append(queue, next)

@@ -122,3 +122,29 @@ func TestDriftHasAColumnThatNoMigrationHasAdded(t *testing.T) {
 		t.Errorf("%q", rows)
 	}
 }
+
+func TestViewOfPostgreSQLFollowsARename(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	s.send(batch(p.sqlTask("001.sql", "create table app.trips (fare int); create view stage.trips as select fare from app.trips")))
+	s.settle()
+	s.expect("follow a new name", `{ impact(of: {name: "ferry.app.trips", column: "fare"}, change: RENAME) { affected { doubt } } }`)
+}
+
+func TestJobThatReadsItsOwnTableRecovers(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	for night, state := range []string{"COMPLETE", "FAIL", "COMPLETE", "COMPLETE"} {
+		at := p.start.Add(time.Duration(night) * time.Hour)
+		for i, state := range []string{"START", state} {
+			event := p.event(night, 1, state, "test", at.Add(time.Duration(i)*time.Minute))
+			delete(event["job"].(object)["facets"].(object), "sql")
+			event["inputs"], event["outputs"] = p.tables("app.trips", "books.entries"), p.tables("books.entries")
+			s.send(batch(event))
+		}
+	}
+	s.settle()
+	if found := suspects(t, s, p, p.start); len(found) > 0 {
+		t.Errorf("suspects after two good runs: %q", found)
+	}
+}
