@@ -82,6 +82,8 @@ type follower struct {
 	stop   context.CancelFunc
 	// retry ends the wait before the next attempt to reach the region.
 	retry chan struct{}
+	// doubts has what the region has last said that it lacks.
+	doubts regionDoubts
 
 	mu     sync.Mutex // guards all below
 	filter bus.Filter

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 	"headwater/member"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
@@ -32,6 +33,8 @@ type Link struct {
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
 	// Runs asks the region about its history of runs. If it is nil, the region is a gap in such answers.
 	Runs func(ctx context.Context, q health.Question) (health.Answer, error)
+	// Doubts asks the region what it knows to lack, given its last answer. If it is nil, that is nothing.
+	Doubts func(ctx context.Context, last *doubt.Knowledge) (*doubt.Knowledge, error)
 	// Changes scans the region and reads its edits. If it is nil, the region is a gap of exports and of the change feed.
 	Changes cdc.Source
 	// Restrict tells the region whether there are policies. If it is nil, the region is not told.
@@ -58,6 +61,7 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
 	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Runs: c.Runs, Changes: changes, Close: c.Close}
+	link.Doubts = c.Doubts
 	link.Restrict = func(ctx context.Context, r Restriction) error {
 		return sendRestriction(ctx, changes.HTTP, changes.URLs, r)
 	}

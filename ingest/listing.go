@@ -8,10 +8,14 @@ type Listing struct {
 	// Items are in the order in which they are best applied.
 	Items    []Item
 	Problems []Problem
+	// Unread has the names in what was not understood.
+	Unread []Unread
 	// Partial is set if items may be missing, other than those of the problems that are marked as unread.
 	Partial bool
 	// Guesses are what the reader has assumed, in words.
 	Guesses []string
+	// Advice has the steps that would add most lineage, the best first.
+	Advice []string
 	// Counts describe the items, as far as the reader knows.
 	Counts Counts
 }
@@ -30,6 +34,10 @@ type Counts struct {
 	Columns, Traced int
 	// Opaque are the written tables whose columns are not known.
 	Opaque int
+	// Whole are the written tables that have sources and no doubt about them, and Split those that are probably there twice.
+	Whole, Split int
+	// Missed are the tables that are written by what was not understood. A file whose target is not known counts as one.
+	Missed int
 }
 
 // An Applied is what a region has done with a listing.

@@ -37,6 +37,8 @@ func (n *Node) Run(ctx context.Context) error {
 	examining, stopExamining := context.WithCancel(ctx)
 	background.Go(func() { n.maintainRemovals(examining) })
 	background.Go(func() { n.keepRulesApplied(examining) })
+	background.Go(func() { n.leads.jobs.run(examining, n.options.Log) })
+	background.Go(func() { n.leads.twins.run(examining, n.options.Log) })
 	if n.options.Lifetimes {
 		background.Go(func() { n.keepExamining(examining, n.suspects.suspects, "examining reused names", n.examine) })
 	}
@@ -49,6 +51,9 @@ func (n *Node) Run(ctx context.Context) error {
 	background.Wait()
 	if err == nil && n.options.Jobs {
 		err = n.saveExamined()
+	}
+	if err == nil {
+		err = n.saveLeads()
 	}
 	if err != nil {
 		return err
@@ -196,6 +201,7 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b plan.Batch, curso
 		n.noteJobs(&b)
 	}
 	n.removals.note(&b)
+	n.noteLeads(&b)
 	n.Stats.Batches.Add(1)
 	n.Stats.Changes.Add(b.Mark.Revision - before.Revision)
 	n.Stats.Refreshes.Add(uint64(refreshes))

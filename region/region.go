@@ -173,6 +173,7 @@ type Node struct {
 	suspects    nameSuspects
 	jobSuspects *suspects
 	removals    *removalTracker
+	leads       leads
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
 
@@ -216,7 +217,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, err
 	}
 	n.derivations.active = derives != nil
-	if err := cmp.Or(n.waiting.load(l), n.loadRules()); err != nil {
+	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

@@ -22,9 +22,11 @@ type reportKey struct {
 //
 // The jobs are stored with the log: before entries are trimmed, so that after a crash the others lead to the same jobs.
 type waitingJobs struct {
-	mu      sync.Mutex // guards the fields below
-	names   map[reportKey][]string
-	jobs    map[string][]reportKey // by the last part of the table's name, in lower case
+	mu    sync.Mutex // guards the fields below
+	names map[reportKey][]string
+	jobs  map[string][]reportKey // by the last part of the table's name, in lower case
+	// byID has a key of names for each job.
+	byID    map[graph.ID]reportKey
 	changed bool
 }
 
@@ -44,6 +46,9 @@ func (w *waitingJobs) set(job reportKey, tables [][]string) {
 		}
 	}
 	delete(w.names, job)
+	if id := job.Subject.ID(); w.byID[id] == job {
+		delete(w.byID, id)
+	}
 	w.changed = true
 	for _, t := range tables {
 		w.add(job, lastPart(t[len(t)-1]))
@@ -53,8 +58,9 @@ func (w *waitingJobs) set(job reportKey, tables [][]string) {
 // add adds a name that a job waits for. The caller holds mu, and adds all names of a job in a row.
 func (w *waitingJobs) add(job reportKey, name string) {
 	if w.names == nil {
-		w.names, w.jobs = map[reportKey][]string{}, map[string][]reportKey{}
+		w.names, w.jobs, w.byID = map[reportKey][]string{}, map[string][]reportKey{}, map[graph.ID]reportKey{}
 	}
+	w.byID[job.Subject.ID()] = job
 	if jobs := w.jobs[name]; len(jobs) == 0 || jobs[len(jobs)-1] != job {
 		w.names[job], w.jobs[name] = append(w.names[job], name), append(w.jobs[name], job)
 	}
@@ -68,6 +74,16 @@ func (w *waitingJobs) waitingFor(n graph.Name) []reportKey {
 		return nil
 	}
 	return slices.Clone(w.jobs[lastPart(n.Name)])
+}
+
+// tablesOf returns the last parts of the names that a job waits for. They must not be modified.
+func (w *waitingJobs) tablesOf(job graph.ID) []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if key, ok := w.byID[job]; ok {
+		return w.names[key]
+	}
+	return nil
 }
 
 // lastPart returns the last part of a data store's name, in lower case.

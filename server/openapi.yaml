@@ -196,6 +196,10 @@ paths:
                     required: [message]
                     properties: {where: {type: string}, message: {$ref: "#/components/schemas/Message"}}
                 problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
+                unread:
+                  type: array
+                  description: The hashes of the names in what was not understood, as `headwater scan` sends them. Answers about these have a doubt.
+                  items: {type: object}
                 partial: {type: boolean, description: "Items may be missing, so nothing is deleted."}
       responses: &listingResponses
         "200":

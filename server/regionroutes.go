@@ -40,7 +40,7 @@ func (s *Region) routes() (http.Handler, error) {
 		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
 	}
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports, Words: s.openWords(), Tags: s.tags, Policy: guard,
+		Notifier: notifier, Reports: s.reports, Words: s.openWords(), Tags: s.tags, Policy: guard, Doubts: s.doubts,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
@@ -92,7 +92,7 @@ func (s *Region) routes() (http.Handler, error) {
 
 // routeGateways adds the routes on which the region answers gateways.
 func (s *Region) routeGateways() (err error) {
-	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Usage: s.usage, Runs: s.answerRuns, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
+	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Usage: s.usage, Runs: s.answerRuns, Doubts: s.doubts, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
 		st := s.Node.Status()
 		head, _ := s.Node.Head()
 		return rpc.Status{

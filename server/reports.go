@@ -21,6 +21,7 @@ func (s *Region) openReports(c api.Catalog) {
 	f := &feed.Feed{Graph: s.feedGraph}
 	s.reports = newReports(reports.Sources{
 		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
+		Doubts: s.doubts,
 	}, c, s.metrics)
 	if local, ok := c.(reports.Recorder); ok {
 		s.senders = append(s.senders, func(ctx context.Context) { s.reports.RecordQuality(ctx, local) })
@@ -33,7 +34,7 @@ func (s *Gateway) openReports() {
 	f := &feed.Feed{Graph: g.FeedGraph}
 	s.reports = newReports(reports.Sources{
 		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
-		Tags: s.tags, Log: s.Logger,
+		Tags: s.tags, Log: s.Logger, Doubts: g.Doubts,
 	}, g.Catalog, s.metrics)
 }
 

@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/pull"
 	"headwater/ingest/scan"
 	"headwater/ingest/task/parser"
+	"headwater/internal/doubt"
 	"headwater/internal/scanprocess"
 )
 
@@ -108,6 +109,11 @@ func (s *Region) trackSources(sink reportSink) (err error) {
 
 // sourceStatuses returns the state of the region's sources, by name.
 func (s *Region) sourceStatuses() []ingest.SourceStatus { return s.sources.Statuses() }
+
+// doubts returns what the region knows to lack.
+func (s *Region) doubts(ctx context.Context) *doubt.Knowledge {
+	return doubt.Join(s.sources.Doubts(time.Now()), s.Node.Doubts(ctx))
+}
 
 // A sourcesCollector collects the state of a region's sources.
 type sourcesCollector struct {

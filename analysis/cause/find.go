@@ -53,6 +53,8 @@ type Answer struct {
 	Suspects []Suspect
 	// Examined is the number of data stores and processes.
 	Examined int
+	// Nodes are their IDs.
+	Nodes []graph.ID
 	// Cut is set if the limit was reached.
 	Cut  bool
 	Gaps []view.Gap
@@ -95,6 +97,7 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 	slices.SortFunc(a.Suspects, func(x, y Suspect) int {
 		return cmp.Or(cmp.Compare(y.Score, x.Score), compareFindings(x.Finding, y.Finding))
 	})
+	a.Nodes = g.IDs
 	a.Examined, a.Cut, a.Gaps = len(nodes), g.Cut, slices.Concat(g.Gaps, gaps, changeGaps, r.gaps)
 	return a, err
 }

@@ -9,6 +9,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/doubt"
 )
 
 // The kinds of rows of the report on cost.
@@ -55,6 +56,9 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 		Rows:    rows,
 		Summary: append(m.figures("Total", m.total), report.Count("Tasks with a cost", m.costed)),
 		Notes:   m.notes(),
+	}
+	if m.costed < m.tasks {
+		r.Doubts = []doubt.Doubt{doubt.New(doubt.NoRuns, nil, "%d of %d tasks have no run with a cost or a duration", m.tasks-m.costed, m.tasks)}
 	}
 	if estimated {
 		r.Notes = append(r.Notes, "The chains of the rows with the largest shares are exact. The others are estimates with a standard error of 13%.")

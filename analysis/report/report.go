@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // A Report is the result of an analysis. It must not be modified once it is shared.
@@ -28,6 +29,9 @@ type Report struct {
 	// Partial is set if the analysis has not looked at everything, for a reason other than a gap. A note says why.
 	Partial bool
 	Gaps    []view.Gap
+	// Doubts are what the analysis knows to lack. They may name no node. Scope has the nodes whose flows it rests on, or is nil for all.
+	Doubts []doubt.Doubt
+	Scope  *doubt.Scope
 	// Time is that of the state of the graph that the report describes.
 	Time time.Time
 }

@@ -26,7 +26,7 @@ func followed(onlySelected bool) []string {
 }
 
 // printMissing prints what an answer lacks.
-func printMissing(w *lineWriter, truncated apiclient.Truncation, gaps []apiclient.Gap) {
+func printMissing(w *lineWriter, truncated apiclient.Truncation, gaps []apiclient.Gap, doubts []apiclient.Doubt) {
 	for _, gap := range gaps {
 		w.line("incomplete: region %s did not answer: %s", gap.Region, gap.Reason)
 	}
@@ -34,6 +34,9 @@ func printMissing(w *lineWriter, truncated apiclient.Truncation, gaps []apiclien
 		w.line("incomplete: there is more than --limit allows")
 	} else if truncated.Reason != "" {
 		w.line("incomplete: the server ran out of time")
+	}
+	for _, line := range doubtLines(len(gaps) == 0 && truncated.Reason == "", doubts) {
+		w.line("%s", line)
 	}
 }
 
@@ -71,7 +74,7 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 		direct := f.Bool("select-only", false, "follow changed data only into selected values, not through filters, joins and sorting")
 		limit := f.Int("limit", 1000, "maximum number of `nodes`, nearest first")
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
-		asJSON := f.Bool("json", false, "print JSON")
+		asJSON, failOnDoubt := f.Bool("json", false, "print JSON"), failOnDoubtFlag(f)
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})
 			if err != nil {
@@ -97,7 +100,10 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			}
 			a := connect().asker(out, *asJSON)
 			r, err := apiclient.Impact(ctx, a, of, change, to, followed(*direct), scope, *limit)
-			return a.show(err, &affectedReport{r.Answer, *retype != ""})
+			if err = a.show(err, &affectedReport{r.Answer, *retype != ""}); err == nil && *failOnDoubt && !r.Answer.Certain {
+				return errDoubts
+			}
+			return err
 		}
 	}
 }
@@ -121,6 +127,9 @@ func (r *affectedReport) print(out io.Writer) error {
 		}
 	}
 	w.line("breaks: %d, changes: %d, in doubt: %d", breaks, len(r.Affected)-breaks, doubts)
+	if len(r.Affected) == 0 {
+		w.line("examined: all known readers of %s, and the names in what the scans have not understood", r.Root.Name)
+	}
 	for _, o := range r.Owners {
 		w.line("")
 		w.line("%s (breaks: %d, changes: %d)", cmp.Or(o.Owner, "no owner"), o.Breaks, o.Changes)
@@ -141,7 +150,7 @@ func (r *affectedReport) print(out io.Writer) error {
 		w.line("")
 		w.line("only common types, operators and functions are checked: what changes may break too")
 	}
-	printMissing(w, r.Truncated, r.Gaps)
+	printMissing(w, r.Truncated, r.Gaps, r.Doubts)
 	return w.err
 }
 

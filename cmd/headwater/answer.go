@@ -61,13 +61,14 @@ func changeDone(c apiclient.Change, done string) report {
 }
 
 // printCoverage says what an answer lacks.
-func printCoverage(out io.Writer, complete bool, gaps []apiclient.Gap) {
+func printCoverage(out io.Writer, complete bool, gaps []apiclient.Gap, doubts []apiclient.Doubt) {
 	for _, gap := range gaps {
 		fmt.Fprintf(out, "incomplete: region %s did not answer: %s\n", escapeControls(gap.Region), escapeControls(gap.Reason))
 	}
 	if !complete && len(gaps) == 0 {
 		fmt.Fprintln(out, "incomplete: the list was cut")
 	}
+	printDoubts(out, complete, doubts)
 }
 
 // shortName returns the name of a node as people write it: NAME[#COLUMN].

@@ -82,6 +82,8 @@ func (r *backfillReport) print(out io.Writer) error {
 	case len(r.Steps) > 0:
 	case len(r.Gaps) > 0 || r.Truncated.Reason != "":
 		w.line("no task was found, but the answer is incomplete")
+	case len(r.Skipped) == 0 && len(r.Doubts) > 0:
+		w.line("no task is known that must run again")
 	case len(r.Skipped) > 0:
 		w.line("all tasks that must run again are skipped")
 	default:
@@ -112,6 +114,6 @@ func (r *backfillReport) print(out io.Writer) error {
 	for _, s := range r.Skipped {
 		w.line("skipped: %s %s", fullName(s.Task), s.Reason)
 	}
-	printMissing(w, r.Truncated, r.Gaps)
+	printMissing(w, r.Truncated, r.Gaps, r.Doubts)
 	return w.err
 }

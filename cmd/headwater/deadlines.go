@@ -106,7 +106,7 @@ func (r *deadlinesReport) print(out io.Writer) error {
 	if more := r.TotalCount - len(r.Deadlines); more > 0 {
 		fmt.Fprintf(out, "%d more; raise --first\n", more)
 	}
-	printCoverage(out, r.Complete, r.Gaps)
+	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/gateway/export"
+	"headwater/internal/apiclient"
 )
 
 func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
@@ -34,6 +35,11 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return err
 			}
 			fmt.Fprintf(out, "wrote %d nodes, %d columns and %d flows to %s\n", m.Rows["nodes"], m.Rows["columns"], m.Rows["flows"], args[0])
+			if r, err := apiclient.GraphDoubts(ctx, c.api()); err != nil {
+				fmt.Fprintln(out, escapeControls("doubt: what the graph lacks is not known: "+err.Error()))
+			} else {
+				printDoubts(out, m.Complete, r.Overview.Doubts)
+			}
 			if m.Complete {
 				return nil
 			}

@@ -21,6 +21,7 @@ import (
 type impactOptions struct {
 	base, head, format, failOn, link, dialect, schema, compiled, namespace string
 	variables                                                              map[string]string
+	failOnDoubt                                                            *bool
 }
 
 // errChanges is returned if there are changes that --fail-on names.
@@ -33,6 +34,7 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		f.StringVar(&o.head, "head", "", "`revision` with the change; the working tree by default")
 		f.StringVar(&o.format, "format", "text", "`format` of the report: text, json, markdown or sarif")
 		f.StringVar(&o.failOn, "fail-on", "never", "exit with code 4 if there are `changes` of this kind: breaking, any or never")
+		o.failOnDoubt = failOnDoubtFlag(f)
 		f.StringVar(&o.link, "link", "", "with --format markdown: `URL` of the repository's files at the new revision, for links")
 		f.StringVar(&o.dialect, "dialect", "auto", "SQL `dialect`, guessed by default: "+strings.Join(dialectNames(), ", "))
 		f.StringVar(&o.schema, "schema", "", "`file` with schemas of tables that the repository does not define: CREATE TABLE statements (.sql), or {\"db.table\": [\"column\", …]} (.json)")
@@ -153,6 +155,9 @@ func (o *impactOptions) write(out io.Writer, r *impact.Report) error {
 		o.failOn == "breaking" && slices.ContainsFunc(r.Changes, func(c impact.Change) bool { return c.Level == impact.Breaking })
 	if err == nil && refused {
 		return errChanges
+	}
+	if err == nil && *o.failOnDoubt && r.NotUnderstood()+len(r.Gaps) > 0 {
+		return errDoubts
 	}
 	return err
 }

@@ -224,6 +224,11 @@ func (a *downstreamAnswer) gaps(q question) (list []string) {
 	for _, g := range a.Gaps {
 		list = append(list, fmt.Sprintf("region %s did not answer: %s", g.Region, g.Reason))
 	}
+	for _, d := range a.Doubts {
+		if !d.IsIncomplete() {
+			list = append(list, d.Message)
+		}
+	}
 	return list
 }
 

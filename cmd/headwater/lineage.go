@@ -199,7 +199,10 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 	if t := a.Truncated; t.Reason != "" {
 		fmt.Fprintf(out, "truncated: %s\n", strings.ToLower(t.Reason))
 	}
-	printIncomplete(out, a)
+	if a.Doubts == nil { // the server is of an earlier release
+		printIncomplete(out, a)
+	}
+	printDoubts(out, a.Complete, a.Doubts)
 	for _, g := range a.Gaps {
 		fmt.Fprintf(out, "gap: region %s: %s\n", g.Region, g.Reason)
 	}

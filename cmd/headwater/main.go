@@ -154,7 +154,7 @@ func main() {
 
 // run runs a command line and returns the exit code: 0 for success, 1 for failure, 2 for wrong usage, 3 if something
 // was not found, 4 if there are changes that --fail-on names or a checked report has findings, 5 if shadow or switch left
-// something out or a checked report is incomplete.
+// something out, a checked report is incomplete, or --fail-on-doubt has found one.
 func run(ctx context.Context, args []string, out, log io.Writer) int {
 	if len(args) > 0 && args[0] == completeArgument {
 		complete(out, args[1:])
@@ -201,7 +201,7 @@ func run(ctx context.Context, args []string, out, log io.Writer) int {
 		case errors.Is(err, errChanges), errors.Is(err, errFindings):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 4
-		case errors.Is(err, errPartial), errors.Is(err, errIncomplete):
+		case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts):
 			fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)
 			return 5
 		default:

@@ -207,9 +207,9 @@ func TestAgentLearnsWhatWasNotUnderstood(t *testing.T) {
 	}
 	runCommand("scan", "--server", url, folder)
 	a := agentOverHTTP(t, url)
-	wantParts(t, a.ask(`lineage "name": "mart", "direction": "upstream"`), "INCOMPLETE: inputs may be missing", "load")
-	wantParts(t, a.ask(`explain_column "name": "mart.id"`), "INCOMPLETE: inputs may be missing")
-	wantParts(t, a.ask(`impact "name": "raw"`), "INCOMPLETE: readers may be missing")
+	wantParts(t, a.ask(`lineage "name": "mart", "direction": "upstream"`), "INCOMPLETE: load.sql:2 may write", "load")
+	wantParts(t, a.ask(`explain_column "name": "mart.id"`), "INCOMPLETE: load.sql:2 may write")
+	wantParts(t, a.ask(`impact "name": "raw"`), "INCOMPLETE: load.sql:2 may read")
 }
 
 func TestAgentSeesTheFormulasOfSubqueries(t *testing.T) {

@@ -294,5 +294,8 @@ func (c *notifyCall) dryRun(ctx context.Context, args []string) (err error) {
 		if !r.Complete && len(r.Gaps) == 0 {
 			c.line("incomplete: the rule covers more nodes than are examined")
 		}
+		for _, line := range doubtLines(r.Complete, r.Doubts) {
+			c.line("%s", line)
+		}
 	}))
 }

@@ -54,7 +54,7 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 type readsReport apiclient.ReadsAnswer
 
 func (r *readsReport) print(out io.Writer) error {
-	defer printCoverage(out, r.Complete, r.Gaps)
+	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	if r.Audited != nil && !*r.Audited {
 		fmt.Fprintln(out, "the table has no audited tag, so its reads are not kept; `headwater usage` counts them")
 	}

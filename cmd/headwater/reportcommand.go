@@ -49,6 +49,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 		first := f.Int("first", 0, fmt.Sprintf("maximum number of `rows` (default: %d as text, otherwise all)", textRows))
 		maxAge := f.Duration("max-age", 0, "wait for a result that is no older than this `duration` (default: take the last)")
 		check := f.Bool("check", false, "exit with 4 if the selected rows have findings, otherwise with 5 if the report is incomplete")
+		failOnDoubt := failOnDoubtFlag(f)
 		asJSON, asCSV := f.Bool("json", false, "print JSON"), f.Bool("csv", false, "print CSV")
 		return func(ctx context.Context, args []string) error {
 			switch {
@@ -60,6 +61,8 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return wrongFlags("--first and --max-age can't be negative")
 			case len(args) == 0 && (*check || *asCSV):
 				return wrongFlags("--check and --csv need the name of a report")
+			case len(args) == 0 && *failOnDoubt:
+				return wrongFlags("--fail-on-doubt needs the name of a report")
 			case len(args) == 0:
 				a := connect().asker(out, *asJSON)
 				r, err := apiclient.Reports(ctx, a)
@@ -77,7 +80,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return page, err
 			}
 			// A check must not pass on a result from before the change that it is run for.
-			limitAge := *check
+			limitAge := *check || *failOnDoubt
 			f.Visit(func(given *flag.Flag) { limitAge = limitAge || given.Name == "max-age" })
 			var since time.Time
 			if limitAge {
@@ -95,12 +98,14 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				err = r.print(out)
 			}
 			switch {
-			case err != nil || !*check:
+			case err != nil:
 				return err
-			case r.FindingCount > 0:
+			case *check && r.FindingCount > 0:
 				return errFindings
-			case !r.Complete:
+			case *check && !r.Complete:
 				return errIncomplete
+			case *failOnDoubt && !r.Certain:
+				return errDoubts
 			}
 			return nil
 		}

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"headwater/internal/apiclient"
 )
 
 // A reportAnswer is the GraphQL type Report.
@@ -31,13 +33,15 @@ type reportAnswer struct {
 		Title string `json:"title"`
 		Type  string `json:"type"`
 	} `json:"columns"`
-	Rows         []reportRow `json:"rows"`
-	Next         string      `json:"next,omitempty"`
-	TotalCount   int         `json:"totalCount"`
-	OmittedCount int         `json:"omittedCount"`
-	FindingCount int         `json:"findingCount"`
-	Complete     bool        `json:"complete"`
-	Gaps         []reportGap `json:"gaps"`
+	Rows         []reportRow       `json:"rows"`
+	Next         string            `json:"next,omitempty"`
+	TotalCount   int               `json:"totalCount"`
+	OmittedCount int               `json:"omittedCount"`
+	FindingCount int               `json:"findingCount"`
+	Complete     bool              `json:"complete"`
+	Gaps         []reportGap       `json:"gaps"`
+	Certain      bool              `json:"certain"`
+	Doubts       []apiclient.Doubt `json:"doubts"`
 }
 
 type reportGap struct {
@@ -72,6 +76,9 @@ type reportValue struct {
 // addPage adds the next page.
 func (r *reportAnswer) addPage(page *reportAnswer) {
 	r.Rows, r.Complete = append(r.Rows, page.Rows...), r.Complete && page.Complete
+	if r.Certain && !page.Certain {
+		r.Certain, r.Doubts = false, page.Doubts
+	}
 	for _, gap := range page.Gaps {
 		if !slices.Contains(r.Gaps, gap) {
 			r.Gaps = append(r.Gaps, gap)
@@ -173,6 +180,7 @@ func (r *reportAnswer) printCaveats(out io.Writer) {
 	if !r.Complete && r.OmittedCount == 0 && len(r.Gaps) == 0 {
 		fmt.Fprintln(out, "incomplete: not everything was examined")
 	}
+	printDoubts(out, r.Complete, r.Doubts)
 }
 
 func (r *reportAnswer) printCSV(out io.Writer) error {

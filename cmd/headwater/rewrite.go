@@ -197,11 +197,15 @@ type rewriteReport struct {
 	// Incomplete has the gaps and cuts of the server's answers.
 	Incomplete []string `json:"incomplete"`
 	Notes      []string `json:"notes,omitempty"`
+	// Doubts say why readers may be missing although the server has answered.
+	Doubts  []string `json:"doubts,omitempty"`
+	Certain bool     `json:"certain"`
 }
 
 // finish writes the files of a plan and prints the report.
 func (f rewriteFlags) finish(out io.Writer, r *chainReader, plan *rewrite.Plan, notes ...string) error {
 	report := rewriteReport{Folder: *f.folder, Complete: len(plan.Problems)+len(r.incomplete) == 0, Plan: plan, Incomplete: r.incomplete, Notes: notes}
+	report.Doubts, report.Certain = r.doubts, report.Complete && len(r.doubts) == 0
 	files := slices.Clone(plan.Files)
 	if !report.Complete { // so that the folder does not look whole
 		var text strings.Builder
@@ -222,7 +226,7 @@ func (f rewriteFlags) finish(out io.Writer, r *chainReader, plan *rewrite.Plan, 
 
 func (r *rewriteReport) print(out io.Writer) error {
 	w := &lineWriter{w: out}
-	if len(r.Files) == 0 && r.Complete {
+	if len(r.Files) == 0 && r.Certain {
 		w.line("nothing reads it")
 	} else {
 		w.line("%s of SQL in %s", plural(len(r.Files), "file"), r.Folder)
@@ -237,6 +241,9 @@ func (r *rewriteReport) print(out io.Writer) error {
 		w.line("note: %s", note)
 	}
 	r.printMissing(w)
+	for _, text := range r.Doubts {
+		w.line("doubt: %s", text)
+	}
 	return w.err
 }
 

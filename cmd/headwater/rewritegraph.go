@@ -18,6 +18,8 @@ type chainReader struct {
 	limit int
 	// incomplete has the gaps and cuts of all answers, in words.
 	incomplete []string
+	// doubts has the other reasons why readers may be missing.
+	doubts []string
 
 	tasks  map[string]*rewrite.Task
 	tables map[string]*rewrite.Table
@@ -129,6 +131,11 @@ func (r *chainReader) readers(ctx context.Context, table *rewrite.Table) (found 
 	}
 	if data.Lineage.Truncated.Reason != "" {
 		r.lacks("the server cut the list of what reads %s", table.Name)
+	}
+	for _, d := range data.Lineage.Doubts {
+		if d.Kind != "DEPTH" && !d.IsIncomplete() && !slices.Contains(r.doubts, d.Message) { // it is asked one hop at a time
+			r.doubts = append(r.doubts, d.Message)
+		}
 	}
 	written := map[string]bool{}
 	for _, c := range data.Node.Consumers {

@@ -87,6 +87,6 @@ func (r *runsReport) print(out io.Writer) error {
 	if r.Next != "" {
 		fmt.Fprintf(out, "older ones follow with --at %s\n", r.Next)
 	}
-	printCoverage(out, r.Complete, r.Gaps)
+	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return err
 }

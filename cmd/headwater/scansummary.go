@@ -52,12 +52,21 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 		tasks += n
 	}
 	line("  tasks     %d%s", tasks, breakdown(" (", c.Tasks, ")"))
-	if c.Written == 0 {
+	if all := c.Written + c.Missed; all == 0 {
 		line("  tables    %d", c.Tables)
 	} else {
-		line("  tables    %d; %d of the %d that are written have sources (%d%%)", c.Tables, c.Sourced, c.Written, percent(int64(c.Sourced), int64(c.Written)))
+		line("  tables    %d; %d of the %d that are written have sources and no doubt (%d%%)", c.Tables, c.Whole, all, percent(int64(c.Whole), int64(all)))
 	}
-	if c.Columns > 0 {
+	if lacking := lackingTables(c); lacking != "" {
+		line("            %s", lacking)
+	}
+
+	// What was missed or is in doubt has columns that are not known. It counts as if it had as many as the rest, and none had lineage.
+	if doubted := c.Missed + max(0, c.Sourced-c.Whole); c.Columns > 0 && doubted > 0 {
+		all := int64(c.Written + c.Missed)
+		share := percent(int64(c.Traced)*(all-int64(doubted)), int64(c.Columns)*all)
+		line("  columns   %d of the %d that are known have lineage (about %d%% of all, without a doubt)", c.Traced, c.Columns, share)
+	} else if c.Columns > 0 {
 		line("  columns   %d of the %d in these have lineage (%d%%)", c.Traced, c.Columns, percent(int64(c.Traced), int64(c.Columns)))
 	}
 	if c.Opaque > 0 {
@@ -67,6 +76,30 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 		line("  problems  %d", len(l.Problems))
 	}
 	line("")
+	if len(l.Advice) > 0 {
+		line("To gain most:")
+		for _, step := range l.Advice {
+			line("  %s", step)
+		}
+		line("")
+	}
+}
+
+// lackingTables says why written tables do not count as understood, or returns an empty string.
+func lackingTables(c *ingest.Counts) string {
+	var parts []string
+	for _, part := range []struct {
+		count int
+		what  string
+	}{
+		{c.Missed, "in what was not read, or without a known name"}, {c.Written - c.Whole - c.Split, "without a source or only partly understood"},
+		{c.Split, "probably under two names"},
+	} {
+		if part.count > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", part.count, part.what))
+		}
+	}
+	return strings.Join(parts, "; ")
 }
 
 // breakdown lists the largest counts between two texts. It returns an empty string if there are none.

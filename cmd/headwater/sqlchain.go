@@ -38,6 +38,9 @@ func sqlChain(ctx context.Context, c client, out io.Writer, namespace, name stri
 	if !a.SqlChain.Complete && len(a.SqlChain.Gaps) == 0 {
 		w.line("-- cut: --depth and the server's limits allow no more")
 	}
+	for _, line := range doubtLines(a.SqlChain.Complete, a.SqlChain.Doubts) {
+		w.line("-- %s", line)
+	}
 	if w.err != nil {
 		return fmt.Errorf("write the chain: %w", w.err)
 	}

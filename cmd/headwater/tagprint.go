@@ -64,7 +64,7 @@ func (r *tagDryRun) print(out io.Writer) error {
 	if r.TotalCount > len(rows) {
 		fmt.Fprintf(out, "only %d are shown; raise --limit\n", len(rows))
 	}
-	printCoverage(out, r.Complete, r.Gaps)
+	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return err
 }
 
@@ -103,6 +103,6 @@ func (r *taggedPlaces) print(out io.Writer) error {
 	case r.TotalCount > len(r.Places):
 		fmt.Fprintf(out, "the first %d of %d are shown; raise --limit\n", len(r.Places), r.TotalCount)
 	}
-	printCoverage(out, r.Complete, r.Gaps)
+	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return err
 }

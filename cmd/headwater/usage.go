@@ -71,7 +71,7 @@ func usageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 type usageReport apiclient.UsageAnswer
 
 func (r *usageReport) print(out io.Writer) error {
-	defer printCoverage(out, r.Complete, r.Gaps)
+	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	if !r.Logged {
 		_, err := fmt.Fprintf(out, "not known: no query log covers it %s\n", sinceDay(r.From))
 		return err
@@ -104,7 +104,7 @@ func (r *usageReport) print(out io.Writer) error {
 type viewsReport apiclient.ViewUsageAnswer
 
 func (r *viewsReport) print(out io.Writer) error {
-	defer printCoverage(out, r.Complete, r.Gaps)
+	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	if len(r.Views) == 0 {
 		fmt.Fprintf(out, "no log %s says that a materialized view was chosen\n", sinceDay(r.From))
 	}
@@ -118,7 +118,7 @@ func (r *viewsReport) print(out io.Writer) error {
 type checkReport apiclient.LineageCheckAnswer
 
 func (r *checkReport) print(out io.Writer) error {
-	defer printCoverage(out, r.Complete, r.Gaps)
+	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	fmt.Fprintf(out, "%d jobs compared %s: %d disagreements; %d folders belong to no known table\n",
 		r.Jobs, sinceDay(r.From), len(r.Disagreements), r.UnknownFolders)
 	var rows [][]any

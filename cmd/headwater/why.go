@@ -97,6 +97,6 @@ func (r *whyReport) print(out io.Writer) error {
 	if more := r.SuspectCount - len(r.Suspects); more > 0 {
 		fmt.Fprintf(out, "\n%d more; raise --first\n", more)
 	}
-	printCoverage(out, r.Complete, r.Gaps)
+	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return nil
 }

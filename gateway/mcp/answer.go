@@ -34,6 +34,8 @@ type answer struct {
 	time   time.Time
 	// gaps say why the result is incomplete.
 	gaps []string
+	// doubts say why it may be short or wrong although all that is stored was read.
+	doubts []string
 	// items are sorted, the nearest or most important first.
 	items []item
 	// unlisted counts by section what comes after the items.
@@ -98,8 +100,8 @@ const (
 // String returns the text of the page.
 func (a *answer) String() string {
 	state := "complete"
-	if len(a.gaps) > 0 {
-		state = "INCOMPLETE: " + clip(strings.Join(a.gaps, "; "), a.budget/10)
+	if reasons := slices.Concat(a.gaps, a.doubts); len(reasons) > 0 {
+		state = "INCOMPLETE: " + clip(strings.Join(reasons, "; "), a.budget/10)
 	}
 	result := clip(oneLine(a.result), a.budget/5)
 	state = "As of " + formatTime(a.time) + "; " + state

@@ -37,6 +37,7 @@ func (c *call) readCauses(ctx context.Context, of apiclient.NodeRef, symptom str
 	}
 	found := &data.RootCause
 	c.cover(found.Complete, found.Gaps, found.Truncated)
+	c.doubt(found.Doubts)
 	return found, nil
 }
 
@@ -97,6 +98,7 @@ func deadlines(ctx context.Context, c *call) error {
 	if c.cover(all.Complete, all.Gaps, all.Truncated); all.TotalCount > len(all.Deadlines) {
 		c.lacks("only %s of %s deadlines were read", number(len(all.Deadlines)), number(all.TotalCount))
 	}
+	c.doubt(all.Doubts)
 	var states counts
 	for _, d := range all.Deadlines {
 		state, due, blame := strings.ReplaceAll(strings.ToLower(d.State), "_", " "), "", ""
@@ -133,6 +135,7 @@ func addProblems(ctx context.Context, c *call) error {
 		return err
 	}
 	c.coverGaps(data.Health.Complete, data.Health.Gaps)
+	c.doubt(data.Health.Doubts)
 	var problems []finding
 	for _, n := range data.Health.Unhealthy {
 		problems = append(problems, n.Problems...)

@@ -42,6 +42,9 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 		c.result += fmt.Sprintf("is written by %s and read by %s.", plural(len(d.Producers), "job"), plural(len(d.Consumers), "job"))
 	}
 	d.addFacts(c)
+	if err := doubtNeighbours(ctx, c, of, strings.ToUpper(root.Type)); err != nil {
+		return err
+	}
 	if root.Type != "Column" {
 		if err := addRuns(ctx, c, of); err != nil {
 			return err
@@ -156,6 +159,7 @@ func addUsage(ctx context.Context, c *call, of apiclient.NodeRef) error {
 	}
 	u := &data.Usage
 	c.coverGaps(u.Complete, u.Gaps)
+	c.doubt(u.Doubts, "NO_LOG")
 	text := "unknown, no query log covers it"
 	if u.Logged {
 		text = fmt.Sprintf("%s by %s since %s", number(u.Reads), plural(u.Users, "user"), u.From.Format(time.DateOnly))

@@ -2,54 +2,24 @@ package mcp
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"headwater/internal/apiclient"
 )
 
-// incompleteTag is the tag of a task that was not understood completely.
-const incompleteTag = "lineage-incomplete"
-
-// doubtUpstream marks the answer as incomplete if a job at or upstream of the root of a lineage was not understood. Such a job
-// may have no flows at all, so it is looked for among the writers of the nodes.
-func (c *call) doubtUpstream(ctx context.Context, q apiclient.GraphQuery) error {
-	q.Direction, q.Limit, q.Filter = "UPSTREAM", smallLineage, apiclient.LineageFilter{}
-	g, err := apiclient.ReadGraph(ctx, c.api, apiclient.Writers, q)
-	if err != nil {
-		return err
-	}
-	partly := map[string]bool{}
-	for _, reached := range g.Nodes {
-		n := &reached.Node
-		for _, w := range slices.Concat(n.Producers, n.DataStore.Producers, []node{*n}) {
-			if len(w.Unresolved) > 0 || slices.ContainsFunc(w.Tags, func(t apiclient.Tag) bool { return t.Name == incompleteTag }) {
-				partly[short(w)] = true
-			}
+// doubt adds the doubts of a part of the answer, but for those of some kinds, which its text has in another way. Gaps and cuts are left to
+// cover.
+func (c *call) doubt(doubts []apiclient.Doubt, except ...string) {
+	for _, d := range doubts {
+		if text := oneLine(d.Message); !d.IsIncomplete() && !slices.Contains(except, d.Kind) && !slices.Contains(c.doubts, text) {
+			c.doubts = append(c.doubts, text)
 		}
 	}
-	if len(partly) > 0 {
-		c.lacks("inputs may be missing, since these jobs were not fully understood: %s", enumerate(slices.Sorted(maps.Keys(partly))))
-	}
-	return nil
 }
 
-// doubtDownstream marks the answer as incomplete if anything in a scanned source was not understood. Any of it may be a reader.
-func (c *call) doubtDownstream(ctx context.Context) error {
-	data, err := apiclient.SourceProblems(ctx, c.api)
-	if err != nil {
-		return err
-	}
-	var sources []string
-	for _, r := range data.Regions {
-		for _, s := range r.Sources {
-			if s.ProblemCount > 0 {
-				sources = append(sources, s.Name+" ("+plural(s.ProblemCount, "place")+")")
-			}
-		}
-	}
-	if len(sources) > 0 {
-		c.lacks("readers may be missing, since parts of these sources were not understood: %s", enumerate(sources))
-	}
-	return nil
+// doubtNeighbours adds the doubts about what directly reads and writes a node.
+func doubtNeighbours(ctx context.Context, c *call, of apiclient.NodeRef, granularity string) error {
+	g, err := apiclient.ReadGraph(ctx, c.api, apiclient.Kinds, apiclient.GraphQuery{Of: of, Direction: "BOTH", Granularity: granularity, Depth: 1, Limit: smallLineage})
+	c.doubt(g.Doubts, "DEPTH")
+	return err
 }

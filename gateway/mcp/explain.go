@@ -32,9 +32,7 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 		return err
 	}
 	c.cover(g.Complete, g.Gaps, g.Truncated)
-	if err := c.doubtUpstream(ctx, v); err != nil {
-		return err
-	}
+	c.doubt(g.Doubts)
 	slices.SortStableFunc(g.Nodes, nearestFirst)
 	nodes, inputs := g.byID(), map[string][]edge{}
 	for _, e := range g.Edges {

@@ -44,9 +44,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		}
 	}
 	c.cover(all.Complete, all.Gaps, all.Truncated)
-	if err := c.doubtDownstream(ctx); err != nil {
-		return err
-	}
+	c.doubt(all.Doubts)
 	effects, doubts := map[string]int{}, 0
 	for _, a := range all.Affected {
 		if effects[a.Effect]++; a.Doubt != "" {

@@ -69,6 +69,7 @@ func (c *call) countLineage(ctx context.Context, v apiclient.GraphQuery) (t tall
 		}
 		if !g.cut() || g.Truncated.After == "" || page == maxCountedPages {
 			c.cover(g.Complete, g.Gaps, g.Truncated)
+			c.doubt(g.Doubts)
 			return t, nil
 		}
 		after = g.Truncated.After
@@ -138,15 +139,7 @@ func lineage(ctx context.Context, c *call, in lineageArguments) error {
 		slices.SortStableFunc(g.Nodes, nearestFirst)
 		all.add(g.Nodes)
 	}
-	if v.Direction != "DOWNSTREAM" {
-		err = c.doubtUpstream(ctx, v)
-	}
-	if err == nil && v.Direction != "UPSTREAM" {
-		err = c.doubtDownstream(ctx)
-	}
-	if err != nil {
-		return err
-	}
+	c.doubt(g.Doubts)
 	if n := g.Hidden.Unimportant; n > 0 {
 		c.note("The catalog's filters hide %s as unimportant; flows lead through them.", plural(n, "node"))
 	}

@@ -53,6 +53,7 @@ func report(ctx context.Context, c *call, in reportArguments) error {
 	} else if !r.Complete {
 		c.lacks("not everything could be examined or listed; see the notes")
 	}
+	c.doubt(r.Doubts)
 	figures := []string{fmt.Sprintf("Report %s: %s, %s", in.Report, plural(r.TotalCount+r.OmittedCount, "row"), plural(r.FindingCount, "finding"))}
 	for _, f := range r.Summary {
 		figures = append(figures, labelled(f.Label, formatValue(f.Value.ReportValue, f.Type)))

@@ -87,6 +87,18 @@ func (v *View) ConcealNow(node graph.ID) (graph.ID, bool) {
 	return v.conceal(node), true
 }
 
+// Unrestricted returns the inner view, and the nodes that IDs of this view stand for in it. Whatever is learnt from them must pass
+// Conceal, or be withheld.
+func (v *View) Unrestricted(ids ...graph.ID) (view.View, []graph.ID) {
+	nodes := slices.Clone(ids)
+	for i, id := range ids {
+		if node, ok := v.reveal(id); ok {
+			nodes[i] = node
+		}
+	}
+	return v.inner, nodes
+}
+
 // Marks implements view.View.
 func (v *View) Marks() map[string]graph.Mark { return v.inner.Marks() }
 

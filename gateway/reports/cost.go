@@ -17,6 +17,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/runs"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 )
 
 var costReport = Definition{
@@ -61,13 +62,33 @@ var unusedReport = Definition{
 		}); err != nil {
 			return nil, fmt.Errorf("deadlines: %w", err)
 		}
-		return m.Unused(cost.UnusedQuery{
+		r, err := m.Unused(cost.UnusedQuery{
 			Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
 			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 				return in.unreadColumns(ctx, s, demand, stores)
 			},
 		})
+		if err == nil {
+			doubtUnused(r, s, demand)
+		}
+		return r, err
 	},
+}
+
+// doubtUnused says what the report on unused data stores rests on: that their readers are known, and their queries logged.
+func doubtUnused(r *report.Report, s *snapshot.Snapshot, demand *report.Demand) {
+	r.Scope = &doubt.Scope{Logs: true}
+	unlogged := 0
+	for i := 0; r.Rows != nil && i < r.Rows.Len(); i++ {
+		id := r.Rows.Subject(i).Node.Base()
+		if n := s.Find(id); s.IsDataStore(n) && demand.Logged(n) == 0 {
+			unlogged++
+		}
+		r.Scope.Readers = append(r.Scope.Readers, id)
+	}
+	if unlogged > 0 {
+		r.Doubts = append(r.Doubts, doubt.New(doubt.NoLog, nil, "no query log covers %d of the rows, so people may well read what they name", unlogged))
+	}
 }
 
 // batchSize is how many nodes are requested at once, so that a region answers well within its time limit.

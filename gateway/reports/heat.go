@@ -6,6 +6,7 @@ import (
 
 	"headwater/analysis/heat"
 	"headwater/analysis/report"
+	"headwater/internal/doubt"
 )
 
 var heatReport = Definition{
@@ -27,7 +28,11 @@ var heatReport = Definition{
 		if in.Option(Days) == Days.Default {
 			in.service.setIndex(h.Index(), in.scanned.took+time.Since(in.Now)-in.waited)
 		}
-		return h.Report(), nil
+		r := h.Report()
+		if len(demand.Reads)+len(demand.Calls) == 0 {
+			r.Doubts = []doubt.Doubt{doubt.New(doubt.NoLog, nil, "no reads or calls are known, so heat follows from lineage alone")}
+		}
+		return r, nil
 	},
 }
 

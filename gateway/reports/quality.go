@@ -3,6 +3,7 @@ package reports
 import (
 	"context"
 	"fmt"
+	"path"
 	"slices"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"headwater/ingest/runs"
 	"headwater/ingest/task"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 	"headwater/region"
 )
 
@@ -45,10 +47,35 @@ var qualityReport = Definition{
 		r := m.result.Report()
 		confirmed := m.agreement.Confirmed()
 		confirmed.Value.Estimated = m.sampled
-		r.Summary = append(r.Summary, confirmed)
+		r.Summary = append(append(r.Summary, confirmed), m.understood(ctx)...)
 		r.Notes, r.Partial = append(r.Notes, m.notes...), m.partial
 		return r, nil
 	},
+}
+
+// understood returns the share of written tables that the summary of a scan has too, and what it counts.
+func (m *qualityMeasurement) understood(ctx context.Context) []report.Figure {
+	var known *doubt.Knowledge
+	if m.Doubts != nil {
+		known = m.Doubts(ctx)
+	}
+	s := m.snapshot
+	t := known.Tally(func(yield func(doubt.Written) bool) {
+		for n := range s.DataStores() {
+			// A job that only creates a table or edits its rows does not fill it, unless that is all that is known of the job.
+			sourced := len(s.Sources(n)) > 0
+			fills := func(job snapshot.Node) bool { return s.Kind(job) != "SERVICE" && len(s.Writes(job)) == 1 }
+			if (sourced || slices.ContainsFunc(s.Writers(n), fills)) && !yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Sourced: sourced}) {
+				return
+			}
+		}
+	})
+	all := t.Written + t.Missed
+	share := report.Cell{Number: float64(t.Whole) / float64(max(all, 1)), Known: all > 0}
+	return []report.Figure{
+		{Label: "Written tables with sources and no doubt", Type: report.Percent, Value: share},
+		report.Count("Written by what was not read", t.Missed), report.Count("Probably under two names", t.Split),
+	}
 }
 
 // A qualityMeasurement collects the query for package quality, and what could not be known.
@@ -140,6 +167,10 @@ func (m *qualityMeasurement) readParents(ctx context.Context) error {
 			return v.Contributions(ctx, s.IDs(batch...), func(c plan.Version) error {
 				if c.Content != nil && !c.Content.Parent.IsZero() {
 					m.query.Parents[s.Find(c.Content.Parent.ID())] = true
+					// A script has one parent. The scan lists the other tasks that start it as upstream.
+					for i := 0; i < len(c.Content.Processes) && isScript(c.Record.Subject.Name); i++ {
+						m.query.Parents[s.Find(c.Content.Processes[i].From.ID())] = true
+					}
 				}
 				return nil
 			})
@@ -148,6 +179,10 @@ func (m *qualityMeasurement) readParents(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+func isScript(task string) bool {
+	return slices.Contains([]string{".sh", ".bash", ".sql", ".hql", ".json", ".conf"}, path.Ext(task))
 }
 
 func (m *qualityMeasurement) readObjections(ctx context.Context) error {

@@ -22,6 +22,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 	"headwater/region/cdc"
 )
 
@@ -36,6 +37,8 @@ type Sources struct {
 	Runs       health.Source
 	// Arrivals returns when recent changes of processes were received.
 	Arrivals func(context.Context) ([]cdc.Arrival, []view.Gap, error)
+	// Doubts returns what the regions know to lack. It may be nil.
+	Doubts func(context.Context) *doubt.Knowledge
 	// Catalog returns the present state. It is nil in a region that has no catalog.
 	Catalog func() *catalog.State
 	// Tags is nil there, too.

@@ -5,7 +5,9 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/analysis/tags"
+	"headwater/gateway/catalog"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 var securityReport = Definition{
@@ -22,6 +24,32 @@ var securityReport = Definition{
 			r, err = tags.Security(ctx, v, x)
 			return nil, err
 		})
-		return r, err
+		if err != nil {
+			return nil, err
+		}
+		r.Doubts, r.Scope = UnusedTags(in.State, x, ""), &doubt.Scope{ByColumn: true}
+		for id := range x.All() {
+			r.Scope.Readers = append(r.Scope.Readers, id)
+		}
+		return r, nil
 	},
+}
+
+// UnusedTags returns a doubt for each defined tag that no node has, or for the one with a name unless that is empty. x may be nil.
+func UnusedTags(state *catalog.State, x *tags.Index, name string) (doubts []doubt.Doubt) {
+	used, defined := map[string]bool{}, false
+	for id := range x.All() {
+		for _, m := range x.Of(id) {
+			used[m.Name] = true
+		}
+	}
+	for d := range state.TagDefinitions() {
+		if defined = true; !used[d.Name] && (name == "" || name == d.Name) {
+			doubts = append(doubts, doubt.New(doubt.NoTags, nil, "the tag %s is defined, but no node has it", d.Name))
+		}
+	}
+	if !defined && len(used) == 0 {
+		doubts = append(doubts, doubt.New(doubt.NoTags, nil, "no tag is defined"))
+	}
+	return doubts
 }

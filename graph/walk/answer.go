@@ -28,6 +28,9 @@ func (g *collector) finish(a *Answer) {
 			a.Gaps = append(a.Gaps, gap)
 		}
 	}
+	if g.query.ListPassed {
+		a.Passed = g.hiddenNodes()
+	}
 	// A level that one of two walks has not finished is incomplete.
 	wanted := slices.DeleteFunc(g.nodes, func(n collectedNode) bool {
 		return n.handle != g.root && (len(g.hidden) > 0 && g.hidden[n.handle] || incomplete && int(n.level) >= g.level)
@@ -46,6 +49,9 @@ func (g *collector) finish(a *Answer) {
 		n := &nodes[from+i]
 		a.Nodes[i] = AnswerNode{n.id, int(n.up), int(n.down)}
 	}
+	for i := 0; g.query.ListPassed && i < from; i++ {
+		a.Passed = append(a.Passed, AnswerNode{nodes[i].id, int(nodes[i].up), int(nodes[i].down)})
+	}
 	g.answerEdges(a, nodes, from, to, incomplete)
 	switch {
 	case to < len(nodes):
@@ -62,6 +68,26 @@ func (g *collector) finish(a *Answer) {
 			a.Truncated.Reason = CutLimit
 		}
 	}
+}
+
+// hiddenNodes returns the nodes that were visited, and are left out of all pages. Those that take no hop have the distance 0.
+func (g *collector) hiddenNodes() (nodes []AnswerNode) {
+	for i := 0; len(g.hidden) > 0 && g.query.Filter.PassThrough && i < len(g.nodes); i++ {
+		if n := &g.nodes[i]; g.hidden[n.handle] {
+			nodes = append(nodes, AnswerNode{g.handles.ID(n.handle), int(n.up), int(n.down)})
+		}
+	}
+	for _, w := range g.walks {
+		n := AnswerNode{Upstream: -1}
+		if w.options.Direction == graph.Upstream {
+			n = AnswerNode{Downstream: -1}
+		}
+		for h := range w.deleted {
+			n.ID = g.handles.ID(h)
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
 }
 
 // countTemporary counts the deleted data stores that have both incoming and outgoing edges.

@@ -24,6 +24,8 @@ type LineageQuery struct {
 	NodesOnly bool
 	// OmitSources leaves Edge.Sources empty. That saves a third of the time if three sources report each job.
 	OmitSources bool
+	// ListPassed asks for Answer.Passed.
+	ListPassed bool
 	// Hiding, unless nil, leaves out unimportant nodes.
 	Hiding *Hiding
 }
@@ -48,6 +50,9 @@ type Answer struct {
 	// Unimportant is the number of data stores or processes that LineageQuery.Hiding left out.
 	Unimportant int
 	Marks       map[string]graph.Mark
+	// Passed are the nodes that the walk went through and that are not among Nodes: those of earlier pages, and those that are filtered,
+	// unimportant or deleted. They are in no order, and only there with LineageQuery.ListPassed.
+	Passed []AnswerNode
 }
 
 // Complete reports whether the answer was neither cut nor missing a part of the graph.

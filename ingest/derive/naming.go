@@ -235,6 +235,18 @@ func (x *Names) written(f *sql.Target) (graph.Name, bool) {
 	return x.dataStore(f.Table)
 }
 
+// ownIfVariable returns a name of the process's own for a table that is only a variable without a value, such as ${target}. Other
+// scripts mean other tables by it.
+func (x *Names) ownIfVariable(table []string) []string {
+	last := table[len(table)-1]
+	variable, ok := strings.CutSuffix(last, "}")
+	if !ok || !strings.HasPrefix(last, "${") || strings.Contains(variable, "}") || x.subject.Name == "" {
+		return table
+	}
+	own := variable + "@" + strings.NewReplacer(".", "_", "/", "_", " ", "_").Replace(x.subject.Name) + "}"
+	return append(slices.Clip(table[:len(table)-1]), own)
+}
+
 // resolve returns the name of a table: that of the dataset whose name it ends with, if there is exactly one; otherwise
 // the one that the rules give; otherwise that of the data store that the graph has; otherwise a name like those of the
 // process's other datasets. It returns false if none of these applies.
@@ -243,6 +255,7 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 		return n, true
 	}
 	name := graph.Name{Kind: graph.DataStoreKind, Region: x.subject.Region}
+	table = x.ownIfVariable(table)
 	var catalog, database string
 	if n := len(table); n > 2 {
 		catalog, database = strings.Join(table[:n-2], "."), table[n-2]

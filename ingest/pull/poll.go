@@ -22,7 +22,7 @@ const firstRetry = 5 * time.Second
 func (t *Tracker) Poll(s *Source, schedule Schedule, log *slog.Logger) func(ctx context.Context) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.pulled[s.Name] = s.Kind
+	t.pulled[s.Name], t.every[s.Name] = s.Kind, schedule.Every
 	return func(ctx context.Context) {
 		for backoff := retry.New(firstRetry, schedule.Every); ; {
 			cursor := ""

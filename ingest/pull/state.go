@@ -33,6 +33,10 @@ type state struct {
 	Reports map[key]string `json:"-"`
 	// Vanished has the times of deletions. A report that comes back unchanged has to be dated after its deletion.
 	Vanished map[key]int64 `json:"-"`
+	// Unread has the parts that were not understood, by Where. Platforms are those of the data stores that it has reported. Neither is
+	// modified.
+	Unread    []ingest.Unread `json:"-"`
+	Platforms []string        `json:",omitempty"`
 }
 
 // vanishedFor is how long the time of a deletion is kept.
@@ -160,7 +164,7 @@ func loadStates(store Store) (map[string]*state, error) {
 	}
 	for name, s := range all {
 		*s = *s.clone()
-		if err := s.loadReports(store, name); err != nil {
+		if err := cmp.Or(s.loadReports(store, name), s.loadUnread(store, name)); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}
@@ -210,6 +214,9 @@ func storeState(store Store, name string, old *state, all map[string]*state) err
 		if err := store.SetMeta(reportsKey+name, b.Bytes()); err != nil {
 			return err
 		}
+	}
+	if err := s.storeUnread(store, name, cmp.Or(old, &state{})); err != nil {
+		return err
 	}
 	b, err := json.Marshal(all)
 	if err != nil {

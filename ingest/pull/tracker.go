@@ -21,6 +21,7 @@ import (
 	"headwater/ingest/internal/footprint"
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
+	"headwater/internal/doubt"
 )
 
 // A Store durably keeps values by name.
@@ -55,6 +56,9 @@ type Tracker struct {
 	mu      sync.Mutex        // guards the fields below
 	sources map[string]*state // a state is replaced, never modified
 	pulled  map[string]string // the kinds of the sources in the configuration, by name
+	// every has how often those are pulled. leads has what was not understood in all sources.
+	every map[string]time.Duration
+	leads *doubt.Part
 }
 
 // NewTracker returns a tracker with the state in o.Store.
@@ -63,7 +67,9 @@ func NewTracker(o Options) (*Tracker, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the state of sources: %w", err)
 	}
-	return &Tracker{options: o, turn: make(chan struct{}, 1), sources: sources, pulled: map[string]string{}}, nil
+	t := &Tracker{options: o, turn: make(chan struct{}, 1), sources: sources, pulled: map[string]string{}, every: map[string]time.Duration{}}
+	t.leads = t.leads.Replace(leadsOf(sources))
+	return t, nil
 }
 
 // An Update is the result of reading a source.
@@ -142,6 +148,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	}
 	result.Accepted, problems = len(events), append(problems, result.Rejected...)
 	events = withoutReplaced(events)
+	next.notePlatforms(events)
 	var vanished []key
 	switch {
 	case u.Err != nil:
@@ -173,6 +180,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 		}
 	}
 	next.bury(vanished, u.Began)
+	next.noteUnread(&u, problems, result.Incomplete == "" && !u.Incremental)
 	next.conclude(&u, result.Incomplete, problems)
 	return result, t.save(name, next)
 }
@@ -318,9 +326,13 @@ func (t *Tracker) save(name string, s *state) error {
 	if err := storeState(t.options.Store, name, old, all); err != nil {
 		return errors.Join(graph.ErrUnavailable, fmt.Errorf("store the state of the source %q: %w", name, err))
 	}
+	leads := t.leads // only who has the turn changes it
+	if old != nil && len(old.Unread) > 0 || s != nil && len(s.Unread) > 0 {
+		leads = leads.Replace(leadsOf(all))
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.sources = all
+	t.sources, t.leads = all, leads
 	return nil
 }
 

@@ -98,7 +98,11 @@ func (s *scanner) analyzeJob(j *job) {
 		script.derived = derived
 		lineOf := script.LineFinder()
 		report := func(offset int32, reason string) {
-			j.report(ingest.Problem{Line: lineOf(int(offset)), Reason: reason})
+			p := ingest.Problem{Where: j.File, Line: lineOf(int(offset)), Reason: reason}
+			if j.report(p); j.ofColumns == nil {
+				j.ofColumns = map[ingest.Problem]bool{}
+			}
+			j.ofColumns[p] = true
 		}
 		for _, t := range a.Targets {
 			if n, ok := names.Table(t.Table); ok && t.Table.Kind == sql.BaseTable && !t.Table.Temporary && !t.NoFlow {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/doubt"
 )
 
 // Count returns the counts of items that come from another source than a folder. It analyzes their SQL.
@@ -62,14 +64,30 @@ func (s *scanner) countFiles(projects []*project) {
 	}
 }
 
-// countLineage counts the tables, and how much of those that are written has sources.
-func (s *scanner) countLineage() {
+// tables returns the data stores that files describe, and those that jobs use.
+func (s *scanner) tables() map[graph.Name]bool {
 	tables := map[graph.Name]bool{}
 	for _, described := range []map[graph.Name]*table{s.catalog.described, s.catalog.declared} {
 		for n := range described {
 			tables[n] = true
 		}
 	}
+	for _, j := range s.jobs {
+		for _, step := range j.steps {
+			eachRef(&step, func(r *task.Ref) { tables[nameOf(*r)] = true })
+		}
+		for _, script := range j.scripts {
+			for _, n := range slices.Concat(script.reads, script.writes) {
+				tables[n] = true
+			}
+		}
+	}
+	return tables
+}
+
+// countLineage counts the tables, and how much of those that are written has sources.
+func (s *scanner) countLineage() {
+	tables := s.tables()
 	s.countReports(tables)
 	sourced, traced := map[graph.Name]bool{}, map[graph.Name]map[string]bool{}
 	write := func(n graph.Name, hasSource bool) map[string]bool {
@@ -80,7 +98,6 @@ func (s *scanner) countLineage() {
 	}
 	for _, j := range s.jobs {
 		for _, step := range j.steps {
-			eachRef(&step, func(r *task.Ref) { tables[nameOf(*r)] = true })
 			for _, out := range step.Outputs {
 				columns := write(nameOf(out.Ref), step.SQL == "" && len(step.Inputs) > 0)
 				for _, c := range out.Columns {
@@ -89,9 +106,6 @@ func (s *scanner) countLineage() {
 			}
 		}
 		for _, script := range j.scripts {
-			for _, n := range script.reads {
-				tables[n] = true
-			}
 			for _, n := range script.writes {
 				write(n, len(script.Inputs) > 0)
 			}
@@ -112,6 +126,7 @@ func (s *scanner) countLineage() {
 	}
 	counts := &s.listing.Counts
 	counts.Tables, counts.Written = len(tables), len(traced)
+	s.countDoubts(tables, sourced)
 	for n, columns := range traced {
 		if sourced[n] {
 			counts.Sourced++
@@ -134,4 +149,22 @@ func (s *scanner) countLineage() {
 			}
 		}
 	}
+}
+
+// countDoubts counts what is not understood, as the report on quality does. written has whether each written table has a source.
+func (s *scanner) countDoubts(tables, written map[graph.Name]bool) {
+	leads := doubt.OfTwins(slices.Collect(maps.Keys(tables)))
+	for i := range s.listing.Unread {
+		leads = append(leads, doubt.OfUnread(s.name, &s.listing.Unread[i]))
+	}
+	known := doubt.Knowledge{Parts: []*doubt.Part{{Leads: leads}}}
+	t := known.Tally(func(yield func(doubt.Written) bool) {
+		for n, sourced := range written {
+			if !yield(doubt.Written{ID: n.ID(), Name: n.Name, Sourced: sourced}) {
+				return
+			}
+		}
+	})
+	counts := &s.listing.Counts
+	counts.Whole, counts.Split, counts.Missed = t.Whole, t.Split, t.Missed
 }

@@ -76,6 +76,8 @@ func (s *scanner) findProjects() (projects []*project) {
 		if text, _, _ := s.all.text(file); strings.Contains(text, `"dbt_schema_version"`) {
 			if i := slices.IndexFunc(projects, func(p *project) bool { return p.root == root }); i >= 0 {
 				projects[i].artifacts = root
+			} else if slices.ContainsFunc(projects, func(p *project) bool { return p.hasSource && strings.HasPrefix(root, p.root) }) {
+				s.guess("%s is a copy, such as that of a site of docs, and is not used; dbt writes target/manifest.json", file)
 			} else {
 				projects = append(projects, &project{root: root, artifacts: root})
 			}

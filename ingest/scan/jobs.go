@@ -2,7 +2,9 @@ package scan
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,6 +31,8 @@ type job struct {
 	task.Task
 	steps    []task.Step
 	problems []ingest.Problem
+	// ofColumns has the problems that hide no table.
+	ofColumns map[ingest.Problem]bool
 	// defined is set for a task that is no file, such as a node of a flow.
 	defined bool
 	// callers are the jobs that run it.
@@ -169,7 +173,11 @@ func (s *scanner) shareVariables(roots []*root) {
 			uses := strings.Contains(r.file.text, "{"+name+"}") || strings.Contains(r.file.text, ":"+name+"}")
 			if r.file.kind == sqlKind && uses && !has && !differs[name] && isName(name, values[name]) {
 				r.task.Variables[name], shared = task.Text(values[name]), true
-				s.guess("${%s} is %s in files that no script runs, as it is in the others (--var)", name, values[name])
+				guess := fmt.Sprintf("${%s} is %s in files that no script runs, as it is in the others (--var)", name, values[name])
+				s.guess("%s", guess)
+				for _, m := range regexp.MustCompile(regexp.QuoteMeta(name)+`\}\.(\w+)`).FindAllStringSubmatch(r.file.text, -1) {
+					s.guessNames(r.file.path, guess, values[name]+"."+m[1])
+				}
 			}
 		}
 		if shared {

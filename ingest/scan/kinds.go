@@ -56,9 +56,10 @@ var (
 // HasSQL reports whether a program has statements in it.
 func HasSQL(text string) bool { return writingSQL.MatchString(text) || readingSQL.MatchString(text) }
 
-// The kinds of files, other than the types of tasks that package parser recognizes.
+// The kinds of files. Package parser recognizes further types of tasks.
 const (
 	sqlKind      = "sql"
+	shellKind    = "shell"
 	metadataKind = "metadata"
 )
 

@@ -44,9 +44,11 @@ func (s *scanner) list(projects []*project) {
 		}
 	}
 	l.Items = slices.Concat(l.Items, s.messages, s.reports)
+	s.listUnread(tasks, projects)
 	s.countTasks(tasks)
 	s.countFiles(projects)
 	s.countLineage()
+	s.advise(projects)
 	for i := range l.Problems {
 		l.Problems[i].Reason = redact.Text(l.Problems[i].Reason)
 	}
@@ -150,7 +152,7 @@ func (s *scanner) finish(j *job) task.Task {
 		switch {
 		case c.derived == nil && len(c.Outputs) == 0:
 		case t.SQL == "" && (len(c.writes) > 0 || len(t.Outputs) == 0 || j.defined):
-			t.SQL, t.Dialect, t.Database = redact.SQL(c.Without(c.foreignDrops)), c.Dialect, c.Database
+			t.SQL, t.Dialect, t.Database = redact.SQL(c.withoutForeignDrops()), c.Dialect, c.Database
 			t.Inputs, t.Outputs = append(t.Inputs, c.Inputs...), append(t.Outputs, c.Outputs...)
 		case c.derived != nil:
 			t.Declare(c.derived)

@@ -9,6 +9,7 @@
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
 //  6. Tables and tasks become the items of a listing (listing.go), with the dashboards in the exports of tools (dashboards.go). The
 //     region derives the lineage of their SQL itself.
+//  7. What files mention beyond that lineage is listed too, so that answers about these names have a doubt (unread.go).
 package scan
 
 import (
@@ -53,6 +54,9 @@ type scanner struct {
 	messages []ingest.Item
 	// reports are the messages with dashboards, charts and metrics.
 	reports []ingest.Item
+	// unread has the files of kinds that are not read. guessedNames has the tables whose names are a guess, by the reason.
+	unread       []ingest.Unread
+	guessedNames map[string]*ingest.Unread
 	// keepSchemas is set if no current schema is guessed. The guess may differ between two revisions.
 	keepSchemas bool
 	// summaries caches what is known of scripts without schemas.
@@ -103,6 +107,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 		return nil, fmt.Errorf("%s: %w", SettingsFile, err)
 	}
 	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, repeated: o.Repeated, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
+	s.guessedNames = map[string]*ingest.Unread{}
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}
@@ -129,8 +134,16 @@ func (s *scanner) recognizeFiles(projects []*project) {
 		return slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) })
 	})
 	files, problems := make([]file, len(paths)), make([]ingest.Problem, len(paths))
-	s.each("reading", len(paths), func(i int) { files[i], problems[i] = s.recognize(paths[i]) })
+	unread := make([]ingest.Unread, len(paths))
+	s.each("reading", len(paths), func(i int) {
+		if files[i], problems[i] = s.recognize(paths[i]); files[i].kind == "" {
+			unread[i], files[i].text = mentionsOf(paths[i], files[i].text), ""
+		}
+	})
 	for i := range files {
+		if unread[i].Reason != "" {
+			s.unread = append(s.unread, unread[i])
+		}
 		if problems[i].Reason != "" {
 			s.listing.Problems = append(s.listing.Problems, problems[i])
 		}
@@ -143,7 +156,7 @@ func (s *scanner) recognizeFiles(projects []*project) {
 
 // recognize reads a file. The result has no kind if the file defines nothing.
 func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
-	if !MayMatter(name) {
+	if _, hasNames := languageOf(name); !hasNames && !MayMatter(name) {
 		return f, p
 	}
 	text, guessed, err := s.all.text(name)
@@ -153,18 +166,16 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 		}
 		return f, p
 	}
+	if !MayMatter(name) || IsProgram(name) {
+		return file{text: text}, p
+	}
 	switch kind := recognize(name, text); {
 	case kind == sqlKind:
 		return file{path: name, kind: kind, text: undoSection.ReplaceAllString(text, ""), guessed: guessed}, p
 	case kind != "":
 		return file{path: name, kind: kind, text: text, guessed: guessed}, p
-	case IsProgram(name):
-		if at := writingSQL.FindStringIndex(text); at != nil {
-			p = ingest.Problem{Where: name, Line: lineAt(text, at[0]), Reason: "the file has SQL, but files of this kind are not read"}
-		}
-		return f, p
 	}
-	return f, syntaxProblem(name, text)
+	return file{text: text}, syntaxProblem(name, text)
 }
 
 // each calls f for 0 to n-1 on all cores, unless the scan is cancelled. step names the work for Options.Progress, or is empty.

@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/mention"
 )
 
 // A script is the SQL that a job runs in one database. If it is a query, Outputs may have where its rows go.
@@ -34,6 +35,8 @@ type summary struct {
 	// tables are all that it names. writes are those that get rows of others.
 	tables, reads, writes []graph.Name
 	changes               []change
+	// used has what it does with each table, also a temporary one.
+	used map[mention.Word]mention.Use
 	// edits is set if it updates or deletes rows and does nothing else.
 	edits bool
 	// loads has the tables into which files are loaded as they are, by the path of the files.
@@ -95,13 +98,13 @@ func analyzeStep(step *task.Step, columns derive.Columns) (*sql.Analysis, *deriv
 		c.Writes = append(c.Writes, graph.Dataset{Name: nameOf(d.Ref), SQLName: d.SQLName})
 	}
 	var deriver derive.Deriver
-	a, names := deriver.Analyze(graph.Name{Kind: graph.ProcessKind}, c, columns)
+	a, names := deriver.Analyze(graph.Name{Kind: graph.ProcessKind, Name: step.File}, c, columns)
 	return a, names, names.Content(a, c)
 }
 
 func summarize(step *task.Step) *summary {
 	a, names, derived := analyzeStep(step, nil)
-	m := &summary{problems: step.SyntaxProblems(a)}
+	m := &summary{problems: step.SyntaxProblems(a), used: usedBy(a)}
 	for _, t := range a.Tables {
 		if n, ok := names.DataStore(t); ok {
 			m.tables = append(m.tables, n)
@@ -154,6 +157,44 @@ func summarize(step *task.Step) *summary {
 	}
 	m.addComments(a)
 	return m
+}
+
+// usedBy returns the tables of an analysis by the last parts of their names.
+func usedBy(a *sql.Analysis) map[mention.Word]mention.Use {
+	used := map[mention.Word]mention.Use{}
+	add := func(t *sql.Table, use mention.Use) {
+		if t != nil && len(t.Parts) > 0 && t.Kind != sql.QueryTable {
+			used[mention.Named(t.Parts[len(t.Parts)-1], use).Name] |= use
+		}
+	}
+	for _, t := range a.Tables {
+		add(t, mention.Reads)
+	}
+	for _, t := range a.Targets {
+		add(t.Table, mention.Writes)
+	}
+	for i := range a.Changes {
+		add(a.Changes[i].Table, mention.Writes)
+		add(a.Changes[i].To, mention.Writes)
+	}
+	return used
+}
+
+// withoutForeignDrops returns the SQL for a task. Where a statement can't be left out, as after IF, one without effect takes its place.
+func (c *script) withoutForeignDrops() string {
+	text := c.Without(c.foreignDrops)
+	if len(c.foreignDrops) == 0 {
+		return text
+	}
+	blanked := task.Step{SQL: text, Dialect: c.Dialect, Database: c.Database}
+	if a, _, _ := analyzeStep(&blanked, nil); len(blanked.SyntaxProblems(a)) <= len(c.problems) {
+		return text
+	}
+	filled := []byte(text)
+	for _, span := range c.foreignDrops {
+		copy(filled[span.Start:span.End], "COMMIT")
+	}
+	return string(filled)
 }
 
 // isComputed reports whether a statement fills a table from a query, even if that reads no table. The VALUES of a dump are no job.

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -246,7 +247,14 @@ func (s *scanner) chooseSchemas() (changed bool) {
 			schema := script.commonSchema(known)
 			switch {
 			case schema != "" && schema != hiveDefault:
-				s.guess("tables without a schema in %s are in %s, where other files have them (schema in %s)", path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
+				guess := fmt.Sprintf("tables without a schema in %s are in %s, where other files have them (schema in %s)",
+					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
+				s.guess("%s", guess)
+				for _, n := range script.tables {
+					if isUnqualified(n) {
+						s.guessNames(j.File, guess, schema+"."+n.Name)
+					}
+				}
 			case script.Database.Schema == "" && schemeOf(script.Dialect) == "hive" && slices.ContainsFunc(script.tables, isUnqualified):
 				schema = hiveDefault
 			}

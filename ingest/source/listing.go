@@ -25,6 +25,7 @@ type listingRequest struct {
 	Kind     string           `json:"kind"`
 	Items    []listedItem     `json:"items"`
 	Problems []ingest.Problem `json:"problems,omitempty"`
+	Unread   []ingest.Unread  `json:"unread,omitempty"`
 	Partial  bool             `json:"partial,omitzero"`
 }
 
@@ -72,7 +73,7 @@ func (h *HTTP) Listings(sources Sources) http.Handler {
 				err = &graph.BadInputError{What: `the body must be JSON like {"kind": "folder", "items": [{"where": "…", "message": {…}}]}`}
 				break
 			}
-			l := ingest.Listing{Problems: q.Problems, Partial: q.Partial}
+			l := ingest.Listing{Problems: q.Problems, Unread: q.Unread, Partial: q.Partial}
 			for _, item := range q.Items {
 				l.Items = append(l.Items, ingest.Item{Where: item.Where, Body: item.Message})
 			}
@@ -124,7 +125,7 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 	if err != nil {
 		return result, err
 	}
-	q := listingRequest{Kind: kind, Items: make([]listedItem, len(listing.Items)), Problems: listing.Problems, Partial: listing.Partial}
+	q := listingRequest{Kind: kind, Items: make([]listedItem, len(listing.Items)), Problems: listing.Problems, Unread: listing.Unread, Partial: listing.Partial}
 	for i, item := range listing.Items {
 		q.Items[i] = listedItem{item.Where, item.Body}
 	}

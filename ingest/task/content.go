@@ -145,7 +145,7 @@ func (s *Step) Content() *graph.Content {
 // maxSyntaxProblems is how many problems are reported for one step.
 const maxSyntaxProblems = 100
 
-var variableInName = regexp.MustCompile(`\$\{[^}]*\}`)
+var variableInName = regexp.MustCompile(`\$\{[^}]*\}|\{\{[^}]*\}\}`)
 
 // SyntaxProblems returns the first problem of each statement that the analysis of the step's SQL could not parse completely, and
 // the variables without a value in the names of tables.

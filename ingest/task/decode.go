@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
+	"headwater/internal/mention"
 )
 
 // IncompleteTag marks a process whose task was not understood completely. Its value is the first problem.
@@ -133,4 +134,8 @@ func (t *Task) describe(d *graph.Delta, problems []ingest.Problem) {
 		c.Facts.Tags = append(c.Facts.Tags, graph.Tag{Name: IncompleteTag, Value: settings.Problems[0]})
 	}
 	d.Observed = []graph.Observation{{Name: d.Subject, Facets: ingest.Marshal(Member, settings)}}
+	if len(settings.Problems) > 0 && t.Config != "" {
+		tables := mention.Find(string(t.Config), mention.Program).Tables
+		d.Observed = append(d.Observed, graph.Observation{Name: d.Subject, Facets: ingest.Marshal(mention.Facet, tables)})
+	}
 }

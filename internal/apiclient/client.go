@@ -9,7 +9,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/Khan/genqlient/graphql"
 	"github.com/vektah/gqlparser/v2/ast"
@@ -78,8 +80,21 @@ func (c *Client) MakeRequest(ctx context.Context, request *graphql.Request, resp
 	return json.Unmarshal(c.Data, response.Data)
 }
 
-// send sends a query, and sets c.Data.
+// doubtFields matches the fields of an operation that servers of older releases do not know.
+var doubtFields = regexp.MustCompile(`certain\s+doubts\s*\{[^{}]*\{[^{}]*\}\s*\}`)
+
+// send sends a query, and sets c.Data. A server that knows no doubts is asked again without them, so its answers are not certain.
 func (c *Client) send(ctx context.Context, query string, variables map[string]json.RawMessage) error {
+	err := c.sendOnce(ctx, query, variables)
+	if e, ok := errors.AsType[*Error](err); ok && slices.ContainsFunc(append(e.More, e), func(e *Error) bool {
+		return strings.Contains(e.Message, `Cannot query field "certain"`)
+	}) {
+		return c.sendOnce(ctx, doubtFields.ReplaceAllString(query, "complete"), variables)
+	}
+	return err
+}
+
+func (c *Client) sendOnce(ctx context.Context, query string, variables map[string]json.RawMessage) error {
 	c.Data = nil
 	body, err := json.Marshal(map[string]any{"query": query, "variables": variables})
 	if err != nil {

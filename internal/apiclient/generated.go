@@ -258,6 +258,10 @@ type BackfillAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetSteps returns BackfillAnswer.Steps, and is useful for accessing the field via an interface.
@@ -274,6 +278,12 @@ func (v *BackfillAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns BackfillAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *BackfillAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns BackfillAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *BackfillAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns BackfillAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *BackfillAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // BackfillAnswerSkippedBackfillStep includes the requested fields of the GraphQL type BackfillStep.
 // The GraphQL type's documentation follows.
@@ -397,6 +407,10 @@ type CausesAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// Why not everything upstream was examined, or null if it was.
 	Truncated Truncation `json:"truncated"`
 }
@@ -415,6 +429,12 @@ func (v *CausesAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns CausesAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *CausesAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns CausesAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *CausesAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns CausesAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *CausesAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // GetTruncated returns CausesAnswer.Truncated, and is useful for accessing the field via an interface.
 func (v *CausesAnswer) GetTruncated() Truncation { return v.Truncated }
@@ -599,6 +619,10 @@ type ColumnStepsSqlChain struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetSteps returns ColumnStepsSqlChain.Steps, and is useful for accessing the field via an interface.
@@ -609,6 +633,12 @@ func (v *ColumnStepsSqlChain) GetComplete() bool { return v.Complete }
 
 // GetGaps returns ColumnStepsSqlChain.Gaps, and is useful for accessing the field via an interface.
 func (v *ColumnStepsSqlChain) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ColumnStepsSqlChain.Certain, and is useful for accessing the field via an interface.
+func (v *ColumnStepsSqlChain) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ColumnStepsSqlChain.Doubts, and is useful for accessing the field via an interface.
+func (v *ColumnStepsSqlChain) GetDoubts() []Doubt { return v.Doubts }
 
 // CountImpactImpact includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
@@ -623,6 +653,12 @@ func (v *CountImpactImpact) GetComplete() bool { return v.ImpactCounts.Complete 
 
 // GetGaps returns CountImpactImpact.Gaps, and is useful for accessing the field via an interface.
 func (v *CountImpactImpact) GetGaps() []Gap { return v.ImpactCounts.Gaps }
+
+// GetCertain returns CountImpactImpact.Certain, and is useful for accessing the field via an interface.
+func (v *CountImpactImpact) GetCertain() bool { return v.ImpactCounts.Certain }
+
+// GetDoubts returns CountImpactImpact.Doubts, and is useful for accessing the field via an interface.
+func (v *CountImpactImpact) GetDoubts() []Doubt { return v.ImpactCounts.Doubts }
 
 // GetTruncated returns CountImpactImpact.Truncated, and is useful for accessing the field via an interface.
 func (v *CountImpactImpact) GetTruncated() Truncation { return v.ImpactCounts.Truncated }
@@ -665,6 +701,10 @@ type __premarshalCountImpactImpact struct {
 
 	Gaps []Gap `json:"gaps"`
 
+	Certain bool `json:"certain"`
+
+	Doubts []Doubt `json:"doubts"`
+
 	Truncated Truncation `json:"truncated"`
 
 	Owners []ImpactCountsOwnersAffectedOwner `json:"owners"`
@@ -685,6 +725,8 @@ func (v *CountImpactImpact) __premarshalJSON() (*__premarshalCountImpactImpact, 
 
 	retval.Complete = v.ImpactCounts.Complete
 	retval.Gaps = v.ImpactCounts.Gaps
+	retval.Certain = v.ImpactCounts.Certain
+	retval.Doubts = v.ImpactCounts.Doubts
 	retval.Truncated = v.ImpactCounts.Truncated
 	retval.Owners = v.ImpactCounts.Owners
 	retval.Affected = v.ImpactCounts.Affected
@@ -1084,6 +1126,10 @@ type DeadlineStatesDeadlines struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// Why chains or deadlines are missing, or null if none is.
 	Truncated Truncation `json:"truncated"`
 }
@@ -1101,6 +1147,12 @@ func (v *DeadlineStatesDeadlines) GetComplete() bool { return v.Complete }
 
 // GetGaps returns DeadlineStatesDeadlines.Gaps, and is useful for accessing the field via an interface.
 func (v *DeadlineStatesDeadlines) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns DeadlineStatesDeadlines.Certain, and is useful for accessing the field via an interface.
+func (v *DeadlineStatesDeadlines) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns DeadlineStatesDeadlines.Doubts, and is useful for accessing the field via an interface.
+func (v *DeadlineStatesDeadlines) GetDoubts() []Doubt { return v.Doubts }
 
 // GetTruncated returns DeadlineStatesDeadlines.Truncated, and is useful for accessing the field via an interface.
 func (v *DeadlineStatesDeadlines) GetTruncated() Truncation { return v.Truncated }
@@ -1301,6 +1353,10 @@ type DeadlinesAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetDeadlines returns DeadlinesAnswer.Deadlines, and is useful for accessing the field via an interface.
@@ -1317,6 +1373,12 @@ func (v *DeadlinesAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns DeadlinesAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *DeadlinesAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns DeadlinesAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *DeadlinesAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns DeadlinesAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *DeadlinesAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // DeadlinesResponse is returned by Deadlines on success.
 type DeadlinesResponse struct {
@@ -1484,6 +1546,10 @@ type DownstreamAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide.
 	Affected []DownstreamAnswerAffected `json:"affected"`
 }
@@ -1496,6 +1562,12 @@ func (v *DownstreamAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns DownstreamAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *DownstreamAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns DownstreamAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *DownstreamAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns DownstreamAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *DownstreamAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // GetAffected returns DownstreamAnswer.Affected, and is useful for accessing the field via an interface.
 func (v *DownstreamAnswer) GetAffected() []DownstreamAnswerAffected { return v.Affected }
@@ -1870,6 +1942,34 @@ type GlobalTablesResponse struct {
 // GetCatalog returns GlobalTablesResponse.Catalog, and is useful for accessing the field via an interface.
 func (v *GlobalTablesResponse) GetCatalog() GlobalTablesCatalog { return v.Catalog }
 
+// GraphDoubtsOverview includes the requested fields of the GraphQL type Overview.
+// The GraphQL type's documentation follows.
+//
+// The whole graph in groups.
+type GraphDoubtsOverview struct {
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetCertain returns GraphDoubtsOverview.Certain, and is useful for accessing the field via an interface.
+func (v *GraphDoubtsOverview) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns GraphDoubtsOverview.Doubts, and is useful for accessing the field via an interface.
+func (v *GraphDoubtsOverview) GetDoubts() []Doubt { return v.Doubts }
+
+// GraphDoubtsResponse is returned by GraphDoubts on success.
+type GraphDoubtsResponse struct {
+	// Returns the whole graph in groups, such as databases, with the flows between them. Groups can be opened one by one, down to
+	// single data stores. Data stores without flows are left out. Names that the catalog maps one by one are shown as reported.
+	// The overview of a large graph can be up to 30 seconds old.
+	Overview GraphDoubtsOverview `json:"overview"`
+}
+
+// GetOverview returns GraphDoubtsResponse.Overview, and is useful for accessing the field via an interface.
+func (v *GraphDoubtsResponse) GetOverview() GraphDoubtsOverview { return v.Overview }
+
 // HealthHealth includes the requested fields of the GraphQL type Health.
 // The GraphQL type's documentation follows.
 //
@@ -1881,6 +1981,10 @@ type HealthHealth struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetUnhealthy returns HealthHealth.Unhealthy, and is useful for accessing the field via an interface.
@@ -1891,6 +1995,12 @@ func (v *HealthHealth) GetComplete() bool { return v.Complete }
 
 // GetGaps returns HealthHealth.Gaps, and is useful for accessing the field via an interface.
 func (v *HealthHealth) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns HealthHealth.Certain, and is useful for accessing the field via an interface.
+func (v *HealthHealth) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns HealthHealth.Doubts, and is useful for accessing the field via an interface.
+func (v *HealthHealth) GetDoubts() []Doubt { return v.Doubts }
 
 // HealthHealthUnhealthyNodeHealth includes the requested fields of the GraphQL type NodeHealth.
 // The GraphQL type's documentation follows.
@@ -1932,6 +2042,10 @@ type ImpactAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetRoot returns ImpactAnswer.Root, and is useful for accessing the field via an interface.
@@ -1954,6 +2068,12 @@ func (v *ImpactAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns ImpactAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ImpactAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ImpactAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // ImpactAnswerExcludedExcludedFlow includes the requested fields of the GraphQL type ExcludedFlow.
 // The GraphQL type's documentation follows.
@@ -2013,6 +2133,10 @@ type ImpactCounts struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// Why the answer was cut, or null. It cannot be continued.
 	Truncated Truncation `json:"truncated"`
 	// The same by owner: those for whom the most breaks first, and what has no owner last.
@@ -2026,6 +2150,12 @@ func (v *ImpactCounts) GetComplete() bool { return v.Complete }
 
 // GetGaps returns ImpactCounts.Gaps, and is useful for accessing the field via an interface.
 func (v *ImpactCounts) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ImpactCounts.Certain, and is useful for accessing the field via an interface.
+func (v *ImpactCounts) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ImpactCounts.Doubts, and is useful for accessing the field via an interface.
+func (v *ImpactCounts) GetDoubts() []Doubt { return v.Doubts }
 
 // GetTruncated returns ImpactCounts.Truncated, and is useful for accessing the field via an interface.
 func (v *ImpactCounts) GetTruncated() Truncation { return v.Truncated }
@@ -2129,6 +2259,10 @@ type LastRunRunsRunHistory struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetDue returns LastRunRunsRunHistory.Due, and is useful for accessing the field via an interface.
@@ -2148,6 +2282,12 @@ func (v *LastRunRunsRunHistory) GetComplete() bool { return v.Complete }
 
 // GetGaps returns LastRunRunsRunHistory.Gaps, and is useful for accessing the field via an interface.
 func (v *LastRunRunsRunHistory) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns LastRunRunsRunHistory.Certain, and is useful for accessing the field via an interface.
+func (v *LastRunRunsRunHistory) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns LastRunRunsRunHistory.Doubts, and is useful for accessing the field via an interface.
+func (v *LastRunRunsRunHistory) GetDoubts() []Doubt { return v.Doubts }
 
 // LastRunRunsRunHistoryDue includes the requested fields of the GraphQL type Due.
 // The GraphQL type's documentation follows.
@@ -2296,6 +2436,10 @@ type LineageAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond, or have not reached `atLeast`.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// The number of nodes that were left out on purpose.
 	Hidden LineageAnswerHidden `json:"hidden"`
 }
@@ -2323,6 +2467,12 @@ func (v *LineageAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns LineageAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *LineageAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns LineageAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *LineageAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns LineageAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *LineageAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // GetHidden returns LineageAnswer.Hidden, and is useful for accessing the field via an interface.
 func (v *LineageAnswer) GetHidden() LineageAnswerHidden { return v.Hidden }
@@ -2447,6 +2597,10 @@ type LineageCheckAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetJobs returns LineageCheckAnswer.Jobs, and is useful for accessing the field via an interface.
@@ -2468,6 +2622,12 @@ func (v *LineageCheckAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns LineageCheckAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *LineageCheckAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns LineageCheckAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *LineageCheckAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns LineageCheckAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *LineageCheckAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // LineageCheckAnswerDisagreementsDisagreement includes the requested fields of the GraphQL type Disagreement.
 // The GraphQL type's documentation follows.
@@ -2539,6 +2699,12 @@ func (v *ListImpactImpact) GetComplete() bool { return v.ImpactCounts.Complete }
 // GetGaps returns ListImpactImpact.Gaps, and is useful for accessing the field via an interface.
 func (v *ListImpactImpact) GetGaps() []Gap { return v.ImpactCounts.Gaps }
 
+// GetCertain returns ListImpactImpact.Certain, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetCertain() bool { return v.ImpactCounts.Certain }
+
+// GetDoubts returns ListImpactImpact.Doubts, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetDoubts() []Doubt { return v.ImpactCounts.Doubts }
+
 // GetTruncated returns ListImpactImpact.Truncated, and is useful for accessing the field via an interface.
 func (v *ListImpactImpact) GetTruncated() Truncation { return v.ImpactCounts.Truncated }
 
@@ -2579,6 +2745,10 @@ type __premarshalListImpactImpact struct {
 
 	Gaps []Gap `json:"gaps"`
 
+	Certain bool `json:"certain"`
+
+	Doubts []Doubt `json:"doubts"`
+
 	Truncated Truncation `json:"truncated"`
 
 	Owners []ImpactCountsOwnersAffectedOwner `json:"owners"`
@@ -2598,6 +2768,8 @@ func (v *ListImpactImpact) __premarshalJSON() (*__premarshalListImpactImpact, er
 	retval.Affected = v.Affected
 	retval.Complete = v.ImpactCounts.Complete
 	retval.Gaps = v.ImpactCounts.Gaps
+	retval.Certain = v.ImpactCounts.Certain
+	retval.Doubts = v.ImpactCounts.Doubts
 	retval.Truncated = v.ImpactCounts.Truncated
 	retval.Owners = v.ImpactCounts.Owners
 	return &retval, nil
@@ -3019,6 +3191,10 @@ type NotificationDryRunAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that have not answered.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 	// The last messages, the oldest first.
 	Messages []NotificationDryRunAnswerMessagesNotification `json:"messages"`
 }
@@ -3034,6 +3210,12 @@ func (v *NotificationDryRunAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns NotificationDryRunAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *NotificationDryRunAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns NotificationDryRunAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *NotificationDryRunAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns NotificationDryRunAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *NotificationDryRunAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // GetMessages returns NotificationDryRunAnswer.Messages, and is useful for accessing the field via an interface.
 func (v *NotificationDryRunAnswer) GetMessages() []NotificationDryRunAnswerMessagesNotification {
@@ -3428,6 +3610,10 @@ type ReadersLineage struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond, or have not reached `atLeast`.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetNodes returns ReadersLineage.Nodes, and is useful for accessing the field via an interface.
@@ -3441,6 +3627,12 @@ func (v *ReadersLineage) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns ReadersLineage.Gaps, and is useful for accessing the field via an interface.
 func (v *ReadersLineage) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ReadersLineage.Certain, and is useful for accessing the field via an interface.
+func (v *ReadersLineage) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ReadersLineage.Doubts, and is useful for accessing the field via an interface.
+func (v *ReadersLineage) GetDoubts() []Doubt { return v.Doubts }
 
 // ReadersLineageNodesLineageNode includes the requested fields of the GraphQL type LineageNode.
 // The GraphQL type's documentation follows.
@@ -3494,6 +3686,10 @@ type ReadsAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetAudited returns ReadsAnswer.Audited, and is useful for accessing the field via an interface.
@@ -3516,6 +3712,12 @@ func (v *ReadsAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns ReadsAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *ReadsAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ReadsAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *ReadsAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ReadsAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *ReadsAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // ReadsAnswerReadersReader includes the requested fields of the GraphQL type Reader.
 // The GraphQL type's documentation follows.
@@ -3617,6 +3819,10 @@ type RecentChangesRecentChanges struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetChanges returns RecentChangesRecentChanges.Changes, and is useful for accessing the field via an interface.
@@ -3629,6 +3835,12 @@ func (v *RecentChangesRecentChanges) GetComplete() bool { return v.Complete }
 
 // GetGaps returns RecentChangesRecentChanges.Gaps, and is useful for accessing the field via an interface.
 func (v *RecentChangesRecentChanges) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns RecentChangesRecentChanges.Certain, and is useful for accessing the field via an interface.
+func (v *RecentChangesRecentChanges) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns RecentChangesRecentChanges.Doubts, and is useful for accessing the field via an interface.
+func (v *RecentChangesRecentChanges) GetDoubts() []Doubt { return v.Doubts }
 
 // RecentChangesRecentChangesChangesRecentChange includes the requested fields of the GraphQL type RecentChange.
 // The GraphQL type's documentation follows.
@@ -3974,6 +4186,10 @@ type ReportRowsReport struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetReady returns ReportRowsReport.Ready, and is useful for accessing the field via an interface.
@@ -4008,6 +4224,12 @@ func (v *ReportRowsReport) GetComplete() bool { return v.Complete }
 
 // GetGaps returns ReportRowsReport.Gaps, and is useful for accessing the field via an interface.
 func (v *ReportRowsReport) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ReportRowsReport.Certain, and is useful for accessing the field via an interface.
+func (v *ReportRowsReport) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ReportRowsReport.Doubts, and is useful for accessing the field via an interface.
+func (v *ReportRowsReport) GetDoubts() []Doubt { return v.Doubts }
 
 // ReportRowsReportColumnsReportColumn includes the requested fields of the GraphQL type ReportColumn.
 // The GraphQL type's documentation follows.
@@ -4297,6 +4519,10 @@ type RootCauseAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetRoot returns RootCauseAnswer.Root, and is useful for accessing the field via an interface.
@@ -4319,6 +4545,12 @@ func (v *RootCauseAnswer) GetTruncated() Truncation { return v.Truncated }
 
 // GetGaps returns RootCauseAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *RootCauseAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns RootCauseAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *RootCauseAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns RootCauseAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *RootCauseAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // RootCauseAnswerSuspectsRootCauseSuspect includes the requested fields of the GraphQL type RootCauseSuspect.
 // The GraphQL type's documentation follows.
@@ -4421,6 +4653,10 @@ type RunsAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetNode returns RunsAnswer.Node, and is useful for accessing the field via an interface.
@@ -4449,6 +4685,12 @@ func (v *RunsAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns RunsAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *RunsAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns RunsAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *RunsAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns RunsAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *RunsAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // RunsAnswerDue includes the requested fields of the GraphQL type Due.
 // The GraphQL type's documentation follows.
@@ -4646,6 +4888,10 @@ type SQLChainSqlChain struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetSteps returns SQLChainSqlChain.Steps, and is useful for accessing the field via an interface.
@@ -4656,6 +4902,12 @@ func (v *SQLChainSqlChain) GetComplete() bool { return v.Complete }
 
 // GetGaps returns SQLChainSqlChain.Gaps, and is useful for accessing the field via an interface.
 func (v *SQLChainSqlChain) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns SQLChainSqlChain.Certain, and is useful for accessing the field via an interface.
+func (v *SQLChainSqlChain) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns SQLChainSqlChain.Doubts, and is useful for accessing the field via an interface.
+func (v *SQLChainSqlChain) GetDoubts() []Doubt { return v.Doubts }
 
 // SQLChainSqlChainStepsSqlChainStep includes the requested fields of the GraphQL type SqlChainStep.
 // The GraphQL type's documentation follows.
@@ -4874,46 +5126,6 @@ func (v *SomeOwnersResponse) GetNear() SomeOwnersNearNodeConnection { return v.N
 
 // GetAny returns SomeOwnersResponse.Any, and is useful for accessing the field via an interface.
 func (v *SomeOwnersResponse) GetAny() SomeOwnersAnyNodeConnection { return v.Any }
-
-// SourceProblemsRegionsRegion includes the requested fields of the GraphQL type Region.
-// The GraphQL type's documentation follows.
-//
-// The status of a region.
-type SourceProblemsRegionsRegion struct {
-	// The sources that the region pulls, or whose scans clients send, sorted by name. It is null if the region does not respond.
-	Sources []SourceProblemsRegionsRegionSourcesSource `json:"sources"`
-}
-
-// GetSources returns SourceProblemsRegionsRegion.Sources, and is useful for accessing the field via an interface.
-func (v *SourceProblemsRegionsRegion) GetSources() []SourceProblemsRegionsRegionSourcesSource {
-	return v.Sources
-}
-
-// SourceProblemsRegionsRegionSourcesSource includes the requested fields of the GraphQL type Source.
-// The GraphQL type's documentation follows.
-//
-// A place that a region gets tasks and data stores from, such as a folder or a database.
-type SourceProblemsRegionsRegionSourcesSource struct {
-	// The name of the source.
-	Name string `json:"name"`
-	// The number of all of these.
-	ProblemCount int `json:"problemCount"`
-}
-
-// GetName returns SourceProblemsRegionsRegionSourcesSource.Name, and is useful for accessing the field via an interface.
-func (v *SourceProblemsRegionsRegionSourcesSource) GetName() string { return v.Name }
-
-// GetProblemCount returns SourceProblemsRegionsRegionSourcesSource.ProblemCount, and is useful for accessing the field via an interface.
-func (v *SourceProblemsRegionsRegionSourcesSource) GetProblemCount() int { return v.ProblemCount }
-
-// SourceProblemsResponse is returned by SourceProblems on success.
-type SourceProblemsResponse struct {
-	// Returns the regions that this server knows, sorted by name.
-	Regions []SourceProblemsRegionsRegion `json:"regions"`
-}
-
-// GetRegions returns SourceProblemsResponse.Regions, and is useful for accessing the field via an interface.
-func (v *SourceProblemsResponse) GetRegions() []SourceProblemsRegionsRegion { return v.Regions }
 
 // SourceStatesRegionsRegion includes the requested fields of the GraphQL type Region.
 // The GraphQL type's documentation follows.
@@ -5321,6 +5533,10 @@ type TagRuleDryRunAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetMatches returns TagRuleDryRunAnswer.Matches, and is useful for accessing the field via an interface.
@@ -5337,6 +5553,12 @@ func (v *TagRuleDryRunAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns TagRuleDryRunAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *TagRuleDryRunAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns TagRuleDryRunAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *TagRuleDryRunAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns TagRuleDryRunAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *TagRuleDryRunAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // TagRuleDryRunAnswerMatchesTagRuleMatch includes the requested fields of the GraphQL type TagRuleMatch.
 // The GraphQL type's documentation follows.
@@ -5720,6 +5942,10 @@ type TaggedAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetPlaces returns TaggedAnswer.Places, and is useful for accessing the field via an interface.
@@ -5733,6 +5959,12 @@ func (v *TaggedAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns TaggedAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *TaggedAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns TaggedAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *TaggedAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns TaggedAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *TaggedAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // TaggedAnswerPlacesTaggedNode includes the requested fields of the GraphQL type TaggedNode.
 // The GraphQL type's documentation follows.
@@ -5808,6 +6040,10 @@ type UsageAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetLogged returns UsageAnswer.Logged, and is useful for accessing the field via an interface.
@@ -5839,6 +6075,12 @@ func (v *UsageAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns UsageAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *UsageAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns UsageAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *UsageAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns UsageAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *UsageAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // UsageAnswerColumnsColumnUsage includes the requested fields of the GraphQL type ColumnUsage.
 // The GraphQL type's documentation follows.
@@ -5911,6 +6153,10 @@ type UsageSummaryUsage struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetFrom returns UsageSummaryUsage.From, and is useful for accessing the field via an interface.
@@ -5934,6 +6180,12 @@ func (v *UsageSummaryUsage) GetComplete() bool { return v.Complete }
 // GetGaps returns UsageSummaryUsage.Gaps, and is useful for accessing the field via an interface.
 func (v *UsageSummaryUsage) GetGaps() []Gap { return v.Gaps }
 
+// GetCertain returns UsageSummaryUsage.Certain, and is useful for accessing the field via an interface.
+func (v *UsageSummaryUsage) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns UsageSummaryUsage.Doubts, and is useful for accessing the field via an interface.
+func (v *UsageSummaryUsage) GetDoubts() []Doubt { return v.Doubts }
+
 // ViewUsageAnswer includes the requested fields of the GraphQL type MaterializedViewUsage.
 // The GraphQL type's documentation follows.
 //
@@ -5947,6 +6199,10 @@ type ViewUsageAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
 }
 
 // GetViews returns ViewUsageAnswer.Views, and is useful for accessing the field via an interface.
@@ -5960,6 +6216,12 @@ func (v *ViewUsageAnswer) GetComplete() bool { return v.Complete }
 
 // GetGaps returns ViewUsageAnswer.Gaps, and is useful for accessing the field via an interface.
 func (v *ViewUsageAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns ViewUsageAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *ViewUsageAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns ViewUsageAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *ViewUsageAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // ViewUsageAnswerViewsServingView includes the requested fields of the GraphQL type ServingView.
 // The GraphQL type's documentation follows.
@@ -7464,46 +7726,6 @@ func (v *__graphWithRootInput) GetLimit() int { return v.Limit }
 // GetAfter returns __graphWithRootInput.After, and is useful for accessing the field via an interface.
 func (v *__graphWithRootInput) GetAfter() string { return v.After }
 
-// __graphWithWritersInput is used internally by genqlient
-type __graphWithWritersInput struct {
-	Of           NodeRef       `json:"of"`
-	Direction    string        `json:"direction"`
-	Granularity  string        `json:"granularity"`
-	Depth        int           `json:"depth"`
-	Dependencies []string      `json:"dependencies"`
-	Filter       LineageFilter `json:"filter"`
-	AsOf         time.Time     `json:"asOf"`
-	Limit        int           `json:"limit"`
-	After        string        `json:"after"`
-}
-
-// GetOf returns __graphWithWritersInput.Of, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetOf() NodeRef { return v.Of }
-
-// GetDirection returns __graphWithWritersInput.Direction, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetDirection() string { return v.Direction }
-
-// GetGranularity returns __graphWithWritersInput.Granularity, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetGranularity() string { return v.Granularity }
-
-// GetDepth returns __graphWithWritersInput.Depth, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetDepth() int { return v.Depth }
-
-// GetDependencies returns __graphWithWritersInput.Dependencies, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetDependencies() []string { return v.Dependencies }
-
-// GetFilter returns __graphWithWritersInput.Filter, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetFilter() LineageFilter { return v.Filter }
-
-// GetAsOf returns __graphWithWritersInput.AsOf, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetAsOf() time.Time { return v.AsOf }
-
-// GetLimit returns __graphWithWritersInput.Limit, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetLimit() int { return v.Limit }
-
-// GetAfter returns __graphWithWritersInput.After, and is useful for accessing the field via an interface.
-func (v *__graphWithWritersInput) GetAfter() string { return v.After }
-
 // __resolveInput is used internally by genqlient
 type __resolveInput struct {
 	Of NodeRef `json:"of"`
@@ -7551,16 +7773,6 @@ type graphWithRootResponse struct {
 
 // GetLineage returns graphWithRootResponse.Lineage, and is useful for accessing the field via an interface.
 func (v *graphWithRootResponse) GetLineage() Graph { return v.Lineage }
-
-// graphWithWritersResponse is returned by graphWithWriters on success.
-type graphWithWritersResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
-	Lineage Graph `json:"lineage"`
-}
-
-// GetLineage returns graphWithWritersResponse.Lineage, and is useful for accessing the field via an interface.
-func (v *graphWithWritersResponse) GetLineage() Graph { return v.Lineage }
 
 // resolveLineage includes the requested fields of the GraphQL type Lineage.
 // The GraphQL type's documentation follows.
@@ -7892,6 +8104,17 @@ query Backfill ($of: [NodeRef!]!, $from: String, $to: String, $column: String, $
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 fragment named on Node {
@@ -7970,6 +8193,17 @@ query Causes ($of: NodeRef!, $symptom: Symptom, $since: DateTime, $first: Int!) 
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 		truncated {
 			reason
@@ -8105,6 +8339,17 @@ query ColumnSteps ($of: NodeRef!, $depth: Int!, $limit: Int!) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 `
@@ -8150,6 +8395,17 @@ fragment ImpactCounts on Impact {
 	gaps {
 		region
 		reason
+	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
 	}
 	truncated {
 		reason
@@ -8226,6 +8482,17 @@ query DeadlineStates ($first: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 		truncated {
 			reason
@@ -8339,6 +8606,17 @@ query Deadlines ($name: String, $through: NodeRef, $at: DateTime, $first: Int!, 
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -8744,6 +9022,17 @@ query Downstream ($of: NodeRef!, $limit: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 		affected {
 			node {
@@ -9233,6 +9522,46 @@ func GlobalTables(
 	return data_, err_
 }
 
+// The query executed by GraphDoubts.
+const GraphDoubts_Operation = `
+query GraphDoubts {
+	overview(by: NAMESPACE, limit: 1) {
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+`
+
+func GraphDoubts(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *GraphDoubtsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "GraphDoubts",
+		Query:  GraphDoubts_Operation,
+	}
+
+	data_ = &GraphDoubtsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by Health.
 const Health_Operation = `
 query Health ($of: [ID!]!) {
@@ -9246,6 +9575,17 @@ query Health ($of: [ID!]!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -9367,6 +9707,17 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -9537,6 +9888,17 @@ query LastRun ($of: NodeRef!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -9741,6 +10103,17 @@ query Lineage ($of: NodeRef!, $direction: Direction!, $granularity: Granularity!
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 		hidden {
 			filtered
 			unimportant
@@ -9823,6 +10196,17 @@ query LineageCheck ($days: Int!) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 `
@@ -9882,6 +10266,17 @@ fragment ImpactCounts on Impact {
 	gaps {
 		region
 		reason
+	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
 	}
 	truncated {
 		reason
@@ -10138,6 +10533,17 @@ query NotificationDryRun ($name: String, $rule: NotificationRuleInput, $days: In
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 		messages {
 			... Notification
@@ -10455,6 +10861,17 @@ query Readers ($of: NodeRef!) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 fragment named on Node {
@@ -10531,6 +10948,17 @@ query Reads ($user: String, $of: NodeRef, $tag: String, $from: DateTime, $to: Da
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 `
@@ -10596,6 +11024,17 @@ query RecentChanges ($first: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -11217,6 +11656,17 @@ query Report ($name: String!, $options: [ReportOptionInput!], $kinds: [String!],
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 `
@@ -11296,6 +11746,17 @@ query ReportRows ($name: String!, $owner: String, $namespace: String, $first: In
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -11448,6 +11909,17 @@ query RootCause ($of: NodeRef!, $symptom: Symptom, $at: DateTime, $since: DateTi
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 fragment brief on Node {
@@ -11565,6 +12037,17 @@ query Runs ($of: NodeRef!, $first: Int!, $at: DateTime) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 fragment brief on Node {
@@ -11643,6 +12126,17 @@ query SQLChain ($of: NodeRef!, $depth: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -12254,39 +12748,6 @@ func SomeOwners(
 	return data_, err_
 }
 
-// The query executed by SourceProblems.
-const SourceProblems_Operation = `
-query SourceProblems {
-	regions {
-		sources {
-			name
-			problemCount
-		}
-	}
-}
-`
-
-func SourceProblems(
-	ctx_ context.Context,
-	client_ graphql.Client,
-) (data_ *SourceProblemsResponse, err_ error) {
-	req_ := &graphql.Request{
-		OpName: "SourceProblems",
-		Query:  SourceProblems_Operation,
-	}
-
-	data_ = &SourceProblemsResponse{}
-	resp_ := &graphql.Response{Data: data_}
-
-	err_ = client_.MakeRequest(
-		ctx_,
-		req_,
-		resp_,
-	)
-
-	return data_, err_
-}
-
 // The query executed by SourceStates.
 const SourceStates_Operation = `
 query SourceStates {
@@ -12467,6 +12928,17 @@ query TagRuleDryRun ($rules: [TagRuleInput!]!, $first: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -12663,6 +13135,17 @@ query Tagged ($tag: String, $of: NodeRef, $first: Int!) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 fragment brief on Node {
@@ -12815,6 +13298,17 @@ query Usage ($of: NodeRef!, $days: Int!) {
 			region
 			reason
 		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
 	}
 }
 `
@@ -12859,6 +13353,17 @@ query UsageSummary ($of: NodeRef!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -12906,6 +13411,17 @@ query ViewUsage ($days: Int!) {
 		gaps {
 			region
 			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
 		}
 	}
 }
@@ -12968,6 +13484,17 @@ fragment page on Lineage {
 	gaps {
 		region
 		reason
+	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
 	}
 	truncated {
 		reason
@@ -13073,6 +13600,17 @@ fragment page on Lineage {
 		region
 		reason
 	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
+	}
 	truncated {
 		reason
 		after
@@ -13148,6 +13686,17 @@ fragment page on Lineage {
 	gaps {
 		region
 		reason
+	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
 	}
 	truncated {
 		reason
@@ -13254,6 +13803,17 @@ fragment page on Lineage {
 		region
 		reason
 	}
+	certain
+	doubts {
+		kind
+		message
+		remedy
+		files {
+			source
+			path
+			line
+		}
+	}
 	truncated {
 		reason
 		after
@@ -13298,99 +13858,6 @@ func graphWithRoot(
 	}
 
 	data_ = &graphWithRootResponse{}
-	resp_ := &graphql.Response{Data: data_}
-
-	err_ = client_.MakeRequest(
-		ctx_,
-		req_,
-		resp_,
-	)
-
-	return data_, err_
-}
-
-// The query executed by graphWithWriters.
-const graphWithWriters_Operation = `
-query graphWithWriters ($of: NodeRef!, $direction: Direction!, $granularity: Granularity!, $depth: Int!, $dependencies: [DependencyKind!], $filter: LineageFilter, $asOf: DateTime, $limit: Int!, $after: String) {
-	lineage(of: $of, direction: $direction, granularity: $granularity, depth: $depth, dependencies: $dependencies, filter: $filter, asOf: $asOf, limit: $limit, after: $after) {
-		... page
-		nodes {
-			node {
-				__typename
-				... writer
-				... on DataStore {
-					producers {
-						... writer
-					}
-				}
-				... on Column {
-					dataStore {
-						producers {
-							... writer
-						}
-					}
-				}
-			}
-		}
-	}
-}
-fragment page on Lineage {
-	complete
-	gaps {
-		region
-		reason
-	}
-	truncated {
-		reason
-		after
-	}
-	root {
-		__typename
-	}
-	changed
-	hidden {
-		unimportant
-	}
-}
-fragment writer on Process {
-	name
-	tags {
-		name
-	}
-	unresolved
-}
-`
-
-func graphWithWriters(
-	ctx_ context.Context,
-	client_ graphql.Client,
-	of NodeRef,
-	direction string,
-	granularity string,
-	depth int,
-	dependencies []string,
-	filter LineageFilter,
-	asOf time.Time,
-	limit int,
-	after string,
-) (data_ *graphWithWritersResponse, err_ error) {
-	req_ := &graphql.Request{
-		OpName: "graphWithWriters",
-		Query:  graphWithWriters_Operation,
-		Variables: &__graphWithWritersInput{
-			Of:           of,
-			Direction:    direction,
-			Granularity:  granularity,
-			Depth:        depth,
-			Dependencies: dependencies,
-			Filter:       filter,
-			AsOf:         asOf,
-			Limit:        limit,
-			After:        after,
-		},
-	}
-
-	data_ = &graphWithWritersResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -15,6 +15,7 @@ bindings:
   # What many answers have.
   CatalogChange: {type: headwater/internal/apiclient.Change}
   GatewaysChange: {type: headwater/internal/apiclient.Change}
+  Doubt: {type: headwater/internal/apiclient.Doubt}
   Finding: {type: headwater/internal/apiclient.Finding}
   Gap: {type: headwater/internal/apiclient.Gap}
   ReportedName: {type: headwater/internal/apiclient.ReportedName}

@@ -20,11 +20,10 @@ type GraphQuery struct {
 type GraphPart int
 
 const (
-	// NodesAndEdges and Nodes have the names of the nodes, Kinds only what they are, and Writers the processes that write them.
+	// NodesAndEdges and Nodes have the names of the nodes, and Kinds only what they are.
 	NodesAndEdges GraphPart = iota
 	Nodes
 	Kinds
-	Writers
 	// Root has the details of the root, and no other node.
 	Root
 )
@@ -41,6 +40,7 @@ type Graph struct {
 	Complete, Changed bool
 	Truncated         Truncation
 	Gaps              []Gap
+	Doubts            []Doubt
 	Hidden            struct{ Unimportant int }
 }
 
@@ -63,9 +63,6 @@ func ReadGraph(ctx context.Context, c *Client, part GraphPart, q GraphQuery) (Gr
 		return r.Lineage, err
 	case Kinds:
 		r, err := graphWithKinds(ctx, c, q.Of, q.Direction, q.Granularity, q.Depth, q.Dependencies, q.Filter, q.AsOf, q.Limit, q.After)
-		return r.Lineage, err
-	case Writers:
-		r, err := graphWithWriters(ctx, c, q.Of, q.Direction, q.Granularity, q.Depth, q.Dependencies, q.Filter, q.AsOf, q.Limit, q.After)
 		return r.Lineage, err
 	case Root:
 		r, err := graphWithRoot(ctx, c, q.Of, q.Direction, q.Granularity, q.Depth, q.Dependencies, q.Filter, q.AsOf, q.Limit, q.After)

@@ -59,7 +59,7 @@ var benchmarks = []benchmark{
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
-	{"sources", "intake, lineage and impact if one source reports each job, and if three do (10 minutes)", (*suite).sources},
+	{"sources", "intake, lineage and impact if one source reports each job, and if three do (20 minutes)", (*suite).sources},
 	{"dashboards", "time until the queries of 85,000 charts are loaded and can be queried", (*suite).dashboards},
 	{"impact", "the impact of a change, compared with the lineage of the same reach", (*suite).impact},
 	{"cause", "root causes, compared with the lineage of the same reach", (*suite).cause},

@@ -16,6 +16,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 	pb "headwater/region/rpc/internal/regionpb"
 )
 
@@ -32,6 +33,8 @@ type HandlerOptions struct {
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, error)
 	// Runs answers a question about the history of runs. If it is nil, these are refused.
 	Runs func(ctx context.Context, q health.Question) (health.Answer, error)
+	// Doubts returns what the region knows to lack. If it is nil, that is nothing.
+	Doubts func(ctx context.Context) *doubt.Knowledge
 	// Idle is how long a view may be idle before it is closed, 30 seconds by default. Views is the maximum number of
 	// open views, 1024 by default; beyond it the view that has been idle longest is closed.
 	Idle  time.Duration

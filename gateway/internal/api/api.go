@@ -13,6 +13,7 @@
 //	responsecache.go                                responses that are still valid are served again
 //	session.go, memory.go                           the state of one request: deadline, views, reused memory
 //	query.go, lineage.go, sqlchain.go               the fields of Query
+//	doubts.go, walkbasis.go                         why an answer may be short or wrong
 //	subscription.go, events.go                      the field of Subscription, and Server-Sent Events
 //	mutation.go, catalog*.go, authorize.go          changes, the catalog that gateways share, and who may do what
 //	restricted*.go, policies.go                     what readers get from whom a policy keeps a tag
@@ -70,6 +71,7 @@ import (
 	"headwater/ingest/declared"
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 )
 
 // Options configure the API. Only Reader is required.
@@ -94,6 +96,8 @@ type Options struct {
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)
 	// Runs has the history of runs. If it is nil, nothing is known about them.
 	Runs health.Source
+	// Doubts returns what the regions know to lack. If it is nil, answers only have the doubts that follow from the graph.
+	Doubts func(ctx context.Context) *doubt.Knowledge
 	// Reports computes the reports on the whole graph, and heat. If it is nil, there are none, and searches rank by name.
 	Reports *reports.Service
 	// Words has the index for searches by words. If it is nil, searches only find names that contain their text.

@@ -18,6 +18,8 @@ const maxBackfillRefs = 100
 type backfillPlan struct {
 	Steps, Skipped []*backfillStep
 	Complete       bool
+	Doubts         []*Doubt
+	Certain        bool
 	Truncated      *Truncation
 	Gaps           []view.Gap
 }
@@ -79,7 +81,15 @@ func (q *query) Backfill(ctx context.Context, of []*NodeRef, from, to, partition
 	}
 	p.Gaps = s.allGaps(v.gaps, plan.Gaps, l.gaps)
 	p.Complete = p.Truncated == nil && len(p.Gaps) == 0
-	return p, nil
+	b := basis{complete: p.Complete, truncated: p.Truncated, gaps: p.Gaps}
+	for _, root := range o.Roots {
+		b.Readers, b.ByColumn = append(b.Readers, root.ID), b.ByColumn || root.ID.IsColumn()
+	}
+	for _, step := range slices.Concat(plan.Steps, plan.Skipped) {
+		b.Readers = append(b.Readers, step.Outputs...)
+	}
+	p.Doubts, p.Certain, err = s.doubts(ctx, v, b)
+	return p, err
 }
 
 func parseDay(argument string, text *string, otherwise backfill.Day) (backfill.Day, error) {

@@ -13,6 +13,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/gateway/core"
 	"headwater/graph"
+	"headwater/internal/doubt"
 )
 
 // predict returns the predictions for all cores, or those with a name unless it is nil.
@@ -105,7 +106,11 @@ func (q *query) Deadlines(ctx context.Context, name *string, through *NodeRef, a
 		all.Deadlines = append(all.Deadlines, a.deadline(p))
 	}
 	all.Complete, all.Truncated, all.Gaps = a.completeness(answer.Cut, answer.Gaps)
-	return all, nil
+	ids = graph.SortedSet(ids)
+	all.Doubts, all.Certain, err = a.doubts(ctx, a.view, basis{
+		Scope: doubt.Scope{Writers: ids}, runsOf: ids, complete: all.Complete, truncated: all.Truncated, gaps: gapValues(all.Gaps),
+	})
+	return all, err
 }
 
 func (a *runAnalysis) deadline(p *deadline.Prediction) *Deadline {

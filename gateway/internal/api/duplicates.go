@@ -38,7 +38,8 @@ func (*catalogState) ProbableDuplicates(ctx context.Context, query string, first
 		pair := &ProbableDuplicate{From: newReportedName(d.From), To: newReportedName(d.To), Reason: d.Reason}
 		answer.Pairs = append(answer.Pairs, pair)
 	}
-	return answer, nil
+	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: v.gaps, cut: "not all data stores were compared, or not all pairs are listed"})
+	return answer, err
 }
 
 // dataStoreNames returns the sorted names of the data stores that a search finds, and whether these are all.

@@ -275,8 +275,9 @@ Every error has a code in ` + "`" + `extensions.code` + "`" + `:
 
 In variables, an empty string counts as null where null is allowed.
 
-Answers are never silently incomplete. If some regions do not respond, the answer lists them in ` + "`" + `gaps` + "`" + `. Fields whose
-type has no ` + "`" + `gaps` + "`" + ` return the available data together with an UNAVAILABLE error.
+Answers say what they do not know. ` + "`" + `certain` + "`" + ` is true if there is no known reason why an answer may be short or wrong, and
+` + "`" + `doubts` + "`" + ` lists the reasons. ` + "`" + `complete` + "`" + ` says less: that all which is stored was read. If some regions do not respond, the
+answer lists them in ` + "`" + `gaps` + "`" + `. Fields whose type has no ` + "`" + `gaps` + "`" + ` return the available data together with an UNAVAILABLE error.
 """
 schema {
   query: Query
@@ -661,6 +662,10 @@ type Tagged {
   next: String @filtered
   "Whether all regions responded, and tags have followed all changes."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -753,6 +758,10 @@ type TagRuleDryRun {
   examined: Int!
   "Whether all regions responded, and all data stores were compared within the time limit."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
@@ -955,12 +964,88 @@ type OverruledFlow {
   kinds: [DependencyKind!]! @filtered
 }
 
+"Why an answer may be short or wrong."
+enum DoubtKind {
+  "A region did not respond. ` + "`" + `gaps` + "`" + ` has it, too."
+  GAP
+  "The answer was cut at a limit of its size or its time."
+  CUT
+  "A job on the way was only partly understood, or what was not understood of a job mentions a node of the answer."
+  PARTLY_UNDERSTOOD
+  "A file or an object that was not understood mentions a table or a column of the answer."
+  UNREAD
+  "A data store of the answer is probably there under a second name, which has further flows."
+  TWIN
+  "A scan has guessed the schema of a table, or the value of a variable in its name."
+  GUESSED_NAME
+  "A source that may have more fails, or has not been read for long."
+  SOURCE
+  "The question needs the runs of jobs that report none."
+  NO_RUNS
+  "The question needs a query log, and none covers the data store."
+  NO_LOG
+  "The question needs a tag that no node has."
+  NO_TAGS
+  "The server has not finished looking for what the answer needs."
+  PENDING
+  "The lineage goes on beyond the depth that was asked for."
+  DEPTH
+}
+
+"""
+One reason why an answer may be short or wrong. A file or a job only counts for the answers whose nodes it mentions, and only in
+the direction in which it may add a flow. Doubts are today's, regardless of ` + "`" + `asOf` + "`" + `. They are sorted by kind. Beyond 100 of one
+kind, a last one counts the others.
+
+Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
+"""
+type Doubt {
+  "Its kind."
+  kind: DoubtKind! @filtered
+  "What may be missing, as a sentence without a full stop."
+  message: String! @filtered
+  "What to do about it."
+  remedy: String! @filtered
+  "The files to look at."
+  files: [DoubtFile!]! @filtered
+  "Up to 10 nodes: the job and the data stores that it concerns, a data store and its twin, or what lies beyond the depth."
+  nodes: [DoubtNode!]! @filtered
+}
+
+"A node that a doubt is about."
+type DoubtNode {
+  "See Node."
+  id: ID! @filtered
+  "Its type."
+  kind: NodeKind! @filtered
+  "See Node."
+  namespace: String! @filtered
+  "See Node."
+  name: String! @filtered
+  "The path, if it is a column."
+  column: String @filtered
+}
+
+"A place in a source."
+type DoubtFile {
+  "The name of the source, if it is known."
+  source: String @filtered
+  "The path of the file, or the name of the object."
+  path: String! @filtered
+  "The line that mentions the table, or that was not understood, if it is known."
+  line: Int @filtered
+}
+
 "What changed last."
 type RecentChanges {
   "The changes, the latest first."
   changes: [RecentChange!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -1010,6 +1095,10 @@ type Usage {
   columns: [ColumnUsage!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -1044,6 +1133,10 @@ type Reads {
   next: String
   "Whether all regions responded, and ` + "`" + `readers` + "`" + ` was not cut at 10,000."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
@@ -1090,6 +1183,10 @@ type MaterializedViewUsage {
   views: [ServingView!]!
   "Whether all regions responded, and ` + "`" + `views` + "`" + ` was not cut at 10,000."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
@@ -1116,6 +1213,10 @@ type LineageCheck {
   disagreements: [Disagreement!]!
   "Whether all regions responded, and ` + "`" + `disagreements` + "`" + ` was not cut at 10,000."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
@@ -1152,6 +1253,10 @@ type ServiceMap {
   edges: [ServiceMapEdge!]!
   "Whether all regions responded."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
@@ -1270,6 +1375,10 @@ type Impact {
   excluded: [ExcludedFlow!]! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "Why the answer was cut, or null. It cannot be continued."
   truncated: Truncation @filtered
   "The regions that did not respond."
@@ -1356,6 +1465,10 @@ type Backfill {
   skipped: [BackfillStep!]! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "Why the plan was cut, or null. It cannot be continued."
   truncated: Truncation @filtered
   "The regions that did not respond."
@@ -1403,6 +1516,10 @@ type SqlChain {
   true.
   """
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -1669,6 +1786,10 @@ type RunHistory {
   next: DateTime @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -1773,6 +1894,10 @@ type Health {
   unhealthy: [NodeHealth!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -1805,6 +1930,10 @@ type RootCause {
   examined: Int! @filtered
   "Whether the limit was not reached, and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "Why not everything upstream was examined, or null if it was."
   truncated: Truncation @filtered
   "The regions that did not respond."
@@ -1863,6 +1992,10 @@ type Deadlines {
   totalCount: Int! @filtered
   "Whether no limit was reached, and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "Why chains or deadlines are missing, or null if none is."
   truncated: Truncation @filtered
   "The regions that did not respond."
@@ -2024,6 +2157,10 @@ type ProbableDuplicates {
   pairs: [ProbableDuplicate!]!
   "False if there are more pairs than ` + "`" + `first` + "`" + `, more than 50,000 data stores to compare, or a region did not respond."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
 }
 
 "Two data stores of a region that are probably one. ` + "`" + `setAlias` + "`" + ` with ` + "`" + `from` + "`" + ` and ` + "`" + `to` + "`" + ` confirms it."
@@ -2154,6 +2291,10 @@ type Report {
   findingCount: Int! @filtered
   "Whether everything was examined, no row is omitted, and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -3131,6 +3272,10 @@ type Lineage {
   ): GroupedGraph! @filtered
   "Whether the answer has all nodes and edges: it was not truncated, and all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "Why the answer was truncated and how to continue it, or null if it was not."
   truncated: Truncation @filtered
   "Whether the graph, or the filters of the catalog, have changed since the previous page."
@@ -3214,6 +3359,10 @@ type Overview {
   flows: [GroupFlow!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -3387,6 +3536,10 @@ type Paths {
   nodes: [Node!]! @filtered
   "Whether these are all shortest paths, or it is certain that there is none."
   complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
@@ -3973,6 +4126,10 @@ type NotificationDryRun {
   totalCount: Int!
   "Whether all regions have answered, and the rule covers no more nodes than are examined."
   complete: Boolean!
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean!
   "The regions that have not answered."
   gaps: [Gap!]!
 }
@@ -4152,6 +4309,10 @@ func (ec *executionContext) childFields_Backfill(ctx context.Context, field grap
 		return ec.fieldContext_Backfill_skipped(ctx, field)
 	case "complete":
 		return ec.fieldContext_Backfill_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Backfill_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Backfill_certain(ctx, field)
 	case "truncated":
 		return ec.fieldContext_Backfill_truncated(ctx, field)
 	case "gaps":
@@ -4594,6 +4755,10 @@ func (ec *executionContext) childFields_Deadlines(ctx context.Context, field gra
 		return ec.fieldContext_Deadlines_totalCount(ctx, field)
 	case "complete":
 		return ec.fieldContext_Deadlines_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Deadlines_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Deadlines_certain(ctx, field)
 	case "truncated":
 		return ec.fieldContext_Deadlines_truncated(ctx, field)
 	case "gaps":
@@ -4642,6 +4807,50 @@ func (ec *executionContext) childFields_Disagreement(ctx context.Context, field 
 		return ec.fieldContext_Disagreement_job(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Disagreement", field.Name)
+}
+
+func (ec *executionContext) childFields_Doubt(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "kind":
+		return ec.fieldContext_Doubt_kind(ctx, field)
+	case "message":
+		return ec.fieldContext_Doubt_message(ctx, field)
+	case "remedy":
+		return ec.fieldContext_Doubt_remedy(ctx, field)
+	case "files":
+		return ec.fieldContext_Doubt_files(ctx, field)
+	case "nodes":
+		return ec.fieldContext_Doubt_nodes(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Doubt", field.Name)
+}
+
+func (ec *executionContext) childFields_DoubtFile(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "source":
+		return ec.fieldContext_DoubtFile_source(ctx, field)
+	case "path":
+		return ec.fieldContext_DoubtFile_path(ctx, field)
+	case "line":
+		return ec.fieldContext_DoubtFile_line(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type DoubtFile", field.Name)
+}
+
+func (ec *executionContext) childFields_DoubtNode(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "id":
+		return ec.fieldContext_DoubtNode_id(ctx, field)
+	case "kind":
+		return ec.fieldContext_DoubtNode_kind(ctx, field)
+	case "namespace":
+		return ec.fieldContext_DoubtNode_namespace(ctx, field)
+	case "name":
+		return ec.fieldContext_DoubtNode_name(ctx, field)
+	case "column":
+		return ec.fieldContext_DoubtNode_column(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type DoubtNode", field.Name)
 }
 
 func (ec *executionContext) childFields_Due(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -4866,6 +5075,10 @@ func (ec *executionContext) childFields_Health(ctx context.Context, field graphq
 		return ec.fieldContext_Health_unhealthy(ctx, field)
 	case "complete":
 		return ec.fieldContext_Health_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Health_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Health_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Health_gaps(ctx, field)
 	}
@@ -4896,6 +5109,10 @@ func (ec *executionContext) childFields_Impact(ctx context.Context, field graphq
 		return ec.fieldContext_Impact_excluded(ctx, field)
 	case "complete":
 		return ec.fieldContext_Impact_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Impact_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Impact_certain(ctx, field)
 	case "truncated":
 		return ec.fieldContext_Impact_truncated(ctx, field)
 	case "gaps":
@@ -4938,6 +5155,10 @@ func (ec *executionContext) childFields_Lineage(ctx context.Context, field graph
 		return ec.fieldContext_Lineage_groups(ctx, field)
 	case "complete":
 		return ec.fieldContext_Lineage_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Lineage_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Lineage_certain(ctx, field)
 	case "truncated":
 		return ec.fieldContext_Lineage_truncated(ctx, field)
 	case "changed":
@@ -4964,6 +5185,10 @@ func (ec *executionContext) childFields_LineageCheck(ctx context.Context, field 
 		return ec.fieldContext_LineageCheck_disagreements(ctx, field)
 	case "complete":
 		return ec.fieldContext_LineageCheck_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_LineageCheck_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_LineageCheck_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_LineageCheck_gaps(ctx, field)
 	}
@@ -5012,6 +5237,10 @@ func (ec *executionContext) childFields_MaterializedViewUsage(ctx context.Contex
 		return ec.fieldContext_MaterializedViewUsage_views(ctx, field)
 	case "complete":
 		return ec.fieldContext_MaterializedViewUsage_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_MaterializedViewUsage_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_MaterializedViewUsage_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_MaterializedViewUsage_gaps(ctx, field)
 	}
@@ -5188,6 +5417,10 @@ func (ec *executionContext) childFields_NotificationDryRun(ctx context.Context, 
 		return ec.fieldContext_NotificationDryRun_totalCount(ctx, field)
 	case "complete":
 		return ec.fieldContext_NotificationDryRun_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_NotificationDryRun_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_NotificationDryRun_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_NotificationDryRun_gaps(ctx, field)
 	}
@@ -5268,6 +5501,10 @@ func (ec *executionContext) childFields_Overview(ctx context.Context, field grap
 		return ec.fieldContext_Overview_flows(ctx, field)
 	case "complete":
 		return ec.fieldContext_Overview_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Overview_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Overview_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Overview_gaps(ctx, field)
 	}
@@ -5338,6 +5575,10 @@ func (ec *executionContext) childFields_Paths(ctx context.Context, field graphql
 		return ec.fieldContext_Paths_nodes(ctx, field)
 	case "complete":
 		return ec.fieldContext_Paths_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Paths_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Paths_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Paths_gaps(ctx, field)
 	}
@@ -5392,6 +5633,10 @@ func (ec *executionContext) childFields_ProbableDuplicates(ctx context.Context, 
 		return ec.fieldContext_ProbableDuplicates_pairs(ctx, field)
 	case "complete":
 		return ec.fieldContext_ProbableDuplicates_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_ProbableDuplicates_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_ProbableDuplicates_certain(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type ProbableDuplicates", field.Name)
 }
@@ -5506,6 +5751,10 @@ func (ec *executionContext) childFields_Reads(ctx context.Context, field graphql
 		return ec.fieldContext_Reads_next(ctx, field)
 	case "complete":
 		return ec.fieldContext_Reads_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Reads_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Reads_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Reads_gaps(ctx, field)
 	}
@@ -5540,6 +5789,10 @@ func (ec *executionContext) childFields_RecentChanges(ctx context.Context, field
 		return ec.fieldContext_RecentChanges_changes(ctx, field)
 	case "complete":
 		return ec.fieldContext_RecentChanges_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_RecentChanges_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_RecentChanges_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_RecentChanges_gaps(ctx, field)
 	}
@@ -5596,6 +5849,10 @@ func (ec *executionContext) childFields_Report(ctx context.Context, field graphq
 		return ec.fieldContext_Report_findingCount(ctx, field)
 	case "complete":
 		return ec.fieldContext_Report_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Report_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Report_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Report_gaps(ctx, field)
 	}
@@ -5724,6 +5981,10 @@ func (ec *executionContext) childFields_RootCause(ctx context.Context, field gra
 		return ec.fieldContext_RootCause_examined(ctx, field)
 	case "complete":
 		return ec.fieldContext_RootCause_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_RootCause_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_RootCause_certain(ctx, field)
 	case "truncated":
 		return ec.fieldContext_RootCause_truncated(ctx, field)
 	case "gaps":
@@ -5786,6 +6047,10 @@ func (ec *executionContext) childFields_RunHistory(ctx context.Context, field gr
 		return ec.fieldContext_RunHistory_next(ctx, field)
 	case "complete":
 		return ec.fieldContext_RunHistory_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_RunHistory_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_RunHistory_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_RunHistory_gaps(ctx, field)
 	}
@@ -5826,6 +6091,10 @@ func (ec *executionContext) childFields_ServiceMap(ctx context.Context, field gr
 		return ec.fieldContext_ServiceMap_edges(ctx, field)
 	case "complete":
 		return ec.fieldContext_ServiceMap_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_ServiceMap_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_ServiceMap_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_ServiceMap_gaps(ctx, field)
 	}
@@ -5952,6 +6221,10 @@ func (ec *executionContext) childFields_SqlChain(ctx context.Context, field grap
 		return ec.fieldContext_SqlChain_steps(ctx, field)
 	case "complete":
 		return ec.fieldContext_SqlChain_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_SqlChain_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_SqlChain_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_SqlChain_gaps(ctx, field)
 	}
@@ -6186,6 +6459,10 @@ func (ec *executionContext) childFields_TagRuleDryRun(ctx context.Context, field
 		return ec.fieldContext_TagRuleDryRun_examined(ctx, field)
 	case "complete":
 		return ec.fieldContext_TagRuleDryRun_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_TagRuleDryRun_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_TagRuleDryRun_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_TagRuleDryRun_gaps(ctx, field)
 	}
@@ -6226,6 +6503,10 @@ func (ec *executionContext) childFields_Tagged(ctx context.Context, field graphq
 		return ec.fieldContext_Tagged_next(ctx, field)
 	case "complete":
 		return ec.fieldContext_Tagged_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Tagged_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Tagged_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Tagged_gaps(ctx, field)
 	}
@@ -6310,6 +6591,10 @@ func (ec *executionContext) childFields_Usage(ctx context.Context, field graphql
 		return ec.fieldContext_Usage_columns(ctx, field)
 	case "complete":
 		return ec.fieldContext_Usage_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Usage_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Usage_certain(ctx, field)
 	case "gaps":
 		return ec.fieldContext_Usage_gaps(ctx, field)
 	}
@@ -10266,6 +10551,61 @@ func (ec *executionContext) _Backfill_complete(ctx context.Context, field graphq
 	)
 }
 func (ec *executionContext) fieldContext_Backfill_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Backfill", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Backfill_doubts(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Backfill",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Backfill_certain(ctx context.Context, field graphql.CollectedField, obj *backfillPlan) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Backfill_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Backfill_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Backfill", field, false, false, "Boolean")
 }
 
@@ -14380,6 +14720,61 @@ func (ec *executionContext) fieldContext_Deadlines_complete(_ context.Context, f
 	return graphql.NewScalarFieldContext("Deadlines", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Deadlines_doubts(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Deadlines",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Deadlines_certain(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Deadlines_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Deadlines_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Deadlines", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Deadlines_truncated(ctx context.Context, field graphql.CollectedField, obj *Deadlines) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -14823,6 +15218,323 @@ func (ec *executionContext) _Disagreement_job(ctx context.Context, field graphql
 }
 func (ec *executionContext) fieldContext_Disagreement_job(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Disagreement", field, false, false, "String")
+}
+
+func (ec *executionContext) _Doubt_kind(ctx context.Context, field graphql.CollectedField, obj *Doubt) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Doubt_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v DoubtKind) graphql.Marshaler {
+			return ec.marshalNDoubtKind2headwaterᚋgatewayᚋinternalᚋapiᚐDoubtKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Doubt_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Doubt", field, false, false, "DoubtKind")
+}
+
+func (ec *executionContext) _Doubt_message(ctx context.Context, field graphql.CollectedField, obj *Doubt) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Doubt_message(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Message, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Doubt_message(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Doubt", field, false, false, "String")
+}
+
+func (ec *executionContext) _Doubt_remedy(ctx context.Context, field graphql.CollectedField, obj *Doubt) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Doubt_remedy(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Remedy, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Doubt_remedy(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Doubt", field, false, false, "String")
+}
+
+func (ec *executionContext) _Doubt_files(ctx context.Context, field graphql.CollectedField, obj *Doubt) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Doubt_files(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Files, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*DoubtFile) graphql.Marshaler {
+			return ec.marshalNDoubtFile2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtFileᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Doubt_files(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Doubt",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DoubtFile(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Doubt_nodes(ctx context.Context, field graphql.CollectedField, obj *Doubt) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Doubt_nodes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Nodes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*DoubtNode) graphql.Marshaler {
+			return ec.marshalNDoubtNode2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtNodeᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Doubt_nodes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Doubt",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DoubtNode(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _DoubtFile_source(ctx context.Context, field graphql.CollectedField, obj *DoubtFile) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtFile_source(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Source, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtFile_source(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtFile", field, false, false, "String")
+}
+
+func (ec *executionContext) _DoubtFile_path(ctx context.Context, field graphql.CollectedField, obj *DoubtFile) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtFile_path(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Path, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtFile_path(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtFile", field, false, false, "String")
+}
+
+func (ec *executionContext) _DoubtFile_line(ctx context.Context, field graphql.CollectedField, obj *DoubtFile) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtFile_line(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Line, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *int) graphql.Marshaler {
+			return ec.marshalOInt2ᚖint(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtFile_line(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtFile", field, false, false, "Int")
+}
+
+func (ec *executionContext) _DoubtNode_id(ctx context.Context, field graphql.CollectedField, obj *DoubtNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtNode_id(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNID2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtNode_id(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtNode", field, false, false, "ID")
+}
+
+func (ec *executionContext) _DoubtNode_kind(ctx context.Context, field graphql.CollectedField, obj *DoubtNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtNode_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NodeKind) graphql.Marshaler {
+			return ec.marshalNNodeKind2headwaterᚋgatewayᚋinternalᚋapiᚐNodeKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtNode_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtNode", field, false, false, "NodeKind")
+}
+
+func (ec *executionContext) _DoubtNode_namespace(ctx context.Context, field graphql.CollectedField, obj *DoubtNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtNode_namespace(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Namespace, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtNode_namespace(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtNode", field, false, false, "String")
+}
+
+func (ec *executionContext) _DoubtNode_name(ctx context.Context, field graphql.CollectedField, obj *DoubtNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtNode_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtNode_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtNode", field, false, false, "String")
+}
+
+func (ec *executionContext) _DoubtNode_column(ctx context.Context, field graphql.CollectedField, obj *DoubtNode) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtNode_column(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Column, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtNode_column(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtNode", field, false, false, "String")
 }
 
 func (ec *executionContext) _Due_time(ctx context.Context, field graphql.CollectedField, obj *Due) (ret graphql.Marshaler) {
@@ -16512,6 +17224,61 @@ func (ec *executionContext) fieldContext_Health_complete(_ context.Context, fiel
 	return graphql.NewScalarFieldContext("Health", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Health_doubts(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Health_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Health_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Health",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Health_certain(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Health_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Health_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Health", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Health_gaps(ctx context.Context, field graphql.CollectedField, obj *Health) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -16761,6 +17528,61 @@ func (ec *executionContext) _Impact_complete(ctx context.Context, field graphql.
 	)
 }
 func (ec *executionContext) fieldContext_Impact_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Impact", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Impact_doubts(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_certain(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Impact", field, false, false, "Boolean")
 }
 
@@ -17115,6 +17937,61 @@ func (ec *executionContext) fieldContext_Lineage_complete(_ context.Context, fie
 	return graphql.NewScalarFieldContext("Lineage", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Lineage_doubts(ctx context.Context, field graphql.CollectedField, obj *lineage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Lineage_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Lineage_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Lineage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Lineage_certain(ctx context.Context, field graphql.CollectedField, obj *lineage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Lineage_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Lineage_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Lineage", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Lineage_truncated(ctx context.Context, field graphql.CollectedField, obj *lineage) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -17378,6 +18255,61 @@ func (ec *executionContext) _LineageCheck_complete(ctx context.Context, field gr
 	)
 }
 func (ec *executionContext) fieldContext_LineageCheck_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _LineageCheck_doubts(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "LineageCheck",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _LineageCheck_certain(ctx context.Context, field graphql.CollectedField, obj *LineageCheck) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageCheck_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_LineageCheck_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("LineageCheck", field, false, false, "Boolean")
 }
 
@@ -17759,6 +18691,61 @@ func (ec *executionContext) _MaterializedViewUsage_complete(ctx context.Context,
 	)
 }
 func (ec *executionContext) fieldContext_MaterializedViewUsage_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("MaterializedViewUsage", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _MaterializedViewUsage_doubts(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "MaterializedViewUsage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _MaterializedViewUsage_certain(ctx context.Context, field graphql.CollectedField, obj *MaterializedViewUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_MaterializedViewUsage_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_MaterializedViewUsage_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("MaterializedViewUsage", field, false, false, "Boolean")
 }
 
@@ -20823,6 +21810,61 @@ func (ec *executionContext) fieldContext_NotificationDryRun_complete(_ context.C
 	return graphql.NewScalarFieldContext("NotificationDryRun", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _NotificationDryRun_doubts(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "NotificationDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _NotificationDryRun_certain(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NotificationDryRun_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NotificationDryRun_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NotificationDryRun", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _NotificationDryRun_gaps(ctx context.Context, field graphql.CollectedField, obj *NotificationDryRun) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -21452,6 +22494,61 @@ func (ec *executionContext) fieldContext_Overview_complete(_ context.Context, fi
 	return graphql.NewScalarFieldContext("Overview", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Overview_doubts(ctx context.Context, field graphql.CollectedField, obj *Overview) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Overview_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Overview_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Overview",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Overview_certain(ctx context.Context, field graphql.CollectedField, obj *Overview) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Overview_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Overview_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Overview", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Overview_gaps(ctx context.Context, field graphql.CollectedField, obj *Overview) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -21966,6 +23063,61 @@ func (ec *executionContext) fieldContext_Paths_complete(_ context.Context, field
 	return graphql.NewScalarFieldContext("Paths", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Paths_doubts(ctx context.Context, field graphql.CollectedField, obj *paths) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Paths_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Paths_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Paths",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Paths_certain(ctx context.Context, field graphql.CollectedField, obj *paths) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Paths_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Paths_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Paths", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Paths_gaps(ctx context.Context, field graphql.CollectedField, obj *paths) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -22344,6 +23496,61 @@ func (ec *executionContext) _ProbableDuplicates_complete(ctx context.Context, fi
 	)
 }
 func (ec *executionContext) fieldContext_ProbableDuplicates_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ProbableDuplicates", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _ProbableDuplicates_doubts(ctx context.Context, field graphql.CollectedField, obj *ProbableDuplicates) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ProbableDuplicates_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ProbableDuplicates_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ProbableDuplicates",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ProbableDuplicates_certain(ctx context.Context, field graphql.CollectedField, obj *ProbableDuplicates) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ProbableDuplicates_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ProbableDuplicates_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("ProbableDuplicates", field, false, false, "Boolean")
 }
 
@@ -24985,6 +26192,61 @@ func (ec *executionContext) fieldContext_Reads_complete(_ context.Context, field
 	return graphql.NewScalarFieldContext("Reads", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _Reads_doubts(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Reads",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Reads_certain(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Reads_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Reads_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Reads", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _Reads_gaps(ctx context.Context, field graphql.CollectedField, obj *Reads) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -25193,6 +26455,61 @@ func (ec *executionContext) _RecentChanges_complete(ctx context.Context, field g
 	)
 }
 func (ec *executionContext) fieldContext_RecentChanges_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RecentChanges", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _RecentChanges_doubts(ctx context.Context, field graphql.CollectedField, obj *RecentChanges) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RecentChanges_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RecentChanges_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RecentChanges",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RecentChanges_certain(ctx context.Context, field graphql.CollectedField, obj *RecentChanges) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RecentChanges_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RecentChanges_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("RecentChanges", field, false, false, "Boolean")
 }
 
@@ -25753,6 +27070,61 @@ func (ec *executionContext) _Report_complete(ctx context.Context, field graphql.
 	)
 }
 func (ec *executionContext) fieldContext_Report_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Report", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Report_doubts(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Report",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Report_certain(ctx context.Context, field graphql.CollectedField, obj *Report) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Report_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Report_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Report", field, false, false, "Boolean")
 }
 
@@ -26679,6 +28051,61 @@ func (ec *executionContext) fieldContext_RootCause_complete(_ context.Context, f
 	return graphql.NewScalarFieldContext("RootCause", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _RootCause_doubts(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RootCause",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RootCause_certain(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RootCause_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RootCause_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RootCause", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _RootCause_truncated(ctx context.Context, field graphql.CollectedField, obj *RootCause) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -27284,6 +28711,61 @@ func (ec *executionContext) fieldContext_RunHistory_complete(_ context.Context, 
 	return graphql.NewScalarFieldContext("RunHistory", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _RunHistory_doubts(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "RunHistory",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _RunHistory_certain(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RunHistory_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_RunHistory_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RunHistory", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _RunHistory_gaps(ctx context.Context, field graphql.CollectedField, obj *RunHistory) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -27648,6 +29130,61 @@ func (ec *executionContext) _ServiceMap_complete(ctx context.Context, field grap
 	)
 }
 func (ec *executionContext) fieldContext_ServiceMap_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("ServiceMap", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _ServiceMap_doubts(ctx context.Context, field graphql.CollectedField, obj *ServiceMap) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ServiceMap_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ServiceMap_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "ServiceMap",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _ServiceMap_certain(ctx context.Context, field graphql.CollectedField, obj *ServiceMap) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_ServiceMap_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_ServiceMap_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("ServiceMap", field, false, false, "Boolean")
 }
 
@@ -28644,6 +30181,61 @@ func (ec *executionContext) _SqlChain_complete(ctx context.Context, field graphq
 	)
 }
 func (ec *executionContext) fieldContext_SqlChain_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("SqlChain", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _SqlChain_doubts(ctx context.Context, field graphql.CollectedField, obj *sqlChain) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_SqlChain_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_SqlChain_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "SqlChain",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _SqlChain_certain(ctx context.Context, field graphql.CollectedField, obj *sqlChain) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_SqlChain_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_SqlChain_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("SqlChain", field, false, false, "Boolean")
 }
 
@@ -30527,6 +32119,61 @@ func (ec *executionContext) fieldContext_TagRuleDryRun_complete(_ context.Contex
 	return graphql.NewScalarFieldContext("TagRuleDryRun", field, false, false, "Boolean")
 }
 
+func (ec *executionContext) _TagRuleDryRun_doubts(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "TagRuleDryRun",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _TagRuleDryRun_certain(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_TagRuleDryRun_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_TagRuleDryRun_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("TagRuleDryRun", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _TagRuleDryRun_gaps(ctx context.Context, field graphql.CollectedField, obj *TagRuleDryRun) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -30831,6 +32478,61 @@ func (ec *executionContext) _Tagged_complete(ctx context.Context, field graphql.
 	)
 }
 func (ec *executionContext) fieldContext_Tagged_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tagged", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Tagged_doubts(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Tagged",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Tagged_certain(ctx context.Context, field graphql.CollectedField, obj *Tagged) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tagged_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Tagged_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Tagged", field, false, false, "Boolean")
 }
 
@@ -31506,6 +33208,61 @@ func (ec *executionContext) _Usage_complete(ctx context.Context, field graphql.C
 	)
 }
 func (ec *executionContext) fieldContext_Usage_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Usage", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Usage_doubts(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Usage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Usage_certain(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Usage", field, false, false, "Boolean")
 }
 
@@ -34114,6 +35871,16 @@ func (ec *executionContext) _Backfill(ctx context.Context, sel ast.SelectionSet,
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Backfill_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Backfill_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "truncated":
 			out.Values[i] = ec._Backfill_truncated(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
@@ -35524,6 +37291,16 @@ func (ec *executionContext) _Deadlines(ctx context.Context, sel ast.SelectionSet
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Deadlines_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Deadlines_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "truncated":
 			out.Values[i] = ec._Deadlines_truncated(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
@@ -35663,6 +37440,155 @@ func (ec *executionContext) _Disagreement(ctx context.Context, sel ast.Selection
 		case "job":
 			out.Values[i] = ec._Disagreement_job(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var doubtImplementors = []string{"Doubt"}
+
+func (ec *executionContext) _Doubt(ctx context.Context, sel ast.SelectionSet, obj *Doubt) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, doubtImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Doubt")
+		case "kind":
+			out.Values[i] = ec._Doubt_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "message":
+			out.Values[i] = ec._Doubt_message(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "remedy":
+			out.Values[i] = ec._Doubt_remedy(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "files":
+			out.Values[i] = ec._Doubt_files(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "nodes":
+			out.Values[i] = ec._Doubt_nodes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var doubtFileImplementors = []string{"DoubtFile"}
+
+func (ec *executionContext) _DoubtFile(ctx context.Context, sel ast.SelectionSet, obj *DoubtFile) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, doubtFileImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("DoubtFile")
+		case "source":
+			out.Values[i] = ec._DoubtFile_source(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "path":
+			out.Values[i] = ec._DoubtFile_path(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "line":
+			out.Values[i] = ec._DoubtFile_line(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var doubtNodeImplementors = []string{"DoubtNode"}
+
+func (ec *executionContext) _DoubtNode(ctx context.Context, sel ast.SelectionSet, obj *DoubtNode) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, doubtNodeImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("DoubtNode")
+		case "id":
+			out.Values[i] = ec._DoubtNode_id(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kind":
+			out.Values[i] = ec._DoubtNode_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "namespace":
+			out.Values[i] = ec._DoubtNode_namespace(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "name":
+			out.Values[i] = ec._DoubtNode_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "column":
+			out.Values[i] = ec._DoubtNode_column(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -36438,6 +38364,16 @@ func (ec *executionContext) _Health(ctx context.Context, sel ast.SelectionSet, o
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Health_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Health_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._Health_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -36536,6 +38472,16 @@ func (ec *executionContext) _Impact(ctx context.Context, sel ast.SelectionSet, o
 			}
 		case "complete":
 			out.Values[i] = ec._Impact_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._Impact_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Impact_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -36683,6 +38629,16 @@ func (ec *executionContext) _Lineage(ctx context.Context, sel ast.SelectionSet, 
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Lineage_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Lineage_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "truncated":
 			out.Values[i] = ec._Lineage_truncated(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
@@ -36758,6 +38714,16 @@ func (ec *executionContext) _LineageCheck(ctx context.Context, sel ast.Selection
 			}
 		case "complete":
 			out.Values[i] = ec._LineageCheck_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._LineageCheck_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._LineageCheck_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -36917,6 +38883,16 @@ func (ec *executionContext) _MaterializedViewUsage(ctx context.Context, sel ast.
 			}
 		case "complete":
 			out.Values[i] = ec._MaterializedViewUsage_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._MaterializedViewUsage_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._MaterializedViewUsage_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -37785,6 +39761,16 @@ func (ec *executionContext) _NotificationDryRun(ctx context.Context, sel ast.Sel
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._NotificationDryRun_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._NotificationDryRun_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._NotificationDryRun_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -38050,6 +40036,16 @@ func (ec *executionContext) _Overview(ctx context.Context, sel ast.SelectionSet,
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Overview_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Overview_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._Overview_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -38290,6 +40286,16 @@ func (ec *executionContext) _Paths(ctx context.Context, sel ast.SelectionSet, ob
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Paths_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Paths_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._Paths_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -38474,6 +40480,16 @@ func (ec *executionContext) _ProbableDuplicates(ctx context.Context, sel ast.Sel
 			}
 		case "complete":
 			out.Values[i] = ec._ProbableDuplicates_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._ProbableDuplicates_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._ProbableDuplicates_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -39067,6 +41083,16 @@ func (ec *executionContext) _Reads(ctx context.Context, sel ast.SelectionSet, ob
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._Reads_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Reads_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._Reads_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -39188,6 +41214,16 @@ func (ec *executionContext) _RecentChanges(ctx context.Context, sel ast.Selectio
 			}
 		case "complete":
 			out.Values[i] = ec._RecentChanges_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._RecentChanges_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._RecentChanges_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -39354,6 +41390,16 @@ func (ec *executionContext) _Report(ctx context.Context, sel ast.SelectionSet, o
 			}
 		case "complete":
 			out.Values[i] = ec._Report_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._Report_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Report_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -39794,6 +41840,16 @@ func (ec *executionContext) _RootCause(ctx context.Context, sel ast.SelectionSet
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._RootCause_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._RootCause_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "truncated":
 			out.Values[i] = ec._RootCause_truncated(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
@@ -39988,6 +42044,16 @@ func (ec *executionContext) _RunHistory(ctx context.Context, sel ast.SelectionSe
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._RunHistory_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._RunHistory_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._RunHistory_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -40111,6 +42177,16 @@ func (ec *executionContext) _ServiceMap(ctx context.Context, sel ast.SelectionSe
 			}
 		case "complete":
 			out.Values[i] = ec._ServiceMap_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._ServiceMap_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._ServiceMap_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -40530,6 +42606,16 @@ func (ec *executionContext) _SqlChain(ctx context.Context, sel ast.SelectionSet,
 			}
 		case "complete":
 			out.Values[i] = ec._SqlChain_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._SqlChain_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._SqlChain_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -41333,6 +43419,16 @@ func (ec *executionContext) _TagRuleDryRun(ctx context.Context, sel ast.Selectio
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "doubts":
+			out.Values[i] = ec._TagRuleDryRun_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._TagRuleDryRun_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "gaps":
 			out.Values[i] = ec._TagRuleDryRun_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -41469,6 +43565,16 @@ func (ec *executionContext) _Tagged(ctx context.Context, sel ast.SelectionSet, o
 			}
 		case "complete":
 			out.Values[i] = ec._Tagged_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._Tagged_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Tagged_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -41744,6 +43850,16 @@ func (ec *executionContext) _Usage(ctx context.Context, sel ast.SelectionSet, ob
 			}
 		case "complete":
 			out.Values[i] = ec._Usage_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._Usage_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Usage_certain(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -43107,6 +45223,88 @@ func (ec *executionContext) unmarshalNDisagreementKind2headwaterᚋgatewayᚋint
 
 func (ec *executionContext) marshalNDisagreementKind2headwaterᚋgatewayᚋinternalᚋapiᚐDisagreementKind(ctx context.Context, sel ast.SelectionSet, v DisagreementKind) graphql.Marshaler {
 	return v
+}
+
+func (ec *executionContext) marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx context.Context, sel ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDoubt2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubt(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDoubt2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubt(ctx context.Context, sel ast.SelectionSet, v *Doubt) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Doubt!")
+		return graphql.Null
+	}
+	return ec._Doubt(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNDoubtFile2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtFileᚄ(ctx context.Context, sel ast.SelectionSet, v []*DoubtFile) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDoubtFile2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtFile(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDoubtFile2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtFile(ctx context.Context, sel ast.SelectionSet, v *DoubtFile) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "DoubtFile!")
+		return graphql.Null
+	}
+	return ec._DoubtFile(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNDoubtKind2headwaterᚋgatewayᚋinternalᚋapiᚐDoubtKind(ctx context.Context, v any) (DoubtKind, error) {
+	var res DoubtKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNDoubtKind2headwaterᚋgatewayᚋinternalᚋapiᚐDoubtKind(ctx context.Context, sel ast.SelectionSet, v DoubtKind) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) marshalNDoubtNode2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtNodeᚄ(ctx context.Context, sel ast.SelectionSet, v []*DoubtNode) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDoubtNode2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtNode(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDoubtNode2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtNode(ctx context.Context, sel ast.SelectionSet, v *DoubtNode) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "DoubtNode!")
+		return graphql.Null
+	}
+	return ec._DoubtNode(ctx, sel, v)
 }
 
 func (ec *executionContext) unmarshalNDueBasis2headwaterᚋgatewayᚋinternalᚋapiᚐDueBasis(ctx context.Context, v any) (DueBasis, error) {

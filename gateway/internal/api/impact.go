@@ -14,6 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 )
 
 const (
@@ -28,6 +29,8 @@ type impact struct {
 	Root      node
 	Excluded  []*excludedFlow
 	Complete  bool
+	Doubts    []*Doubt
+	Certain   bool
 	Truncated *Truncation
 	Gaps      []view.Gap
 
@@ -97,7 +100,32 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	}
 	m.Gaps = s.allGaps(v.gaps, gaps, result.Gaps, more)
 	m.Complete = m.Truncated == nil && len(m.Gaps) == 0
-	return m, nil
+	if wantsDoubts(ctx) {
+		scope := scopeOfImpact(root.ID, result)
+		if change != affected.Data && root.ID.Kind() == graph.DataStoreKind { // what writes it may break, too
+			scope.Writers = []graph.ID{root.ID}
+		}
+		m.Doubts, m.Certain, err = s.doubts(ctx, v, basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps})
+	}
+	return m, err
+}
+
+// scopeOfImpact returns the nodes whose readers are affected: the root, and what changes or breaks because of it.
+func scopeOfImpact(root graph.ID, r *affected.Result) doubt.Scope {
+	scope := doubt.Scope{Root: root, ByColumn: root.IsColumn(), Readers: []graph.ID{root}}
+	listed := make(map[graph.ID]bool, len(r.Entries))
+	for _, e := range r.Entries {
+		if listed[e.ID] = true; len(e.Columns) == 0 {
+			scope.Readers = append(scope.Readers, e.ID)
+		}
+		scope.Readers = append(scope.Readers, e.Columns...)
+	}
+	for _, f := range r.Flows { // deleted data stores are no entries
+		if !listed[f.To] && f.To != root.Base() {
+			scope.Readers = append(scope.Readers, f.To)
+		}
+	}
+	return scope
 }
 
 // truncation returns the Truncation of an answer that cannot be continued, or nil if the reason is empty.

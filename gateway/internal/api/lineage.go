@@ -20,6 +20,8 @@ type lineage struct {
 	nodeList    *nodeList // of the answer nodes
 	edgeList    *edgeList
 	Complete    bool
+	Doubts      []*Doubt
+	Certain     bool
 	Truncated   *Truncation
 	Changed     bool
 	Gaps        []view.Gap
@@ -132,6 +134,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	sel := selected(ctx)
 	walkQuery.After, walkQuery.NodesOnly = deref(after), !sel.has("edges", "groups") && !sel.at("hidden").has("temporary")
 	walkQuery.OmitSources = !sel.at("edges").has("sources") && !sel.has("groups")
+	walkQuery.ListPassed = wantsDoubts(ctx)
 	at, err := parseAt(asOf, atLeast, of)
 	if err != nil {
 		return nil, err
@@ -142,7 +145,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 		return nil, err
 	}
 	want := sel.at("nodes", "node").union(sel.at("root")).want()
-	if sel.at("edges").hasOtherThan("__typename", "from", "to", "kinds", "coarse") {
+	if sel.at("edges").hasOtherThan("__typename", "from", "to", "kinds", "coarse") || walkQuery.ListPassed {
 		want &^= view.WantBrief
 	}
 	if walkQuery.Hiding = s.curation.hiding(filter); walkQuery.Hiding != nil {
@@ -183,7 +186,16 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 		s.preventCaching()
 	}
 	l.Complete = answer.Truncated == nil && len(l.Gaps) == 0
-	return l, nil
+	if !walkQuery.ListPassed {
+		return l, nil
+	}
+	b, err := s.basisOfWalk(ctx, v.View, &walkQuery, answer)
+	if err != nil {
+		return nil, fmt.Errorf("doubts about the lineage of %s: %w", root.Name, err)
+	}
+	b.complete, b.truncated, b.gaps = l.Complete, l.Truncated, l.Gaps
+	l.Doubts, l.Certain, err = s.doubts(ctx, v, b)
+	return l, err
 }
 
 // prefetch tells a view of remote regions what the walk will read, before its root is looked up. The regions then

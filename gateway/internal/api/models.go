@@ -193,6 +193,10 @@ type Deadlines struct {
 	TotalCount int `json:"totalCount"`
 	// Whether no limit was reached, and all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// Why chains or deadlines are missing, or null if none is.
 	Truncated *Truncation `json:"truncated"`
 	// The regions that did not respond.
@@ -227,6 +231,48 @@ type Disagreement struct {
 	Jobs int `json:"jobs"`
 	// One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce.
 	Job string `json:"job"`
+}
+
+// One reason why an answer may be short or wrong. A file or a job only counts for the answers whose nodes it mentions, and only in
+// the direction in which it may add a flow. Doubts are today's, regardless of `asOf`. They are sorted by kind. Beyond 100 of one
+// kind, a last one counts the others.
+//
+// Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
+type Doubt struct {
+	// Its kind.
+	Kind DoubtKind `json:"kind"`
+	// What may be missing, as a sentence without a full stop.
+	Message string `json:"message"`
+	// What to do about it.
+	Remedy string `json:"remedy"`
+	// The files to look at.
+	Files []*DoubtFile `json:"files"`
+	// Up to 10 nodes: the job and the data stores that it concerns, a data store and its twin, or what lies beyond the depth.
+	Nodes []*DoubtNode `json:"nodes"`
+}
+
+// A place in a source.
+type DoubtFile struct {
+	// The name of the source, if it is known.
+	Source *string `json:"source"`
+	// The path of the file, or the name of the object.
+	Path string `json:"path"`
+	// The line that mentions the table, or that was not understood, if it is known.
+	Line *int `json:"line"`
+}
+
+// A node that a doubt is about.
+type DoubtNode struct {
+	// See Node.
+	ID string `json:"id"`
+	// Its type.
+	Kind NodeKind `json:"kind"`
+	// See Node.
+	Namespace string `json:"namespace"`
+	// See Node.
+	Name string `json:"name"`
+	// The path, if it is a column.
+	Column *string `json:"column"`
 }
 
 // When the next run or write is expected.
@@ -332,6 +378,10 @@ type Health struct {
 	Unhealthy []*NodeHealth `json:"unhealthy"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -389,6 +439,10 @@ type LineageCheck struct {
 	Disagreements []*Disagreement `json:"disagreements"`
 	// Whether all regions responded, and `disagreements` was not cut at 10,000.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -434,6 +488,10 @@ type MaterializedViewUsage struct {
 	Views []*ServingView `json:"views"`
 	// Whether all regions responded, and `views` was not cut at 10,000.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -561,6 +619,10 @@ type NotificationDryRun struct {
 	TotalCount int `json:"totalCount"`
 	// Whether all regions have answered, and the rule covers no more nodes than are examined.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that have not answered.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -648,6 +710,10 @@ type Overview struct {
 	Flows []*GroupFlow `json:"flows"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -724,6 +790,10 @@ type ProbableDuplicates struct {
 	Pairs []*ProbableDuplicate `json:"pairs"`
 	// False if there are more pairs than `first`, more than 50,000 data stores to compare, or a region did not respond.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 }
 
 // What one query has read of one data store.
@@ -774,6 +844,10 @@ type Reads struct {
 	Next *string `json:"next"`
 	// Whether all regions responded, and `readers` was not cut at 10,000.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -790,6 +864,10 @@ type RecentChanges struct {
 	Changes []*recentChange `json:"changes"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -825,6 +903,10 @@ type Report struct {
 	FindingCount int `json:"findingCount"`
 	// Whether everything was examined, no row is omitted, and all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -943,6 +1025,10 @@ type RootCause struct {
 	Examined int `json:"examined"`
 	// Whether the limit was not reached, and all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// Why not everything upstream was examined, or null if it was.
 	Truncated *Truncation `json:"truncated"`
 	// The regions that did not respond.
@@ -1011,6 +1097,10 @@ type RunHistory struct {
 	Next *string `json:"next"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -1047,6 +1137,10 @@ type ServiceMap struct {
 	Edges []*ServiceMapEdge `json:"edges"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -1320,6 +1414,10 @@ type TagRuleDryRun struct {
 	Examined int `json:"examined"`
 	// Whether all regions responded, and all data stores were compared within the time limit.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -1376,6 +1474,10 @@ type Tagged struct {
 	Next *string `json:"next"`
 	// Whether all regions responded, and tags have followed all changes.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -1451,6 +1553,10 @@ type Usage struct {
 	Columns []*ColumnUsage `json:"columns"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
@@ -1713,6 +1819,80 @@ func (e *DisagreementKind) UnmarshalGQL(v any) error {
 }
 
 func (e DisagreementKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// Why an answer may be short or wrong.
+type DoubtKind string
+
+const (
+	// A region did not respond. `gaps` has it, too.
+	DoubtKindGap DoubtKind = "GAP"
+	// The answer was cut at a limit of its size or its time.
+	DoubtKindCut DoubtKind = "CUT"
+	// A job on the way was only partly understood, or what was not understood of a job mentions a node of the answer.
+	DoubtKindPartlyUnderstood DoubtKind = "PARTLY_UNDERSTOOD"
+	// A file or an object that was not understood mentions a table or a column of the answer.
+	DoubtKindUnread DoubtKind = "UNREAD"
+	// A data store of the answer is probably there under a second name, which has further flows.
+	DoubtKindTwin DoubtKind = "TWIN"
+	// A scan has guessed the schema of a table, or the value of a variable in its name.
+	DoubtKindGuessedName DoubtKind = "GUESSED_NAME"
+	// A source that may have more fails, or has not been read for long.
+	DoubtKindSource DoubtKind = "SOURCE"
+	// The question needs the runs of jobs that report none.
+	DoubtKindNoRuns DoubtKind = "NO_RUNS"
+	// The question needs a query log, and none covers the data store.
+	DoubtKindNoLog DoubtKind = "NO_LOG"
+	// The question needs a tag that no node has.
+	DoubtKindNoTags DoubtKind = "NO_TAGS"
+	// The server has not finished looking for what the answer needs.
+	DoubtKindPending DoubtKind = "PENDING"
+	// The lineage goes on beyond the depth that was asked for.
+	DoubtKindDepth DoubtKind = "DEPTH"
+)
+
+var AllDoubtKind = []DoubtKind{
+	DoubtKindGap,
+	DoubtKindCut,
+	DoubtKindPartlyUnderstood,
+	DoubtKindUnread,
+	DoubtKindTwin,
+	DoubtKindGuessedName,
+	DoubtKindSource,
+	DoubtKindNoRuns,
+	DoubtKindNoLog,
+	DoubtKindNoTags,
+	DoubtKindPending,
+	DoubtKindDepth,
+}
+
+func (e DoubtKind) IsValid() bool {
+	switch e {
+	case DoubtKindGap, DoubtKindCut, DoubtKindPartlyUnderstood, DoubtKindUnread, DoubtKindTwin, DoubtKindGuessedName, DoubtKindSource, DoubtKindNoRuns, DoubtKindNoLog, DoubtKindNoTags, DoubtKindPending, DoubtKindDepth:
+		return true
+	}
+	return false
+}
+
+func (e DoubtKind) String() string {
+	return string(e)
+}
+
+func (e *DoubtKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = DoubtKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid DoubtKind", str)
+	}
+	return nil
+}
+
+func (e DoubtKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

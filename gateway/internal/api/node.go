@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/mention"
 )
 
 // A node implements the GraphQL interface Node: *dataStore, *column or *process.
@@ -55,7 +56,12 @@ func (n listedNode) Facets() JSON {
 		return nil
 	}
 	var b []byte
-	for i, name := range slices.Sorted(maps.Keys(n.Node.Observed)) {
+	// The hashes of names tell people nothing, and might tell restricted readers too much.
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(n.Node.Observed)), func(name string) bool { return name == mention.Facet })
+	if len(names) == 0 {
+		return nil
+	}
+	for i, name := range names {
 		b = append(b, "{,"[min(i, 1)])
 		b = append(appendQuoted(b, name), ':')
 		if v := n.Node.Observed[name]; json.Valid(v) {

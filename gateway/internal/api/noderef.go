@@ -84,7 +84,8 @@ func deref(s *string) string {
 func (s *session) findNode(ctx context.Context, v view.View, arg string, ref NodeRef,
 	want view.Want) (*view.Node, []view.Gap, error) {
 	if isShortName(ctx, ref) {
-		return s.findShortName(ctx, v, arg, ref, want)
+		n, gaps, err := s.findShortName(ctx, v, arg, ref, want)
+		return n, gaps, s.withMentions(ctx, ref, err)
 	}
 	r, err := parseRef(arg, ref, slices.Sorted(maps.Keys(v.Marks())))
 	if err != nil {
@@ -103,7 +104,7 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 	case len(gaps) > 0:
 		return nil, nil, gapError(arg+": "+r.notFoundMessage()+", but not all regions responded", gaps)
 	}
-	return nil, nil, r.notFound(ctx, v)
+	return nil, nil, s.withMentions(ctx, ref, r.notFound(ctx, v))
 }
 
 // resolve returns the nodes with the ID, or with the best spelling of the name that any node has.

@@ -288,5 +288,6 @@ func (q *query) NotificationDryRun(ctx context.Context, name *string, rule *Noti
 	for _, m := range run.Messages[max(0, len(run.Messages)-first):] {
 		answer.Messages = append(answer.Messages, newNotification(m))
 	}
-	return answer, nil
+	answer.Doubts, answer.Certain, err = s.doubts(ctx, nil, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps)})
+	return answer, err
 }

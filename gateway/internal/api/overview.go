@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // An overview collects what Query.overview shows.
@@ -52,7 +53,8 @@ func (q *query) Overview(ctx context.Context, by GroupBy, open []string, limit i
 		answer.DataStores = append(answer.DataStores, &dataStore{list.get(id, nil)})
 	}
 	answer.Complete = len(answer.Gaps) == 0
-	return answer, nil
+	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps), Scope: doubt.Scope{Everything: true}})
+	return answer, err
 }
 
 // add adds the containers and their flows, and returns the data stores of open groups, up to limit.

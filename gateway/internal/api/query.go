@@ -64,6 +64,8 @@ type paths struct {
 	Paths    [][]NodeID
 	Nodes    []node
 	Complete bool
+	Doubts   []*Doubt
+	Certain  bool
 	Gaps     []view.Gap
 }
 
@@ -132,7 +134,37 @@ func (q *query) Paths(ctx context.Context, from, to NodeRef, granularity graph.G
 	if p.Complete = found.Complete && len(p.Gaps) == 0; !p.Complete {
 		s.preventCaching() // the walk may have run out of time
 	}
-	return p, nil
+	if !wantsDoubts(ctx) {
+		return p, nil
+	}
+	b, err := q.basisOfPaths(ctx, v, &walkQuery)
+	if err != nil {
+		return nil, fmt.Errorf("doubts about the paths from %s to %s: %w", walkQuery.From, walkQuery.To, err)
+	}
+	b.complete, b.gaps, b.cut = p.Complete, p.Gaps, "there are more paths than were asked for, or time ran out"
+	p.Doubts, p.Certain, err = s.doubts(ctx, v, b)
+	return p, err
+}
+
+// basisOfPaths returns what a search for paths rests on. A further path would leave what is downstream of its beginning.
+func (q *query) basisOfPaths(ctx context.Context, v *sharedView, p *walk.PathQuery) (basis, error) {
+	s := sessionOf(ctx)
+	down := walk.LineageQuery{
+		Root: p.From, Direction: graph.Downstream, Granularity: p.Granularity, Depth: p.MaxDepth, Kinds: p.Kinds, Limit: q.options.MaxLimit,
+		NodesOnly: true, ListPassed: true,
+	}
+	walkCtx, cancel := s.readContextFor(ctx, walkShare)
+	defer cancel()
+	answer, err := q.walk(walkCtx, v.View, down)
+	if err != nil {
+		return basis{}, err
+	}
+	b, err := s.basisOfWalk(ctx, v.View, &down, answer)
+	b.Everything = !answer.Complete()
+	if slices.ContainsFunc(answer.Nodes, func(n walk.AnswerNode) bool { return n.ID == p.To }) { // the shortest are within the depth
+		b.own = nil
+	}
+	return b, err
 }
 
 // Regions implements the GraphQL field Query.regions.

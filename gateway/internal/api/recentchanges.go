@@ -62,7 +62,8 @@ func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (
 		answer.Changes = append(answer.Changes, &recentChange{list.typed(c.Node), Time(c.Time), changeKind(c.Kind), others[i]})
 	}
 	answer.Complete = len(answer.Gaps) == 0
-	return answer, nil
+	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps)})
+	return answer, err
 }
 
 func changeKind(k view.ChangeKind) ChangeKind {

@@ -13,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/doubt"
 )
 
 // reportShare is the part of its time that a request waits for a report. The rest is for the nodes of its rows.
@@ -66,7 +67,10 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	case err != nil:
 		return nil, err
 	case result == nil:
-		return &Report{Computing: computing}, nil
+		r := &Report{Computing: computing}
+		pending := doubt.New(doubt.Pending, nil, "the report is still being computed")
+		r.Doubts, r.Certain, err = sessionOf(ctx).doubts(ctx, nil, basis{complete: true, own: []doubt.Doubt{pending}})
+		return r, err
 	case after != nil && result.Version != version:
 		return nil, badInput("after: the report has changed since the previous page; begin again")
 	}
@@ -104,7 +108,13 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 		return nil, fmt.Errorf("report %s: %w", name, err)
 	}
 	r.Complete, _, r.Gaps = a.completeness(!page.Complete, result.Gaps)
-	return r, nil
+	b := basis{Scope: doubt.Scope{Everything: true}, complete: r.Complete, gaps: gapValues(r.Gaps), own: result.Doubts}
+	b.cut = "the report has not examined everything, or does not list all that it found; see its notes"
+	if result.Scope != nil {
+		b.Scope = *result.Scope
+	}
+	r.Doubts, r.Certain, err = a.doubts(ctx, a.view, b)
+	return r, err
 }
 
 // checkExists returns an error if it is certain that no node has a namespace or an owner, so that a misspelt filter does not look

@@ -26,7 +26,7 @@ func serveCached(w http.ResponseWriter, r *http.Request, body []byte) bool {
 	if current == nil {
 		return false
 	}
-	cached := s.options.Cache.Get(s.curation.cacheKey(body), w.Header().Get("Content-Type"), current)
+	cached := s.options.Cache.Get(s.cacheKey(r.Context(), body), w.Header().Get("Content-Type"), current)
 	if cached == nil {
 		return false
 	}
@@ -84,7 +84,7 @@ func (s *session) preventCaching() {
 }
 
 // cacheResponse adds a response to the cache if its reads were tracked and it has no errors.
-func (s *session) cacheResponse(request []byte, mediaType string, resp *graphql.Response, body *responseBody) {
+func (s *session) cacheResponse(ctx context.Context, request []byte, mediaType string, resp *graphql.Response, body *responseBody) {
 	reads := s.reads
 	if reads == nil || reads.Incomplete || reads.Source == nil || resp == nil || len(resp.Errors) > 0 ||
 		len(resp.Extensions) > 0 || body.size > maxCachedResponse {
@@ -94,6 +94,6 @@ func (s *session) cacheResponse(request []byte, mediaType string, resp *graphql.
 	for _, b := range body.chunks {
 		joined = append(joined, b...)
 	}
-	key := s.curation.cacheKey(request)
+	key := s.cacheKey(ctx, request)
 	s.options.Cache.Put(&cache.Response{Request: key, Body: joined, MediaType: mediaType, Reads: *reads})
 }

@@ -7,6 +7,7 @@ import (
 
 	"headwater/analysis/cause"
 	"headwater/graph"
+	"headwater/internal/doubt"
 )
 
 const (
@@ -71,7 +72,10 @@ func (q *query) RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at,
 		r.Suspects = append(r.Suspects, suspect)
 	}
 	r.Complete, r.Truncated, r.Gaps = a.completeness(found.Cut, found.Gaps)
-	return r, nil
+	r.Doubts, r.Certain, err = a.doubts(ctx, a.view, basis{
+		Scope: doubt.Scope{Writers: found.Nodes}, runsOf: found.Nodes, complete: r.Complete, truncated: r.Truncated, gaps: gapValues(r.Gaps),
+	})
+	return r, err
 }
 
 func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answer, error) {

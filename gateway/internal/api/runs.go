@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/runs"
+	"headwater/internal/doubt"
 )
 
 // reports returns the histories of the data stores and processes with some IDs.
@@ -81,7 +82,12 @@ func (q *query) Runs(ctx context.Context, of NodeRef, first int, at *string) (*R
 		h.Writes = append(h.Writes, write)
 	}
 	h.Complete, _, h.Gaps = a.completeness(false, gaps)
-	return h, nil
+	b := basis{complete: h.Complete, gaps: gapValues(h.Gaps)}
+	if len(r.History.Runs)+len(r.History.Writes)+len(r.History.Checks) == 0 {
+		b.own = []doubt.Doubt{doubt.New(doubt.NoRuns, []graph.ID{id}, "no run, write or test of %s is known", root.Name.Name)}
+	}
+	h.Doubts, h.Certain, err = a.doubts(ctx, a.view, b)
+	return h, err
 }
 
 // newestFirst returns the last n of a list that is sorted by time, in reverse, and the time for the next page. Elements of one time
@@ -191,7 +197,8 @@ func (q *query) Health(ctx context.Context, of []string, at *string) (*Health, e
 		}
 	}
 	h.Complete, _, h.Gaps = a.completeness(false)
-	return h, nil
+	h.Doubts, h.Certain, err = a.doubts(ctx, a.view, basis{complete: h.Complete, gaps: gapValues(h.Gaps), runsOf: ids})
+	return h, err
 }
 
 // problemsOf returns the problems of nodes and of their writers. It replaces each ID by that of its data store or process.

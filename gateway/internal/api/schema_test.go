@@ -55,22 +55,22 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 		nodes { node { ...all } distance upstream downstream }
 		edges { from to kinds coarse crossRegion viaGlobal sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
 		groups(by: TAG) { groups { ...group } flows { from to count } }
-		complete truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
+		complete certain doubts { ...doubt } truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
 	}
-	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete gaps { region reason } }
-	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete gaps { region reason } }
-	recentChanges(first: 1) { changes { node { id } time kind others } complete gaps { region reason } }
-	usage(of: $ds) { from logged reads readsOfUnknownColumns users lastRead days { day reads } columns { path reads } complete gaps { region } }
-	reads(of: $ds) { from audited readers { user dataStore { id } tags reads lastRead } next complete gaps { region }
+	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete certain doubts { ...doubt } gaps { region reason } }
+	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete certain doubts { ...doubt } gaps { region reason } }
+	recentChanges(first: 1) { changes { node { id } time kind others } complete certain doubts { ...doubt } gaps { region reason } }
+	usage(of: $ds) { from logged reads readsOfUnknownColumns users lastRead days { day reads } columns { path reads } complete certain doubts { ...doubt } gaps { region } }
+	reads(of: $ds) { from audited readers { user dataStore { id } tags reads lastRead } next complete certain doubts { ...doubt } gaps { region }
 		reads { time user dataStore { id } through tags columns allColumnsKnown statement } }
-	materializedViewUsage { from views { view { id } queries lastChosen } complete gaps { region } }
-	lineageCheck { from jobs unknownFolders disagreements { kind from { id } to { id } jobs job } complete gaps { region } }
-	serviceMap { services { service { id } handled { ...numbers } } dataStores { id } edges { from to use traffic { ...numbers } } complete gaps { region reason } }
+	materializedViewUsage { from views { view { id } queries lastChosen } complete certain doubts { ...doubt } gaps { region } }
+	lineageCheck { from jobs unknownFolders disagreements { kind from { id } to { id } jobs job } complete certain doubts { ...doubt } gaps { region } }
+	serviceMap { services { service { id } handled { ...numbers } } dataStores { id } edges { from to use traffic { ...numbers } } complete certain doubts { ...doubt } gaps { region reason } }
 	regions { name healthy problem revision position lagSeconds
 		sources { name kind pulled lastAttempt lastSuccess error items problemCount problems { where line reason unread } } }
 	aliasConflicts { nodes { name { id region namespace name } targets { id region namespace name } } edges { cursor node { name { id } } } pageInfo { hasNextPage endCursor } }
 	process: node(of: $job) { ...all }
-	sqlChain(of: $col) { steps { process { id } dataStore { id } column distance sql formulas { name expression } assumes dialect } complete gaps { region reason } }
+	sqlChain(of: $col) { steps { process { id } dataStore { id } column distance sql formulas { name expression } assumes dialect } complete certain doubts { ...doubt } gaps { region reason } }
 	analyzeSql(sql: "INSERT INTO t SELECT a FROM s WHERE b = 1") { dialect why confidence timedOut
 		statements { verb start end reads { name kind temporary node } writes { name } warnings { start end text reason table } confidence }
 		targets { table { name } mode columns { name expression sources { table column kinds } masked } dependencies { column }
@@ -78,6 +78,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 		changes { verb table { name } to { name } }
 		unresolved { start end text reason table } }
 }
+fragment doubt on Doubt { kind message remedy files { source path line } nodes { id kind namespace name column } }
 fragment group on NodeGroup { id name region platform namespace path count open }
 fragment graph on Overview { groups { ...group } flows { from to count } }
 fragment numbers on Traffic { firstSeen lastSeen calls callsPerDay errorRate p50 p99 }
@@ -108,10 +109,10 @@ query c ` + queryOfEveryCatalogField + everyReportField + everyNotificationField
 const everyTagField = `
 query tags {
 	flowFlags { number kind from { id } fromColumn to { id } toColumn why who at state resolvedBy resolvedAt note }
-	tagged { places { node { id } tag { name } path { id } } totalCount next complete gaps { region } }
+	tagged { places { node { id } tag { name } path { id } } totalCount next complete certain doubts { ...doubt } gaps { region } }
 	tagSettings { levels definitions { name level propagates why } starterRules { name }
 		rules { name tag value match { name } column except type description } }
-	tagRuleDryRun(rules: []) { matches { node { id } rule } totalCount examined complete gaps { region } }
+	tagRuleDryRun(rules: []) { matches { node { id } rule } totalCount examined complete certain doubts { ...doubt } gaps { region } }
 }
 query policies { catalog { policies { tag groups identities why } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }

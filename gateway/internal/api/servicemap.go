@@ -106,7 +106,8 @@ func (q *query) ServiceMap(ctx context.Context, of, from, to *string) (*ServiceM
 	}
 	result.Gaps = s.gapPointers(v.gaps, gaps, more)
 	result.Complete = len(result.Gaps) == 0
-	return result, nil
+	result.Doubts, result.Certain, err = s.doubts(ctx, v, basis{complete: result.Complete, gaps: gapValues(result.Gaps)})
+	return result, err
 }
 
 // add adds the operations of services: those of one application, or all if it is nil.

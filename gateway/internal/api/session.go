@@ -17,6 +17,7 @@ import (
 	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // A session holds the state of one HTTP request: its deadline, its memory, and the views that its fields share.
@@ -35,6 +36,11 @@ type session struct {
 	scriptBudget scriptBudget
 	// overloaded is set if the query was refused because of the server's load.
 	overloaded bool
+
+	// knownDoubts is set by knowledge. doubtsInKey is set if the key of the response in the cache has its version.
+	knowledgeOnce sync.Once
+	knownDoubts   *doubt.Knowledge
+	doubtsInKey   bool
 
 	mu    sync.Mutex // guards views
 	views map[string]*sharedView

@@ -18,6 +18,8 @@ import (
 type sqlChain struct {
 	Steps    []*sqlChainStep
 	Complete bool
+	Doubts   []*Doubt
+	Certain  bool
 	Gaps     []view.Gap
 }
 
@@ -60,7 +62,7 @@ func (q *query) SQLChain(ctx context.Context, of NodeRef, depth int, dependencie
 		return nil, err
 	}
 	walkQuery := walk.LineageQuery{
-		Direction: graph.Upstream, Granularity: graph.Columns, Depth: depth, Kinds: kinds, Limit: limit,
+		Direction: graph.Upstream, Granularity: graph.Columns, Depth: depth, Kinds: kinds, Limit: limit, ListPassed: wantsDoubts(ctx),
 	}
 	s.prefetch(v, of, &walkQuery, 0)
 	root, gaps, err := s.findNode(ctx, v, "of", of, 0)
@@ -85,7 +87,16 @@ func (q *query) SQLChain(ctx context.Context, of NodeRef, depth int, dependencie
 	chain.Gaps = s.allGaps(v.gaps, gaps, answer.Gaps, more)
 	chain.Complete = answer.Truncated == nil && len(chain.Gaps) == 0 &&
 		time.Now().Before(s.deadline) // after it, SQL is not reduced
-	return chain, nil
+	if !walkQuery.ListPassed {
+		return chain, nil
+	}
+	b, err := s.basisOfWalk(ctx, v.View, &walkQuery, answer)
+	if err != nil {
+		return nil, fmt.Errorf("doubts about the SQL of %s: %w", root.Name, err)
+	}
+	b.complete, b.gaps = chain.Complete, chain.Gaps
+	chain.Doubts, chain.Certain, err = s.doubts(ctx, v, b)
+	return chain, err
 }
 
 // addSteps adds the SQL of all columns that processes write in an answer, those farthest from the root first.

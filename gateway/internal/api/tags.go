@@ -9,8 +9,11 @@ import (
 	"strings"
 
 	"headwater/analysis/tags"
+	"headwater/gateway/reports"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/graph/walk"
+	"headwater/internal/doubt"
 )
 
 // tagShare is the share of its remaining time for which a request waits until tags are propagated.
@@ -208,7 +211,8 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 	if err != nil {
 		return nil, fmt.Errorf("tagged nodes: %w", err)
 	}
-	places := taggedPlaces(x, ids, shown, name)
+	all := taggedPlaces(x, ids, shown, name)
+	places := all
 	answer := &Tagged{TotalCount: len(places)}
 	if places = places[min(offset, len(places)):]; len(places) > first {
 		places, answer.Next = places[:first], new(strconv.Itoa(offset+first))
@@ -231,7 +235,38 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 		})
 	}
 	answer.Complete, _, answer.Gaps = a.completeness(false, gaps)
-	return answer, nil
+	b := basis{complete: answer.Complete, gaps: gapValues(answer.Gaps), Scope: doubt.Scope{ByColumn: true}}
+	if of != nil { // whether it has the tag depends on all that is upstream
+		if b, err = q.basisOfTags(ctx, a, shown[0], b); err != nil {
+			return nil, fmt.Errorf("tagged nodes: %w", err)
+		}
+	} else if wantsDoubts(ctx) {
+		for _, p := range all {
+			b.Readers = append(b.Readers, p.shown)
+		}
+		b.own = reports.UnusedTags(a.catalogState(), x, name)
+	}
+	answer.Doubts, answer.Certain, err = a.doubts(ctx, a.view, b)
+	return answer, err
+}
+
+// basisOfTags adds what is upstream of a node to a basis.
+func (q *query) basisOfTags(ctx context.Context, a *runAnalysis, node graph.ID, b basis) (basis, error) {
+	if !wantsDoubts(ctx) {
+		return b, nil
+	}
+	up := walk.LineageQuery{Root: node, Direction: graph.Upstream, Granularity: graph.Columns, Depth: walk.Unlimited, Limit: q.options.MaxLimit, NodesOnly: true}
+	ctx, cancel := a.readContextFor(ctx, walkShare)
+	defer cancel()
+	answer, err := q.walk(ctx, a.view.View, up)
+	if err != nil {
+		return b, err
+	}
+	for _, n := range answer.Nodes {
+		b.Writers = append(b.Writers, n.ID)
+	}
+	b.Everything = !answer.Complete()
+	return b, nil
 }
 
 // A taggedPlace is a mark with its node, and the ID under which the client knows that.

@@ -95,7 +95,8 @@ func (q *query) TagRuleDryRun(ctx context.Context, inputs []*TagRuleInput, first
 		answer.Matches = append(answer.Matches, &TagRuleMatch{Node: a.nodes.typed(m.Node), Rule: m.Rule.Name})
 	}
 	answer.Complete, _, answer.Gaps = a.completeness(run.TimedOut, run.Gaps)
-	return answer, nil
+	answer.Doubts, answer.Certain, err = a.doubts(ctx, a.view, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps)})
+	return answer, err
 }
 
 // changeTags executes a change of the catalog, and waits for a while until tags follow it, so that the client sees its effect.

@@ -146,7 +146,7 @@ func execute(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor,
 	responses, ctx := exec.DispatchOperation(r.Context(), op)
 	resp := responses(ctx)
 	response := newResponseBody(resp, s.parts...)
-	s.cacheResponse(body, w.Header().Get("Content-Type"), resp, response)
+	s.cacheResponse(r.Context(), body, w.Header().Get("Content-Type"), resp, response)
 	done()
 	s.close()
 	s.memory.releaseNodes()

@@ -13,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
+	"headwater/internal/doubt"
 )
 
 // maxDays is the longest time that a question about usage may cover.
@@ -67,6 +68,18 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 	return a, nil
 }
 
+// basis returns what the answer rests on. missing, unless empty, says which log it lacks.
+func (a *usageAnswer) basis(missing string) basis {
+	b := basis{Scope: doubt.Scope{Logs: true}, complete: a.complete, gaps: gapValues(a.gaps)}
+	if missing != "" {
+		b.own = []doubt.Doubt{doubt.New(doubt.NoLog, nil, "%s", missing)}
+		if a.node != nil {
+			b.own[0].Nodes = []graph.ID{a.node.ID}
+		}
+	}
+	return b
+}
+
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }
 
 // Usage implements the GraphQL field Query.usage.
@@ -94,7 +107,12 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 		u.Columns = append(u.Columns, &ColumnUsage{Path: cmp.Or(spelled[column.Path], column.Path), Reads: column.Reads})
 	}
 	slices.SortStableFunc(u.Columns, func(x, y *ColumnUsage) int { return cmp.Compare(y.Reads, x.Reads) })
-	return u, nil
+	missing := ""
+	if !u.Logged {
+		missing = "no query log covers " + a.node.Name.Name + " in these days, so its reads are not known"
+	}
+	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
+	return u, err
 }
 
 // Reads implements the GraphQL field Query.reads.
@@ -143,7 +161,31 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 		reads.Readers = append(reads.Readers,
 			&Reader{User: r.User, DataStore: newReportedName(r.Table), Tags: r.Tags, Reads: r.Reads, LastRead: formatTime(r.Last)})
 	}
-	return reads, nil
+	b, err := q.basisOfReads(ctx, &a, question, of)
+	if err != nil {
+		return nil, err
+	}
+	reads.Doubts, reads.Certain, err = sessionOf(ctx).doubts(ctx, nil, b)
+	return reads, err
+}
+
+// basisOfReads returns what an answer about reads rests on: that the data store is logged, and has a tag whose reads are kept.
+func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage.Question, of *NodeRef) (basis, error) {
+	if len(a.Readers) > 0 || !wantsDoubts(ctx) {
+		return a.basis(""), nil
+	}
+	if of == nil {
+		return a.basis("no read of this user is known, and only those of tagged tables in connected query logs are kept"), nil
+	}
+	counts, err := q.askUsage(ctx, usage.Question{Topic: usage.Counts, From: question.From, To: question.To}, of)
+	b := a.basis("")
+	if len(counts.Days) == 0 {
+		b = a.basis("no query log covers " + a.node.Name.Name + " in these days, so its reads are not known")
+	}
+	if !a.Tagged {
+		b.own = append(b.own, doubt.New(doubt.NoTags, []graph.ID{a.node.ID}, "%s has no audited tag, so its reads are not kept", a.node.Name.Name))
+	}
+	return b, err
 }
 
 // MaterializedViewUsage implements the GraphQL field Query.materializedViewUsage.
@@ -160,7 +202,12 @@ func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*Materiali
 	for _, v := range a.Views {
 		u.Views = append(u.Views, &ServingView{View: newReportedName(v.Name), Queries: v.Queries, LastChosen: Time(v.Last).text()})
 	}
-	return u, nil
+	missing := ""
+	if len(u.Views) == 0 {
+		missing = "no query log of these days says that a materialized view was chosen"
+	}
+	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
+	return u, err
 }
 
 // LineageCheck implements the GraphQL field Query.lineageCheck.
@@ -182,5 +229,10 @@ func (q *query) LineageCheck(ctx context.Context, days int) (*LineageCheck, erro
 		check.Disagreements = append(check.Disagreements,
 			&Disagreement{Kind: kind, From: newReportedName(d.From), To: newReportedName(d.To), Jobs: d.Jobs, Job: d.Job})
 	}
-	return check, nil
+	missing := ""
+	if check.Jobs == 0 {
+		missing = "no audit log of HDFS covers these days, so nothing was compared"
+	}
+	check.Doubts, check.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
+	return check, err
 }

@@ -333,6 +333,10 @@ func backfillField(ctx context.Context, f graphql.CollectedField) fieldWriter[*b
 		return writeField(f, func(v *backfillPlan) []*backfillStep { return v.Skipped }, each(newBackfillStepWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *backfillPlan) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *backfillPlan) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *backfillPlan) { w.bool(v.Certain) }
 	case "truncated":
 		return orNull(writeField(f, func(v *backfillPlan) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
 	case "gaps":
@@ -725,6 +729,10 @@ func deadlinesField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return func(w *jsonWriter, v *Deadlines) { w.int(v.TotalCount) }
 	case "complete":
 		return func(w *jsonWriter, v *Deadlines) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Deadlines) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Deadlines) { w.bool(v.Certain) }
 	case "truncated":
 		return orNull(writeField(f, func(v *Deadlines) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
 	case "gaps":
@@ -763,6 +771,68 @@ func declarationField(ctx context.Context, f graphql.CollectedField) fieldWriter
 		return func(w *jsonWriter, v *declaration) { w.optionalString(v.Why()) }
 	}
 	panic("no field Declaration." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDoubtWriter returns a writer of the selected fields of Doubt.
+func newDoubtWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Doubt] {
+	return newObjectWriter(ctx, selected, doubtImplementors, doubtField)
+}
+
+// doubtField returns the writer of one selected field of Doubt.
+func doubtField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Doubt] {
+	switch f.Name {
+	case "kind":
+		return func(w *jsonWriter, v *Doubt) { writeEnum(w, &v.Kind) }
+	case "message":
+		return func(w *jsonWriter, v *Doubt) { w.string(v.Message) }
+	case "remedy":
+		return func(w *jsonWriter, v *Doubt) { w.string(v.Remedy) }
+	case "files":
+		return writeField(f, func(v *Doubt) []*DoubtFile { return v.Files }, each(newDoubtFileWriter(ctx, f.Selections).write))
+	case "nodes":
+		return writeField(f, func(v *Doubt) []*DoubtNode { return v.Nodes }, each(newDoubtNodeWriter(ctx, f.Selections).write))
+	}
+	panic("no field Doubt." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDoubtFileWriter returns a writer of the selected fields of DoubtFile.
+func newDoubtFileWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtFile] {
+	return newObjectWriter(ctx, selected, doubtFileImplementors, doubtFileField)
+}
+
+// doubtFileField returns the writer of one selected field of DoubtFile.
+func doubtFileField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DoubtFile] {
+	switch f.Name {
+	case "source":
+		return func(w *jsonWriter, v *DoubtFile) { w.optionalString(v.Source) }
+	case "path":
+		return func(w *jsonWriter, v *DoubtFile) { w.string(v.Path) }
+	case "line":
+		return func(w *jsonWriter, v *DoubtFile) { w.optionalInt(v.Line) }
+	}
+	panic("no field DoubtFile." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDoubtNodeWriter returns a writer of the selected fields of DoubtNode.
+func newDoubtNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtNode] {
+	return newObjectWriter(ctx, selected, doubtNodeImplementors, doubtNodeField)
+}
+
+// doubtNodeField returns the writer of one selected field of DoubtNode.
+func doubtNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DoubtNode] {
+	switch f.Name {
+	case "id":
+		return func(w *jsonWriter, v *DoubtNode) { w.string(v.ID) }
+	case "kind":
+		return func(w *jsonWriter, v *DoubtNode) { writeEnum(w, &v.Kind) }
+	case "namespace":
+		return func(w *jsonWriter, v *DoubtNode) { w.string(v.Namespace) }
+	case "name":
+		return func(w *jsonWriter, v *DoubtNode) { w.string(v.Name) }
+	case "column":
+		return func(w *jsonWriter, v *DoubtNode) { w.optionalString(v.Column) }
+	}
+	panic("no field DoubtNode." + f.Name) // unreachable: such a query is invalid
 }
 
 // newDueWriter returns a writer of the selected fields of Due.
@@ -917,6 +987,10 @@ func healthField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Hea
 		return writeField(f, func(v *Health) []*NodeHealth { return v.Unhealthy }, each(newNodeHealthWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *Health) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Health) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Health) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *Health) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -959,6 +1033,10 @@ func impactField(ctx context.Context, f graphql.CollectedField) fieldWriter[*imp
 		return writeField(f, func(v *impact) []*excludedFlow { return v.Excluded }, each(newExcludedFlowWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *impact) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *impact) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *impact) { w.bool(v.Certain) }
 	case "truncated":
 		return orNull(writeField(f, func(v *impact) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
 	case "gaps":
@@ -991,6 +1069,10 @@ func lineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*li
 		}, newGroupedGraphWriter(ctx, f.Selections).write)
 	case "complete":
 		return func(w *jsonWriter, v *lineage) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *lineage) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *lineage) { w.bool(v.Certain) }
 	case "truncated":
 		return orNull(writeField(f, func(v *lineage) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
 	case "changed":
@@ -1213,6 +1295,10 @@ func overviewField(ctx context.Context, f graphql.CollectedField) fieldWriter[*O
 		return writeField(f, func(v *Overview) []*GroupFlow { return v.Flows }, each(newGroupFlowWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *Overview) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Overview) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Overview) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *Overview) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1313,6 +1399,10 @@ func pathsField(ctx context.Context, f graphql.CollectedField) fieldWriter[*path
 		return writeField(f, func(v *paths) []node { return v.Nodes }, each(newNodeWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *paths) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *paths) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *paths) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *paths) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1437,6 +1527,10 @@ func recentChangesField(ctx context.Context, f graphql.CollectedField) fieldWrit
 		return writeField(f, func(v *RecentChanges) []*recentChange { return v.Changes }, each(newRecentChangeWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *RecentChanges) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *RecentChanges) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *RecentChanges) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *RecentChanges) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1479,6 +1573,10 @@ func reportField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Rep
 		return func(w *jsonWriter, v *Report) { w.int(v.FindingCount) }
 	case "complete":
 		return func(w *jsonWriter, v *Report) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Report) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Report) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *Report) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1621,6 +1719,10 @@ func rootCauseField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return func(w *jsonWriter, v *RootCause) { w.int(v.Examined) }
 	case "complete":
 		return func(w *jsonWriter, v *RootCause) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *RootCause) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *RootCause) { w.bool(v.Certain) }
 	case "truncated":
 		return orNull(writeField(f, func(v *RootCause) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
 	case "gaps":
@@ -1701,6 +1803,10 @@ func runHistoryField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return func(w *jsonWriter, v *RunHistory) { w.optionalString(v.Next) }
 	case "complete":
 		return func(w *jsonWriter, v *RunHistory) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *RunHistory) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *RunHistory) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *RunHistory) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1753,6 +1859,10 @@ func serviceMapField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return writeField(f, func(v *ServiceMap) []*ServiceMapEdge { return v.Edges }, each(newServiceMapEdgeWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *ServiceMap) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *ServiceMap) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *ServiceMap) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *ServiceMap) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1807,6 +1917,10 @@ func sqlChainField(ctx context.Context, f graphql.CollectedField) fieldWriter[*s
 		return writeField(f, func(v *sqlChain) []*sqlChainStep { return v.Steps }, each(newSqlChainStepWriter(ctx, f.Selections).write))
 	case "complete":
 		return func(w *jsonWriter, v *sqlChain) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *sqlChain) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *sqlChain) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *sqlChain) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1897,6 +2011,10 @@ func tagRuleDryRunField(ctx context.Context, f graphql.CollectedField) fieldWrit
 		return func(w *jsonWriter, v *TagRuleDryRun) { w.int(v.Examined) }
 	case "complete":
 		return func(w *jsonWriter, v *TagRuleDryRun) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *TagRuleDryRun) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *TagRuleDryRun) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *TagRuleDryRun) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
@@ -1935,6 +2053,10 @@ func taggedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag
 		return func(w *jsonWriter, v *Tagged) { w.optionalString(v.Next) }
 	case "complete":
 		return func(w *jsonWriter, v *Tagged) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Tagged) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Tagged) { w.bool(v.Certain) }
 	case "gaps":
 		return writeField(f, func(v *Tagged) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}

@@ -46,7 +46,7 @@ export function Failure({error, retry}: {error: Error; retry: () => void}) {
   )
 }
 
-export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed'; text: string; action?: () => void}
+export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed'; text: string; title?: string; action?: () => void}
 
 /** Lists what is missing from a picture, and what its lines mean. */
 export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
@@ -55,7 +55,7 @@ export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
     <ul className="notes" aria-live="polite">
       {busy && <li><Spinner size={13} /></li>}
       {notes.map(n => (
-        <li key={n.text} className={n.kind}>
+        <li key={n.text} className={n.kind} title={n.title}>
           {(n.kind === 'gap' || n.kind === 'cut') && <TriangleAlert size={13} aria-hidden="true" />}
           {n.action ? <button onClick={n.action}>{n.text}</button> : n.text}
         </li>

@@ -67,6 +67,8 @@ const (
 	RegionUsageProcedure = "/headwater.region.v1.Region/Usage"
 	// RegionRunsProcedure is the fully-qualified name of the Region's Runs RPC.
 	RegionRunsProcedure = "/headwater.region.v1.Region/Runs"
+	// RegionDoubtsProcedure is the fully-qualified name of the Region's Doubts RPC.
+	RegionDoubtsProcedure = "/headwater.region.v1.Region/Doubts"
 )
 
 // RegionClient is a client for the headwater.region.v1.Region service.
@@ -85,6 +87,7 @@ type RegionClient interface {
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
 	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
 	Runs(context.Context, *RunsRequest) (*RunsResponse, error)
+	Doubts(context.Context, *DoubtsRequest) (*connect.ServerStreamForClient[DoubtsResponse], error)
 }
 
 // NewRegionClient constructs a client for the headwater.region.v1.Region service. By default, it
@@ -182,6 +185,12 @@ func NewRegionClient(httpClient connect.HTTPClient, baseURL string, opts ...conn
 			connect.WithSchema(regionMethods.ByName("Runs")),
 			connect.WithClientOptions(opts...),
 		),
+		doubts: connect.NewClient[DoubtsRequest, DoubtsResponse](
+			httpClient,
+			baseURL+RegionDoubtsProcedure,
+			connect.WithSchema(regionMethods.ByName("Doubts")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -201,6 +210,7 @@ type regionClient struct {
 	write         *connect.Client[WriteRequest, WriteResponse]
 	usage         *connect.Client[UsageRequest, UsageResponse]
 	runs          *connect.Client[RunsRequest, RunsResponse]
+	doubts        *connect.Client[DoubtsRequest, DoubtsResponse]
 }
 
 // Resolve calls headwater.region.v1.Region.Resolve.
@@ -309,6 +319,11 @@ func (c *regionClient) Runs(ctx context.Context, req *RunsRequest) (*RunsRespons
 	return nil, err
 }
 
+// Doubts calls headwater.region.v1.Region.Doubts.
+func (c *regionClient) Doubts(ctx context.Context, req *DoubtsRequest) (*connect.ServerStreamForClient[DoubtsResponse], error) {
+	return c.doubts.CallServerStream(ctx, connect.NewRequest(req))
+}
+
 // RegionHandler is an implementation of the headwater.region.v1.Region service.
 type RegionHandler interface {
 	Resolve(context.Context, *ResolveRequest) (*ResolveResponse, error)
@@ -325,6 +340,7 @@ type RegionHandler interface {
 	Write(context.Context, *WriteRequest) (*WriteResponse, error)
 	Usage(context.Context, *UsageRequest) (*UsageResponse, error)
 	Runs(context.Context, *RunsRequest) (*RunsResponse, error)
+	Doubts(context.Context, *DoubtsRequest, *connect.ServerStream[DoubtsResponse]) error
 }
 
 // NewRegionHandler builds an HTTP handler from the service implementation. It returns the path on
@@ -418,6 +434,12 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 		connect.WithSchema(regionMethods.ByName("Runs")),
 		connect.WithHandlerOptions(opts...),
 	)
+	regionDoubtsHandler := connect.NewServerStreamHandlerSimple(
+		RegionDoubtsProcedure,
+		svc.Doubts,
+		connect.WithSchema(regionMethods.ByName("Doubts")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/headwater.region.v1.Region/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case RegionResolveProcedure:
@@ -448,6 +470,8 @@ func NewRegionHandler(svc RegionHandler, opts ...connect.HandlerOption) (string,
 			regionUsageHandler.ServeHTTP(w, r)
 		case RegionRunsProcedure:
 			regionRunsHandler.ServeHTTP(w, r)
+		case RegionDoubtsProcedure:
+			regionDoubtsHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -511,4 +535,8 @@ func (UnimplementedRegionHandler) Usage(context.Context, *UsageRequest) (*UsageR
 
 func (UnimplementedRegionHandler) Runs(context.Context, *RunsRequest) (*RunsResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Runs is not implemented"))
+}
+
+func (UnimplementedRegionHandler) Doubts(context.Context, *DoubtsRequest, *connect.ServerStream[DoubtsResponse]) error {
+	return connect.NewError(connect.CodeUnimplemented, errors.New("headwater.region.v1.Region.Doubts is not implemented"))
 }

@@ -3730,6 +3730,104 @@ func (x *UsageResponse) GetAnswer() []byte {
 	return nil
 }
 
+type DoubtsRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Region string                 `protobuf:"bytes,1,opt,name=region,proto3" json:"region,omitempty"`
+	// known has the versions of the parts that the gateway has.
+	Known         []uint64 `protobuf:"fixed64,2,rep,packed,name=known,proto3" json:"known,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DoubtsRequest) Reset() {
+	*x = DoubtsRequest{}
+	mi := &file_region_proto_msgTypes[50]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DoubtsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DoubtsRequest) ProtoMessage() {}
+
+func (x *DoubtsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_region_proto_msgTypes[50]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DoubtsRequest.ProtoReflect.Descriptor instead.
+func (*DoubtsRequest) Descriptor() ([]byte, []int) {
+	return file_region_proto_rawDescGZIP(), []int{50}
+}
+
+func (x *DoubtsRequest) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *DoubtsRequest) GetKnown() []uint64 {
+	if x != nil {
+		return x.Known
+	}
+	return nil
+}
+
+type DoubtsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The chunks of all responses together are an encoded doubt.Knowledge.
+	Chunk         []byte `protobuf:"bytes,1,opt,name=chunk,proto3" json:"chunk,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DoubtsResponse) Reset() {
+	*x = DoubtsResponse{}
+	mi := &file_region_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DoubtsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DoubtsResponse) ProtoMessage() {}
+
+func (x *DoubtsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_region_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DoubtsResponse.ProtoReflect.Descriptor instead.
+func (*DoubtsResponse) Descriptor() ([]byte, []int) {
+	return file_region_proto_rawDescGZIP(), []int{51}
+}
+
+func (x *DoubtsResponse) GetChunk() []byte {
+	if x != nil {
+		return x.Chunk
+	}
+	return nil
+}
+
 type RunsRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Region string                 `protobuf:"bytes,1,opt,name=region,proto3" json:"region,omitempty"`
@@ -3742,7 +3840,7 @@ type RunsRequest struct {
 
 func (x *RunsRequest) Reset() {
 	*x = RunsRequest{}
-	mi := &file_region_proto_msgTypes[50]
+	mi := &file_region_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3754,7 +3852,7 @@ func (x *RunsRequest) String() string {
 func (*RunsRequest) ProtoMessage() {}
 
 func (x *RunsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_region_proto_msgTypes[50]
+	mi := &file_region_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3767,7 +3865,7 @@ func (x *RunsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunsRequest.ProtoReflect.Descriptor instead.
 func (*RunsRequest) Descriptor() ([]byte, []int) {
-	return file_region_proto_rawDescGZIP(), []int{50}
+	return file_region_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RunsRequest) GetRegion() string {
@@ -3801,7 +3899,7 @@ type RunsResponse struct {
 
 func (x *RunsResponse) Reset() {
 	*x = RunsResponse{}
-	mi := &file_region_proto_msgTypes[51]
+	mi := &file_region_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3813,7 +3911,7 @@ func (x *RunsResponse) String() string {
 func (*RunsResponse) ProtoMessage() {}
 
 func (x *RunsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_region_proto_msgTypes[51]
+	mi := &file_region_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3826,7 +3924,7 @@ func (x *RunsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunsResponse.ProtoReflect.Descriptor instead.
 func (*RunsResponse) Descriptor() ([]byte, []int) {
-	return file_region_proto_rawDescGZIP(), []int{51}
+	return file_region_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *RunsResponse) GetAnswer() []byte {
@@ -4160,13 +4258,19 @@ const file_region_proto_rawDesc = "" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x1a\n" +
 	"\bquestion\x18\x02 \x01(\fR\bquestion\"'\n" +
 	"\rUsageResponse\x12\x16\n" +
-	"\x06answer\x18\x01 \x01(\fR\x06answer\"S\n" +
+	"\x06answer\x18\x01 \x01(\fR\x06answer\"=\n" +
+	"\rDoubtsRequest\x12\x16\n" +
+	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
+	"\x05known\x18\x02 \x03(\x06R\x05known\"&\n" +
+	"\x0eDoubtsResponse\x12\x14\n" +
+	"\x05chunk\x18\x01 \x01(\fR\x05chunk\"S\n" +
 	"\vRunsRequest\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x1a\n" +
 	"\bquestion\x18\x02 \x01(\fR\bquestion\x12\x10\n" +
 	"\x03ids\x18\x03 \x01(\fR\x03ids\"&\n" +
 	"\fRunsResponse\x12\x16\n" +
-	"\x06answer\x18\x01 \x01(\fR\x06answer2\xcf\t\n" +
+	"\x06answer\x18\x01 \x01(\fR\x06answer2\xa4\n" +
+	"\n" +
 	"\x06Region\x12T\n" +
 	"\aResolve\x12#.headwater.region.v1.ResolveRequest\x1a$.headwater.region.v1.ResolveResponse\x12P\n" +
 	"\x05Nodes\x12!.headwater.region.v1.NodesRequest\x1a\".headwater.region.v1.NodesResponse0\x01\x12P\n" +
@@ -4182,7 +4286,8 @@ const file_region_proto_rawDesc = "" +
 	"CloseViews\x12&.headwater.region.v1.CloseViewsRequest\x1a'.headwater.region.v1.CloseViewsResponse\x12N\n" +
 	"\x05Write\x12!.headwater.region.v1.WriteRequest\x1a\".headwater.region.v1.WriteResponse\x12N\n" +
 	"\x05Usage\x12!.headwater.region.v1.UsageRequest\x1a\".headwater.region.v1.UsageResponse\x12K\n" +
-	"\x04Runs\x12 .headwater.region.v1.RunsRequest\x1a!.headwater.region.v1.RunsResponseB(Z&headwater/region/rpc/internal/regionpbb\x06proto3"
+	"\x04Runs\x12 .headwater.region.v1.RunsRequest\x1a!.headwater.region.v1.RunsResponse\x12S\n" +
+	"\x06Doubts\x12\".headwater.region.v1.DoubtsRequest\x1a#.headwater.region.v1.DoubtsResponse0\x01B(Z&headwater/region/rpc/internal/regionpbb\x06proto3"
 
 var (
 	file_region_proto_rawDescOnce sync.Once
@@ -4196,7 +4301,7 @@ func file_region_proto_rawDescGZIP() []byte {
 	return file_region_proto_rawDescData
 }
 
-var file_region_proto_msgTypes = make([]protoimpl.MessageInfo, 57)
+var file_region_proto_msgTypes = make([]protoimpl.MessageInfo, 59)
 var file_region_proto_goTypes = []any{
 	(*View)(nil),                  // 0: headwater.region.v1.View
 	(*ViewState)(nil),             // 1: headwater.region.v1.ViewState
@@ -4248,18 +4353,20 @@ var file_region_proto_goTypes = []any{
 	(*WriteResponse)(nil),         // 47: headwater.region.v1.WriteResponse
 	(*UsageRequest)(nil),          // 48: headwater.region.v1.UsageRequest
 	(*UsageResponse)(nil),         // 49: headwater.region.v1.UsageResponse
-	(*RunsRequest)(nil),           // 50: headwater.region.v1.RunsRequest
-	(*RunsResponse)(nil),          // 51: headwater.region.v1.RunsResponse
-	nil,                           // 52: headwater.region.v1.View.AtLeastEntry
-	nil,                           // 53: headwater.region.v1.View.TimelinesEntry
-	nil,                           // 54: headwater.region.v1.ViewState.MarksEntry
-	nil,                           // 55: headwater.region.v1.NodeDetails.ObservedEntry
-	nil,                           // 56: headwater.region.v1.StatusResponse.MarksEntry
+	(*DoubtsRequest)(nil),         // 50: headwater.region.v1.DoubtsRequest
+	(*DoubtsResponse)(nil),        // 51: headwater.region.v1.DoubtsResponse
+	(*RunsRequest)(nil),           // 52: headwater.region.v1.RunsRequest
+	(*RunsResponse)(nil),          // 53: headwater.region.v1.RunsResponse
+	nil,                           // 54: headwater.region.v1.View.AtLeastEntry
+	nil,                           // 55: headwater.region.v1.View.TimelinesEntry
+	nil,                           // 56: headwater.region.v1.ViewState.MarksEntry
+	nil,                           // 57: headwater.region.v1.NodeDetails.ObservedEntry
+	nil,                           // 58: headwater.region.v1.StatusResponse.MarksEntry
 }
 var file_region_proto_depIdxs = []int32{
-	52, // 0: headwater.region.v1.View.at_least:type_name -> headwater.region.v1.View.AtLeastEntry
-	53, // 1: headwater.region.v1.View.timelines:type_name -> headwater.region.v1.View.TimelinesEntry
-	54, // 2: headwater.region.v1.ViewState.marks:type_name -> headwater.region.v1.ViewState.MarksEntry
+	54, // 0: headwater.region.v1.View.at_least:type_name -> headwater.region.v1.View.AtLeastEntry
+	55, // 1: headwater.region.v1.View.timelines:type_name -> headwater.region.v1.View.TimelinesEntry
+	56, // 2: headwater.region.v1.ViewState.marks:type_name -> headwater.region.v1.ViewState.MarksEntry
 	0,  // 3: headwater.region.v1.ResolveRequest.view:type_name -> headwater.region.v1.View
 	1,  // 4: headwater.region.v1.ResolveResponse.state:type_name -> headwater.region.v1.ViewState
 	0,  // 5: headwater.region.v1.NodesRequest.view:type_name -> headwater.region.v1.View
@@ -4270,7 +4377,7 @@ var file_region_proto_depIdxs = []int32{
 	12, // 10: headwater.region.v1.NodeDetails.tags:type_name -> headwater.region.v1.Tag
 	13, // 11: headwater.region.v1.NodeDetails.columns:type_name -> headwater.region.v1.Field
 	8,  // 12: headwater.region.v1.NodeDetails.aliases:type_name -> headwater.region.v1.Name
-	55, // 13: headwater.region.v1.NodeDetails.observed:type_name -> headwater.region.v1.NodeDetails.ObservedEntry
+	57, // 13: headwater.region.v1.NodeDetails.observed:type_name -> headwater.region.v1.NodeDetails.ObservedEntry
 	14, // 14: headwater.region.v1.NodeDetails.partitions:type_name -> headwater.region.v1.Partition
 	11, // 15: headwater.region.v1.NodeDetails.declared:type_name -> headwater.region.v1.DeclaredFacts
 	13, // 16: headwater.region.v1.DeclaredFacts.columns:type_name -> headwater.region.v1.Field
@@ -4309,7 +4416,7 @@ var file_region_proto_depIdxs = []int32{
 	36, // 49: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
 	9,  // 50: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
 	37, // 51: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
-	56, // 52: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
+	58, // 52: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
 	40, // 53: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
 	41, // 54: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
 	8,  // 55: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
@@ -4332,23 +4439,25 @@ var file_region_proto_depIdxs = []int32{
 	42, // 72: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
 	44, // 73: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
 	48, // 74: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
-	50, // 75: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
-	5,  // 76: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
-	7,  // 77: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
-	16, // 78: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
-	19, // 79: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
-	22, // 80: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
-	24, // 81: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
-	27, // 82: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
-	30, // 83: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
-	35, // 84: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
-	39, // 85: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
-	43, // 86: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
-	47, // 87: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
-	49, // 88: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
-	51, // 89: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
-	76, // [76:90] is the sub-list for method output_type
-	62, // [62:76] is the sub-list for method input_type
+	52, // 75: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
+	50, // 76: headwater.region.v1.Region.Doubts:input_type -> headwater.region.v1.DoubtsRequest
+	5,  // 77: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
+	7,  // 78: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
+	16, // 79: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
+	19, // 80: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
+	22, // 81: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
+	24, // 82: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
+	27, // 83: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
+	30, // 84: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
+	35, // 85: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
+	39, // 86: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
+	43, // 87: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
+	47, // 88: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
+	49, // 89: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
+	53, // 90: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
+	51, // 91: headwater.region.v1.Region.Doubts:output_type -> headwater.region.v1.DoubtsResponse
+	77, // [77:92] is the sub-list for method output_type
+	62, // [62:77] is the sub-list for method input_type
 	62, // [62:62] is the sub-list for extension type_name
 	62, // [62:62] is the sub-list for extension extendee
 	0,  // [0:62] is the sub-list for field type_name
@@ -4371,7 +4480,7 @@ func file_region_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_region_proto_rawDesc), len(file_region_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   57,
+			NumMessages:   59,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

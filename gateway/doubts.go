@@ -1,0 +1,116 @@
+package gateway
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"headwater/gateway/federation"
+	"headwater/graph/view"
+	"headwater/internal/doubt"
+)
+
+// doubtsAge is how long the doubts of a region count while its graph does not change. A scan may change nothing else, and sources
+// fail without a trace in the graph.
+const doubtsAge = time.Second
+
+// regionDoubts is a copy of what a region knows to lack, so that a query mostly needs no request for it.
+type regionDoubts struct {
+	mu    sync.Mutex // guards the fields below
+	known *doubt.Knowledge
+	// err is why the last request failed. It was sent at asked, when the region was known to be at position.
+	err      error
+	asked    time.Time
+	position uint64
+	// pending is closed when the request in flight has ended. It is nil if there is none.
+	pending chan struct{}
+}
+
+// Doubts returns what all regions know to lack: a file in one may mention the tables of another. Of a region that does not respond,
+// the last copy counts.
+func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
+	state, _ := g.Catalog.Now()
+	var names []string
+	var followers []*follower
+	for r := range state.Regions() {
+		names, followers = append(names, r.Name), append(followers, g.follower(r.Name))
+	}
+
+	// A request that is in flight may have been sent before the last change, so a second one may have to follow it.
+	began := time.Now()
+	for range 2 {
+		var requests []<-chan struct{}
+		for _, f := range followers {
+			if pending := f.refreshDoubts(began); pending != nil {
+				requests = append(requests, pending)
+			}
+		}
+		for _, pending := range requests {
+			select {
+			case <-pending:
+			case <-ctx.Done():
+			}
+		}
+	}
+
+	all := make([]*doubt.Knowledge, len(names))
+	for i, name := range names {
+		var err error
+		if all[i], err = followers[i].lastDoubts(); all[i] == nil {
+			all[i] = &doubt.Knowledge{Always: []doubt.Doubt{doubt.OfGap(view.Gap{Region: name, Reason: federation.GapReason(err)})}}
+		}
+	}
+	return doubt.Join(all...)
+}
+
+// refreshDoubts asks the region unless the copy is current, or was asked for after a time. It returns what to wait for, or nil. f
+// may be nil.
+func (f *follower) refreshDoubts(since time.Time) <-chan struct{} {
+	if f == nil || f.link.Doubts == nil {
+		return nil
+	}
+	f.mu.Lock()
+	position := f.lastMark.Position
+	f.mu.Unlock()
+	d := &f.doubts
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.pending == nil && d.asked.Before(since) && (time.Since(d.asked) > doubtsAge || d.err == nil && position > d.position) {
+		d.pending, d.asked, d.position = make(chan struct{}), time.Now(), position
+		go f.askDoubts(d.known) // it ends with the timeout of regions
+	}
+	if d.err != nil { // queries do not wait for a region that is down
+		return nil
+	}
+	return d.pending
+}
+
+func (f *follower) askDoubts(last *doubt.Knowledge) {
+	ctx, cancel := context.WithTimeout(context.Background(), f.g.o.RegionTimeout)
+	defer cancel()
+	known, err := f.link.Doubts(ctx, last)
+	d := &f.doubts
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.err = err; err == nil {
+		d.known = known
+	}
+	close(d.pending)
+	d.pending = nil
+}
+
+// lastDoubts returns the copy, or why there is none. f may be nil.
+func (f *follower) lastDoubts() (*doubt.Knowledge, error) {
+	switch {
+	case f == nil:
+		return nil, errNotFollowed
+	case f.link.Doubts == nil:
+		return &doubt.Knowledge{}, nil
+	}
+	f.doubts.mu.Lock()
+	defer f.doubts.mu.Unlock()
+	if f.doubts.known == nil && f.doubts.err == nil {
+		return nil, context.DeadlineExceeded
+	}
+	return f.doubts.known, f.doubts.err
+}

@@ -1,0 +1,194 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/graph/walk"
+	"headwater/internal/doubt"
+)
+
+// A basis is what an answer rests on, and what it knows to lack.
+type basis struct {
+	doubt.Scope
+	// complete, truncated and gaps are its fields. cut says what is missing if it is not complete for another reason.
+	complete  bool
+	truncated *Truncation
+	gaps      []view.Gap
+	cut       string
+	// runsOf has the nodes whose runs it needs.
+	runsOf []graph.ID
+	// own are doubts that only its resolver knows of. They may name no node that the client's view has not returned.
+	own []doubt.Doubt
+}
+
+// wantsDoubts reports whether the doubts of the current field are selected.
+func wantsDoubts(ctx context.Context) bool { return selected(ctx).has("doubts", "certain") }
+
+// gapValues converts the gaps of a generated model.
+func gapValues(pointers []*view.Gap) (gaps []view.Gap) {
+	for _, g := range pointers {
+		gaps = append(gaps, *g)
+	}
+	return gaps
+}
+
+// doubts returns the fields doubts and certain of an answer, if one of them is selected. v may be nil for the present.
+func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*Doubt, certain bool, err error) {
+	if !wantsDoubts(ctx) {
+		return nil, false, nil
+	}
+	if v == nil {
+		if v, err = s.view(ctx, view.At{}); err != nil {
+			return nil, false, err
+		}
+	}
+	readCtx, cancel := s.readContext(ctx)
+	defer cancel()
+	found, err := s.findDoubts(readCtx, v, &b)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		found, err = []doubt.Doubt{doubt.New(doubt.Cut, nil, "there was no time left to look for what is missing")}, nil
+	}
+	if err != nil {
+		return nil, false, fmt.Errorf("doubts: %w", err)
+	}
+	if slices.ContainsFunc(found, func(d doubt.Doubt) bool { return d.Kind == doubt.Gap || d.Kind == doubt.Cut }) {
+		s.preventCaching()
+	}
+	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness()))
+	list, err = convertDoubts(readCtx, v, selected(ctx).at("doubts"), found)
+	return list, len(found) == 0, err
+}
+
+// cutMessages say why an answer was cut, by the reason of its Truncation.
+var cutMessages = map[string]string{
+	walk.CutLimit:    "the answer was cut at its limit",
+	walk.CutDeadline: "the answer was cut at the server's time limit",
+	walk.CutEdges:    "the answer has too many edges, and was cut",
+}
+
+// incompleteness returns the doubts for an answer that is not complete. There is at least one.
+func (b *basis) incompleteness() (doubts []doubt.Doubt) {
+	for _, g := range b.gaps {
+		doubts = append(doubts, doubt.OfGap(g))
+	}
+	switch {
+	case b.truncated != nil:
+		doubts = append(doubts, doubt.New(doubt.Cut, nil, "%s", cutMessages[b.truncated.Reason]))
+	case b.cut != "" && !b.complete && len(doubts) == 0:
+		doubts = append(doubts, doubt.New(doubt.Cut, nil, "%s", b.cut))
+	case !b.complete && len(doubts) == 0:
+		doubts = append(doubts, doubt.New(doubt.Cut, nil, "the answer was cut at a limit"))
+	}
+	return doubts
+}
+
+// findDoubts returns the doubts that follow from the nodes of an answer. For a restricted reader they are looked for in the whole
+// graph, so that a placeholder has them too, and then lose all names.
+func (s *session) findDoubts(ctx context.Context, v *sharedView, b *basis) (found []doubt.Doubt, err error) {
+	if len(b.runsOf) > 0 {
+		if found, err = doubt.OfSilentJobs(ctx, v.View, b.runsOf); err != nil {
+			return nil, err
+		}
+	}
+	scope, whole := b.Scope, v.View
+	if !s.doubtsInKey {
+		s.preventCaching()
+	}
+	if v.restricted != nil {
+		var root []graph.ID
+		_, scope.Readers = v.restricted.Unrestricted(scope.Readers...)
+		_, scope.Writers = v.restricted.Unrestricted(scope.Writers...)
+		whole, root = v.restricted.Unrestricted(scope.Root)
+		scope.Root = root[0]
+	}
+	leads, err := s.knowledge(ctx).Find(ctx, whole, scope, len(s.denied) > 0)
+	for i := 0; i < len(leads) && err == nil; i++ {
+		leads[i].Nodes, err = v.restricted.Conceal(ctx, leads[i].Nodes...)
+	}
+	return append(found, leads...), err
+}
+
+// knowledge returns what the regions know to lack. All fields of a request get the same.
+func (s *session) knowledge(ctx context.Context) *doubt.Knowledge {
+	s.knowledgeOnce.Do(func() {
+		if s.options.Doubts != nil {
+			ctx, cancel := s.readContextFor(ctx, walkShare)
+			defer cancel()
+			s.knownDoubts = s.options.Doubts(ctx)
+		}
+	})
+	return s.knownDoubts
+}
+
+// cacheKey returns what the response to a request is cached under. Leads change without the nodes that they concern, so a request
+// that may ask for doubts has their version in its key.
+func (s *session) cacheKey(ctx context.Context, request []byte) []byte {
+	key := s.curation.cacheKey(request)
+	if s.doubtsInKey = bytes.Contains(request, []byte("doubts")) || bytes.Contains(request, []byte("certain")); s.doubtsInKey {
+		return slices.Concat([]byte(s.knowledge(ctx).Stamp()+" "), key)
+	}
+	return key
+}
+
+// convertDoubts converts doubts, with the names of their nodes if these are selected.
+func convertDoubts(ctx context.Context, v *sharedView, sel selection, doubts []doubt.Doubt) ([]*Doubt, error) {
+	var ids []graph.ID
+	if sel.has("nodes") {
+		for _, d := range doubts {
+			ids = append(ids, d.Nodes...)
+		}
+	}
+	nodes := make(map[graph.ID]*DoubtNode, len(ids))
+	if len(ids) > 0 {
+		_, err := v.Nodes(ctx, graph.SortedSet(ids), view.WantBrief, func(n view.Node) error { // the doubts have the gaps
+			id := NodeID{n.ID, v.asOf}.String()
+			nodes[n.ID] = &DoubtNode{ID: id, Kind: kindOf(n.ID), Namespace: n.Name.Namespace, Name: n.Name.Name, Column: optional(n.Name.Column)}
+			return nil
+		})
+		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
+			return nil, fmt.Errorf("nodes of doubts: %w", err)
+		}
+	}
+	list := make([]*Doubt, len(doubts))
+	for i, d := range doubts {
+		list[i] = &Doubt{Kind: DoubtKind(d.Kind), Message: d.Message, Remedy: d.Remedy}
+		for _, id := range d.Nodes {
+			if nodes[id] != nil {
+				list[i].Nodes = append(list[i].Nodes, nodes[id])
+			}
+		}
+		for _, f := range d.Files {
+			list[i].Files = append(list[i].Files, &DoubtFile{Source: optional(f.Source), Path: f.Path, Line: optional(f.Line)})
+		}
+	}
+	return list, nil
+}
+
+// withMentions adds the files that mention a name to the error that no node has it.
+func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) error {
+	e, ok := err.(*clientError)
+	if !ok || e.code != codeNotFound || ref.Name == nil || len(s.denied) > 0 {
+		return err
+	}
+	// A short name may end in a column.
+	name, _, _ := strings.Cut(*ref.Name, "#")
+	files := s.knowledge(ctx).Mentioning(name)
+	if dot := strings.LastIndexByte(name, '.'); len(files) == 0 && dot > 0 && ref.Namespace == nil {
+		files = s.knowledge(ctx).Mentioning(name[:dot])
+	}
+	var places []string
+	for _, f := range files {
+		places = append(places, f.String())
+	}
+	if len(places) > 0 {
+		e.message += " (the table is mentioned in what was not understood: " + strings.Join(places, ", ") + ")"
+	}
+	return e
+}

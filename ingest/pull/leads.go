@@ -1,0 +1,183 @@
+package pull
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"encoding/json"
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/dashboard/tool"
+	"headwater/ingest/redact"
+	"headwater/internal/doubt"
+	"headwater/internal/mention"
+)
+
+// unreadKey, followed by the name of a source, is the name under which its state.Unread is stored, as a compressed JSON array.
+const unreadKey = "sources/unread/"
+
+// maxUnread is how many parts of one source are kept with their names.
+const maxUnread = 100_000
+
+// noteUnread records what an update has not understood. whole is set if it has read all of the source.
+func (s *state) noteUnread(u *Update, problems []ingest.Problem, whole bool) {
+	unread, seen := slices.Clone(u.Unread), map[string]bool{}
+	for _, part := range unread {
+		seen[part.Where] = true
+	}
+
+	// An object that could not be read has no text, but it may be named after its table.
+	for _, p := range problems {
+		if p.Unread && !seen[p.Where] && p.Where != "" {
+			part := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason}
+			part.Mentions.Add(mention.Named(p.Where, mention.Writes|mention.Defines))
+			if u.Kind == Folder {
+				part.Mentions.Tables = mention.OfPath(p.Where)
+			}
+			unread, seen[p.Where] = append(unread, part), true
+		}
+	}
+	for i := range unread {
+		part := &unread[i]
+		part.Where, part.Reason = shortened(redact.Text(part.Where)), shortened(redact.Text(part.Reason))
+		part.Mentions.Add() // a client may not have sorted them
+		slices.Sort(part.Mentions.Columns)
+		if len(part.Mentions.Tables) == 0 {
+			part.Mentions.Tables = nil // as it is loaded
+		}
+	}
+
+	// What was not read again stays as it is.
+	if !whole {
+		for _, item := range u.Items {
+			seen[item.Where] = true
+		}
+		unread = append(unread, slices.DeleteFunc(slices.Clone(s.Unread), func(old ingest.Unread) bool { return seen[old.Where] })...)
+	}
+	slices.SortStableFunc(unread, func(a, b ingest.Unread) int { return cmp.Compare(a.Where, b.Where) })
+	if s.Unread = unread[:min(len(unread), maxUnread)]; len(unread) == 0 {
+		s.Unread = nil
+	}
+}
+
+// notePlatforms records on which platforms some events have data stores.
+func (s *state) notePlatforms(events [][]graph.Delta) {
+	namespaces := map[string]bool{}
+	for _, deltas := range events {
+		for i := range deltas {
+			d := &deltas[i]
+			namespaces[d.Content.Database.Namespace] = true
+			d.Content.EachName(d.Subject, func(n graph.Name, _ bool) {
+				if n.Kind == graph.DataStoreKind {
+					namespaces[n.Namespace] = true
+				}
+			})
+		}
+	}
+	platforms := slices.Clone(s.Platforms)
+	for namespace := range namespaces {
+		if namespace != "" {
+			platforms = append(platforms, doubt.PlatformOf(namespace))
+		}
+	}
+	slices.Sort(platforms)
+	s.Platforms = slices.Compact(platforms)
+}
+
+func (s *state) loadUnread(store Store, name string) error {
+	b, err := store.Meta(unreadKey + name)
+	if err != nil || len(b) == 0 {
+		return err
+	}
+	unzipped, err := gzip.NewReader(bytes.NewReader(b))
+	if err != nil {
+		return err
+	}
+	return json.NewDecoder(unzipped).Decode(&s.Unread)
+}
+
+// storeUnread stores s.Unread if that differs from old.Unread.
+func (s *state) storeUnread(store Store, name string, old *state) error {
+	if reflect.DeepEqual(s.Unread, old.Unread) {
+		return nil
+	}
+	var b bytes.Buffer
+	zipped := gzip.NewWriter(&b)
+	if err := cmp.Or(json.NewEncoder(zipped).Encode(s.Unread), zipped.Close()); err != nil {
+		return err
+	}
+	return store.SetMeta(unreadKey+name, b.Bytes())
+}
+
+// leadsOf returns the leads of all sources.
+func leadsOf(sources map[string]*state) (leads []doubt.Lead) {
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		s := sources[name]
+		if len(s.Unread) == 0 {
+			continue
+		}
+		jobs := map[string][]graph.Name{}
+		for k, where := range s.Reports {
+			if k.Subject.Kind == graph.ProcessKind {
+				jobs[where] = append(jobs[where], k.Subject)
+			}
+		}
+		for i := range s.Unread {
+			lead := doubt.OfUnread(name, &s.Unread[i])
+			if own := jobs[lead.File.Path]; lead.Kind == doubt.PartlyUnderstood && len(own) == 1 {
+				lead.Job = own[0].ID()
+			}
+			leads = append(leads, lead)
+		}
+	}
+	return leads
+}
+
+const (
+	// A source that is pulled is stale when it has missed stalePulls pulls and stalePatience has passed, which a large one may take.
+	stalePulls    = 3
+	stalePatience = time.Hour
+	// staleScan is the age at which a scan that a client has sent is stale.
+	staleScan = 30 * 24 * time.Hour
+)
+
+// Doubts returns what was not understood in all sources, and those that fail or are stale at a time.
+func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	k := &doubt.Knowledge{Parts: []*doubt.Part{t.leads}}
+	for name, kind := range t.pulled {
+		if t.sources[name] == nil {
+			k.Sources = append(k.Sources, newDoubtedSource(name, kind, "has not been read yet"))
+		}
+	}
+	for name, s := range t.sources {
+		status, patience := &s.Status, staleScan
+		if every, ok := t.every[name]; ok {
+			patience = stalePulls*every + stalePatience
+		}
+		if status.Error == "" && now.Sub(status.LastSuccess) <= patience {
+			continue
+		}
+		last := "was last read whole on " + status.LastSuccess.Format("2006-01-02 at 15:04 UTC")
+		if status.LastSuccess.IsZero() {
+			last = "has never been read whole"
+		}
+		source := newDoubtedSource(name, status.Kind, last)
+		source.Error, source.Platforms = status.Error, s.Platforms
+		k.Sources = append(k.Sources, source)
+	}
+	slices.SortFunc(k.Sources, func(a, b doubt.Source) int { return cmp.Compare(a.Name, b.Name) })
+	return k
+}
+
+func newDoubtedSource(name, kind, problem string) doubt.Source {
+	isLog := kind == AuditLog || kind == LogFiles
+	hasDashboards := kind == tool.Superset || kind == tool.Metabase || kind == tool.Grafana
+	return doubt.Source{Name: name, Problem: problem, Log: isLog, OnlyReaders: hasDashboards}
+}

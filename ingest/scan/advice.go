@@ -1,0 +1,71 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest"
+)
+
+// maxAdvice is how many steps a summary recommends.
+const maxAdvice = 2
+
+var missingVariable = regexp.MustCompile(`^(?:\$\{([\w.:-]+)\}|.*) has no value`)
+
+// advise sets the steps that would add most lineage: those that mend the most files.
+func (s *scanner) advise(projects []*project) {
+	l := &s.listing
+	gains, variables := map[string]int{}, map[string]bool{}
+	for i := range l.Unread {
+		if step := stepFor(&l.Unread[i], projects); step != "" {
+			gains[step]++
+		}
+		if m := missingVariable.FindStringSubmatch(l.Unread[i].Reason); m != nil && m[1] != "" {
+			variables[m[1]] = true
+		}
+	}
+	gains[joinStep] = l.Counts.Split
+	for _, step := range slices.SortedFunc(maps.Keys(gains), func(a, b string) int { return cmp.Or(gains[b]-gains[a], strings.Compare(a, b)) }) {
+		if gains[step] == 0 || len(l.Advice) == maxAdvice {
+			break
+		}
+		gain := plural(gains[step], "file")
+		if step == joinStep {
+			gain = plural(gains[step], "table")
+		}
+		if names := slices.Sorted(maps.Keys(variables)); step == variablesStep && len(names) > 0 {
+			step += ", as in --var " + names[0] + "=VALUE"
+		}
+		l.Advice = append(l.Advice, fmt.Sprintf("%s (%s)", step, gain))
+	}
+}
+
+const (
+	joinStep      = "Name the database with --namespace URL/DATABASE, so that tables with two spellings become one"
+	variablesStep = "Give the variables in the names of tables their values"
+)
+
+// stepFor returns what would make a file understood, or an empty string.
+func stepFor(u *ingest.Unread, projects []*project) string {
+	switch {
+	case u.Reason == unreadWords || u.Extent == ingest.UnreadNames:
+		return ""
+	case u.Extent == ingest.UnreadColumns:
+		return "Scan the database together with the folder, so that the columns of its tables are known"
+	case u.Reason == unreadSQL || u.Reason == unreadNames || u.Reason == unreadString:
+		return "Connect the query log or OpenLineage events, which show what programs and dynamic SQL do"
+	case u.Reason == unreadTarget:
+		return "Connect the query log, or declare with headwater declare which tables the queries fill"
+	case slices.ContainsFunc(projects, func(p *project) bool { return p.has(u.Where) }):
+		return "Run dbt deps and dbt compile, and scan again: the scan then takes the SQL that dbt has compiled"
+	case missingVariable.MatchString(u.Reason):
+		return variablesStep
+	case IsSQL(u.Where):
+		return "Check the dialect (--dialect, or by folder in " + SettingsFile + "), or mend the SQL that is listed"
+	}
+	return ""
+}

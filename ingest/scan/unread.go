@@ -1,0 +1,291 @@
+package scan
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/dbt"
+	"headwater/ingest/redact"
+	"headwater/ingest/task"
+	"headwater/internal/mention"
+)
+
+// The reasons for what has lineage that is not derived, although no parser has failed.
+const (
+	unreadSQL    = "the file has SQL, but files of this kind are not read"
+	unreadNames  = "the file names tables, but files of this kind are not read"
+	unreadWords  = "the file has a string that may be its name, and files of this kind are not read"
+	unreadString = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
+	unreadTarget = "it is not known where the rows of the query go"
+)
+
+// maxConfig is the size of the largest configuration whose names count. Larger ones are data.
+const maxConfig = 2 << 20
+
+// languageOf returns how the names in a file that is not read are found. It returns false for prose, data and images.
+func languageOf(file string) (mention.Language, bool) {
+	switch {
+	case hasExtension(file, ".yml", ".yaml", ".json", ".xml", ".toml", ".conf", ".properties", ".ini", ".cfg", ".lkml", ".tf", ".dtsx", ".ktr", ".twb"):
+		return mention.Config, !strings.Contains(path.Base(file), "lock.")
+	case hasExtension(file, ".java", ".go", ".rs", ".c", ".cpp", ".js", ".jsx", ".ts", ".tsx", ".ipynb"):
+		return mention.Program, !strings.Contains(path.Base(file), ".min.") && !strings.Contains(path.Base(file), "bundle.")
+	}
+	isProse := hasExtension(file, ".txt", ".adoc", ".mdx", ".tex", ".htm", ".csv", ".tsv", ".jsonl", ".ndjson", ".out", ".patch", ".diff", ".scss") ||
+		path.Ext(file) == "" && strings.ToUpper(path.Base(file)) == path.Base(file)
+	return mention.Program, MayMatter(file) && !isProse && !undoing.MatchString(file)
+}
+
+// mentionsOf returns what a file that is not read mentions. The reason is empty if that is nothing.
+func mentionsOf(file, text string) ingest.Unread {
+	language, counts := languageOf(file)
+	if !counts || isArtifact(file) || language == mention.Config && len(text) > maxConfig {
+		return ingest.Unread{}
+	}
+	u := ingest.Unread{Where: file, Mentions: mention.Find(text, language)}
+	switch u.Line = firstLine(&u.Mentions); {
+	case u.Line > 0 && HasSQL(text):
+		u.Reason = unreadSQL
+	case u.Line > 0:
+		u.Reason = unreadNames
+	case len(u.Mentions.Tables) > 0:
+		u.Reason = unreadWords
+	}
+
+	// A query whose target is not in the text may fill the table that its file is named after.
+	if u.Line > 0 && !has(&u.Mentions, mention.Writes) {
+		u.Mentions.Add(mention.OfPath(file)...)
+	}
+	return u
+}
+
+// firstLine returns where a text first uses a table for sure, or 0.
+func firstLine(s *mention.Set) int {
+	first := s.UnnamedLine
+	for _, t := range s.Tables {
+		if t.Sure && (first == 0 || t.Line < first) {
+			first = t.Line
+		}
+	}
+	return int(first)
+}
+
+// has reports whether a text has a use for sure.
+func has(s *mention.Set, use mention.Use) bool {
+	return s.Unnamed&use != 0 || slices.ContainsFunc(s.Tables, func(t mention.Table) bool { return t.Sure && t.Use&use != 0 })
+}
+
+// An account has what the scan knows about one file.
+type account struct {
+	// used has the tables for which its lineage accounts, with the temporary ones. flows has those that it reads and fills.
+	used  map[mention.Word]mention.Use
+	flows []mention.Table
+	// problem is the first of those that may hide tables, and ofColumns the first of the others.
+	problem, ofColumns ingest.Problem
+	isTask, isModel    bool
+	// hasTarget is set unless it is only queries.
+	hasTarget bool
+}
+
+// accounts returns one for each file that has a job or is unread.
+func (s *scanner) accounts(tasks map[*job]bool) map[string]*account {
+	all := map[string]*account{}
+	of := func(file string) *account {
+		if all[file] == nil {
+			all[file] = &account{used: map[mention.Word]mention.Use{}}
+		}
+		return all[file]
+	}
+	for _, j := range s.jobs {
+		a := of(j.File)
+		a.isTask, a.isModel = a.isTask || tasks[j], j.Type == "dbt"
+		a.hasTarget = a.hasTarget || j.defined || len(j.callers) > 0 || j.Type != sqlKind
+		a.addJob(j)
+		for _, p := range j.problems {
+			if at := of(p.Where); j.ofColumns[p] {
+				at.ofColumns = cmp.Or(at.ofColumns, p)
+			} else {
+				at.problem = cmp.Or(at.problem, p)
+			}
+		}
+	}
+	for _, p := range s.listing.Problems {
+		if !p.Unread {
+			continue
+		}
+		// A project that can't be read is a folder.
+		from, _ := slices.BinarySearch(s.all.Paths, p.Where)
+		for _, file := range s.all.Paths[from:] {
+			if !strings.HasPrefix(file, p.Where) {
+				break
+			}
+			if file == p.Where || IsSQL(file) && all[file] == nil && (p.Where == "" || file[len(p.Where)] == '/') {
+				of(file).problem = cmp.Or(of(file).problem, p)
+			}
+		}
+	}
+	return all
+}
+
+func (a *account) addJob(j *job) {
+	add := func(name string, use mention.Use) {
+		t := mention.Named(name, use)
+		a.used[t.Name], a.flows, a.hasTarget = a.used[t.Name]|use, append(a.flows, t), a.hasTarget || use == mention.Writes
+	}
+	for _, step := range j.steps {
+		for _, d := range step.Inputs {
+			add(d.Name, mention.Reads)
+		}
+		for _, d := range step.Outputs {
+			add(d.Name, mention.Writes)
+		}
+		eachRef(&step, func(r *task.Ref) { a.used[mention.Named(r.Name, 0).Name] |= mention.Reads })
+	}
+	for _, c := range j.scripts {
+		for word, use := range c.used {
+			a.used[word] |= use
+			a.hasTarget = a.hasTarget || use&mention.Writes != 0
+		}
+		for use, names := range map[mention.Use][]graph.Name{mention.Reads: c.reads, mention.Writes: c.writes} {
+			for _, n := range names {
+				add(n.Name, use)
+			}
+		}
+	}
+}
+
+// listUnread adds to the listing what each file mentions beyond its lineage. Where that is sure, it is a problem, too.
+func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
+	accounts := s.accounts(tasks)
+	texts := map[string]*file{}
+	for _, f := range s.files {
+		texts[f.path] = f
+	}
+	for _, file := range s.all.Paths { // macros may write tables, too
+		isOwn := func(p *project) bool { return p.has(file) && !strings.HasPrefix(file, p.root+dbt.PackageFolder+"/") }
+		if accounts[file] == nil && IsSQL(file) && strings.Contains("/"+file, "/macros/") && slices.ContainsFunc(projects, isOwn) {
+			accounts[file] = &account{isModel: true, hasTarget: true}
+		}
+	}
+	paths := slices.Sorted(maps.Keys(accounts))
+	found := make([][]ingest.Unread, len(paths))
+	s.each("", len(paths), func(i int) { found[i] = s.unreadOf(paths[i], texts[paths[i]], accounts[paths[i]]) })
+
+	// Files that have a problem already are not listed again.
+	l := &s.listing
+	s.unread = slices.DeleteFunc(s.unread, func(u ingest.Unread) bool { return accounts[u.Where] != nil })
+	for _, u := range slices.Concat(s.unread, slices.Concat(found...)) {
+		if slices.Contains([]string{unreadSQL, unreadNames, unreadString, unreadTarget}, u.Reason) {
+			l.Problems = append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line, Reason: u.Reason})
+		}
+		u.Reason = redact.Text(u.Reason)
+		l.Unread = append(l.Unread, u)
+	}
+	s.loosenSchemas()
+	for _, reason := range slices.Sorted(maps.Keys(s.guessedNames)) {
+		l.Unread = append(l.Unread, *s.guessedNames[reason])
+	}
+}
+
+// unreadOf returns what is not known of a file. f is nil unless the file has been recognized.
+func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unread) {
+	text := func() string {
+		if f != nil {
+			return f.text
+		}
+		b, _ := s.all.Read(name) // a file that can't be read still has a name, and a binary one may have words
+		text, _ := decode(b)
+		return strings.ReplaceAll(text, "\x00", "")
+	}
+	if p := a.problem; p.Reason != "" {
+		u := ingest.Unread{Where: name, Line: p.Line, Reason: p.Reason}
+		if !isArtifact(name) {
+			u.Mentions = mention.Find(text(), mention.BrokenSQL)
+		}
+		if u.Mentions.Add(a.flows...); a.isTask {
+			u.Extent = ingest.UnreadInPart
+		}
+		if !slices.ContainsFunc(u.Mentions.Tables, func(t mention.Table) bool { return t.Sure && t.Use&mention.Writes != 0 }) {
+			u.Mentions.Add(mention.OfPath(name)...)
+		}
+		return []ingest.Unread{u}
+	}
+	if p := a.ofColumns; p.Reason != "" {
+		list = append(list, ingest.Unread{Where: name, Line: p.Line, Reason: p.Reason, Extent: ingest.UnreadColumns})
+		list[0].Mentions.Add(a.flows...)
+	}
+	switch {
+	case a.isModel && IsSQL(name) || f != nil && f.kind == sqlKind:
+		list = append(list, a.leftOver(name, mention.Find(text(), mention.SQL))...)
+	case f != nil && f.kind == shellKind:
+		found := mention.Find(f.text, mention.Program)
+		found.Unnamed, found.UnnamedLine = 0, 0 // the shell's variables have values
+		list = append(list, a.leftOver(name, found)...)
+	}
+	if !a.hasTarget && len(a.flows) > 0 {
+		u := ingest.Unread{Where: name, Reason: unreadTarget}
+		u.Mentions.Add(append(mention.OfPath(name), a.flows...)...)
+		list = append(list, u)
+	}
+	return list
+}
+
+// leftOver returns the tables in the text of a file that was understood for which its lineage does not account, if there are any.
+func (a *account) leftOver(name string, found mention.Set) []ingest.Unread {
+	found.Tables = slices.DeleteFunc(found.Tables, func(t mention.Table) bool {
+		isMacro := a.used == nil // it reads for the models that call it
+		return !t.Sure || a.used[t.Name]&t.Use != 0 || t.Use == mention.Reads && (a.used[t.Name] != 0 || isMacro)
+	})
+	if a.isModel { // the template computes names, and has been rendered
+		found.Unnamed, found.UnnamedLine = 0, 0
+	}
+	u := ingest.Unread{Where: name, Line: firstLine(&found), Reason: unreadString, Mentions: found}
+	if u.Line == 0 {
+		return nil
+	}
+
+	// What is read there may go to the known outputs, and what is written may come from the known inputs.
+	isEither := slices.ContainsFunc(found.Tables, func(t mention.Table) bool { return t.Use == mention.Reads|mention.Writes })
+	reads, writes := has(&found, mention.Reads), has(&found, mention.Writes)
+	for _, t := range a.flows {
+		if t.Line = int32(u.Line); isEither || reads != writes && (t.Use == mention.Writes) == reads {
+			u.Mentions.Add(t)
+		}
+	}
+	return []ingest.Unread{u}
+}
+
+// loosenSchemas removes the schema from a mention if the folder has that table only in other schemas. Programs often name another
+// environment, or the real schema where the scan has guessed one.
+func (s *scanner) loosenSchemas() {
+	known := map[mention.Word][]mention.Table{}
+	for n := range s.tables() {
+		t := mention.Named(n.Name, 0)
+		known[t.Name] = append(known[t.Name], t)
+	}
+	for i := range s.listing.Unread {
+		tables := s.listing.Unread[i].Mentions.Tables
+		for j, t := range tables {
+			if t.Sure && t.Use&mention.Defines == 0 && len(known[t.Name]) > 0 && !slices.ContainsFunc(known[t.Name], t.Matches) {
+				tables[j].Schema = 0
+			}
+		}
+	}
+}
+
+// guessNames records that the names of some tables in a file rest on a guess.
+func (s *scanner) guessNames(file, reason string, names ...string) {
+	reason = redact.Text(reason)
+	if s.guessedNames[reason] == nil {
+		s.guessedNames[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
+	}
+	var tables []mention.Table
+	for _, name := range names {
+		tables = append(tables, mention.Named(name, mention.Reads|mention.Writes))
+	}
+	s.guessedNames[reason].Mentions.Add(tables...)
+}

@@ -1,0 +1,26 @@
+package ingest
+
+import "headwater/internal/mention"
+
+// An Unread is a part of a source whose lineage may be missing, with the names that it mentions. Answers about these have a doubt.
+type Unread struct {
+	// Where, Line and Reason are as in Problem.
+	Where  string `json:"where"`
+	Line   int    `json:"line,omitzero"`
+	Reason string `json:"reason"`
+	// Extent is empty if it is not known what the part does.
+	Extent   Extent      `json:"extent,omitzero"`
+	Mentions mention.Set `json:"mentions"`
+}
+
+// An Extent says how much is known of an Unread.
+type Extent string
+
+// The extents.
+const (
+	// UnreadInPart is a task of which something was understood, and UnreadColumns one of which all tables were.
+	UnreadInPart  Extent = "part"
+	UnreadColumns Extent = "columns"
+	// UnreadNames is a task that was understood, but the names of its tables are a guess.
+	UnreadNames Extent = "names"
+)

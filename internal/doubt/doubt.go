@@ -1,0 +1,110 @@
+// Package doubt says why an answer may be short or wrong.
+//
+// Regions keep leads: the files and jobs that were not understood, with the names that they mention, and the tables that are
+// probably there twice. A [Knowledge] has those of all regions in memory, with the sources that fail. [Knowledge.Find] turns the
+// leads that concern the nodes of an answer into doubts. So a doubt is narrow: a file counts only where its names occur, and only
+// in the direction in which it may add a flow.
+package doubt
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// A Kind is a kind of doubt, as GraphQL's DoubtKind names and explains it.
+type Kind string
+
+// The kinds.
+const (
+	Gap              Kind = "GAP"
+	Cut              Kind = "CUT"
+	PartlyUnderstood Kind = "PARTLY_UNDERSTOOD"
+	Unread           Kind = "UNREAD"
+	Twin             Kind = "TWIN"
+	GuessedName      Kind = "GUESSED_NAME"
+	FailingSource    Kind = "SOURCE"
+	NoRuns           Kind = "NO_RUNS"
+	NoLog            Kind = "NO_LOG"
+	NoTags           Kind = "NO_TAGS"
+	Pending          Kind = "PENDING"
+	Depth            Kind = "DEPTH"
+)
+
+// Kinds has all kinds, in the order in which answers list them.
+var Kinds = []Kind{Gap, Cut, PartlyUnderstood, Unread, Twin, GuessedName, FailingSource, NoRuns, NoLog, NoTags, Pending, Depth}
+
+// A Doubt is one reason why an answer may be short or wrong.
+type Doubt struct {
+	Kind Kind
+	// Message is a sentence without a full stop, and Remedy says what to do.
+	Message, Remedy string
+	// Nodes are the first of those that it concerns, and Files where to look.
+	Nodes []graph.ID
+	Files []File
+}
+
+// A File is a place in a source. Line is 0 if it is not known.
+type File struct {
+	Source, Path string
+	Line         int
+}
+
+func (f File) String() string {
+	if f.Line == 0 {
+		return f.Path
+	}
+	return f.Path + ":" + strconv.Itoa(f.Line)
+}
+
+// Limits of an answer: the doubts of one kind, and the nodes of one doubt.
+const MaxOfKind, MaxNodes = 100, 10
+
+// remedies has what to do about each kind, unless a doubt knows better.
+var remedies = map[Kind]string{
+	Gap:              "Ask again when the region responds.",
+	Cut:              "Raise the limit, or ask about less.",
+	PartlyUnderstood: "Look at the job. Mend what was not understood, or declare the missing flows with headwater declare.",
+	Unread: "Look at the file. If it moves data, have its job report lineage or declare the flows with headwater declare; " +
+		"then exclude the file in .headwater.yml.",
+	Twin:          "If they are one table, join them: headwater doctor prints the lines.",
+	GuessedName:   "State the value in .headwater.yml, or with the flags of headwater scan.",
+	FailingSource: "Mend the source or scan it again; headwater doctor shows its state.",
+	NoRuns:        "Have the scheduler send OpenLineage events, or load dbt's run results.",
+	NoLog:         "Connect the query log of the database.",
+	NoTags:        "Tag the columns with headwater tag add or by a rule; headwater tag starter has rules for personal data.",
+	Pending:       "Ask again in a minute.",
+	Depth:         "Ask for a greater depth.",
+}
+
+// New returns a doubt with the usual remedy of its kind.
+func New(kind Kind, nodes []graph.ID, format string, args ...any) Doubt {
+	return Doubt{Kind: kind, Message: fmt.Sprintf(format, args...), Remedy: remedies[kind], Nodes: nodes[:min(len(nodes), MaxNodes)]}
+}
+
+// OfGap returns the doubt for a region that is missing.
+func OfGap(g view.Gap) Doubt { return New(Gap, nil, "region %s is missing: %s", g.Region, g.Reason) }
+
+// Sorted returns doubts in the order of Kinds, each once. Those beyond MaxOfKind are replaced by one that counts them.
+func Sorted(doubts []Doubt) (sorted []Doubt) {
+	compare := func(a, b Doubt) int {
+		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), cmp.Compare(a.Message, b.Message),
+			slices.CompareFunc(a.Nodes, b.Nodes, graph.ID.Compare))
+	}
+	doubts = slices.CompactFunc(slices.SortedFunc(slices.Values(doubts), compare), func(a, b Doubt) bool { return compare(a, b) == 0 })
+	for len(doubts) > 0 {
+		n := 1
+		for n < len(doubts) && doubts[n].Kind == doubts[0].Kind {
+			n++
+		}
+		if sorted = append(sorted, doubts[:min(n, MaxOfKind)]...); n > MaxOfKind {
+			sorted = append(sorted, New(doubts[0].Kind, nil, "%d more doubts of this kind are not listed", n-MaxOfKind))
+		}
+		doubts = doubts[n:]
+	}
+	return sorted
+}

@@ -1,0 +1,67 @@
+package doubt
+
+import (
+	"slices"
+	"testing"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/internal/mention"
+)
+
+func program(path, text string) Lead {
+	return OfUnread("repository", &ingest.Unread{Where: path, Reason: "unread", Mentions: mention.Find(text, mention.Program)})
+}
+
+func TestSortedCountsWhatItLeavesOut(t *testing.T) {
+	doubts := []Doubt{New(Depth, nil, "deep"), New(Gap, nil, "gap"), New(Gap, nil, "gap")}
+	for i := range MaxOfKind + 7 {
+		doubts = append(doubts, New(Unread, nil, "file %d", i))
+	}
+	got := Sorted(doubts)
+	if len(got) != MaxOfKind+3 || got[0].Kind != Gap || got[MaxOfKind+1].Message != "7 more doubts of this kind are not listed" {
+		t.Errorf("got %d doubts: %v", len(got), got)
+	}
+}
+
+func TestKnownPartsAreNotSentAgain(t *testing.T) {
+	var none *Part
+	files, jobs := none.Replace([]Lead{program("a.py", `"select a from staff"`)}), none.Replace(nil)
+	if files.Replace([]Lead{program("a.py", `"select a from staff"`)}) != files {
+		t.Error("equal leads make another part")
+	}
+	var copied *Knowledge
+	var sizes []int
+	for _, k := range []*Knowledge{{Parts: []*Part{files, jobs}}, {Parts: []*Part{files, jobs}, Sources: []Source{{Name: "s"}}}} {
+		encoded, err := k.Encode(copied.Versions())
+		if err == nil {
+			copied, err = copied.Decode(encoded)
+		}
+		if err != nil || copied.Stamp() != k.Stamp() || !slices.Equal(copied.Mentioning("hr.staff"), []File{{"repository", "a.py", 1}}) {
+			t.Fatalf("the copy is %+v: %v", copied, err)
+		}
+		sizes = append(sizes, len(encoded))
+	}
+	if sizes[1] >= sizes[0] {
+		t.Errorf("the second answer has %d bytes, and the first %d", sizes[1], sizes[0])
+	}
+}
+
+func TestTally(t *testing.T) {
+	var names []graph.Name
+	var written []Written
+	for _, name := range []string{"mart.whole", "mart.doubted", "mart.split", "db.mart.split", "${x}.templated"} {
+		n := graph.Name{Kind: graph.DataStoreKind, Namespace: "mssql://db:1433", Name: name}
+		if names = append(names, n); name != "db.mart.split" {
+			written = append(written, Written{ID: n.ID(), Name: name, Sourced: true})
+		}
+	}
+	k := Knowledge{Parts: []*Part{{Leads: append(OfTwins(names),
+		program("a.py", `"insert into mart.doubted select a from mart.whole"`),
+		program("b.py", `"insert into mart.missed select 1"`), program("c.py", `"insert into mart.missed select 2"`),
+		program("reads.py", `"select a from mart.whole"`), program("words.py", `f("merely_a_word")`),
+	)}}}
+	if got, want := k.Tally(slices.Values(written)), (Tally{Written: 4, Whole: 1, Split: 1, Missed: 2}); got != want {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}

@@ -1,0 +1,316 @@
+package doubt
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/mention"
+)
+
+// A Scope has the nodes whose flows an answer rests on.
+type Scope struct {
+	// Readers are the nodes of which it needs all readers, and Writers those of which it needs all writers. For a process, that is
+	// what it writes or reads, and their readers or writers.
+	Readers, Writers []graph.ID
+	// ByColumn is set if it needs the flows between columns.
+	ByColumn bool
+	// Root is the node that was asked about, or zero.
+	Root graph.ID
+	// Everything is set if it rests on the whole graph.
+	Everything bool
+	// Logs is set if it rests on the logs of queries.
+	Logs bool
+}
+
+// maxStores is the number of data stores beyond which a scope counts as the whole graph.
+const maxStores = 50_000
+
+// Find returns the doubts of an answer, in no order. With withheld, these have no text from a source, and no nodes but those of the
+// scope.
+func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld bool) ([]Doubt, error) {
+	if k == nil {
+		return nil, nil
+	}
+	f := &finder{Knowledge: k, Scope: s, view: v, withheld: withheld, hits: map[hitKey]*hit{}, platforms: map[string]mention.Use{}}
+	for _, p := range k.Parts {
+		if len(p.Leads) > 0 {
+			f.parts = append(f.parts, p.indexed())
+		}
+	}
+	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources) > 0 {
+		if err := f.examine(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if f.Everything {
+		f.hitEverything()
+	}
+	doubts, err := f.describeHits(ctx)
+	if f.Everything || len(s.Readers)+len(s.Writers) > 0 {
+		doubts = append(doubts, k.Always...)
+	}
+	for _, g := range f.gaps {
+		doubts = append(doubts, OfGap(g))
+	}
+	return append(doubts, f.describeSources()...), err
+}
+
+// A finder matches the leads with the nodes of one scope.
+type finder struct {
+	*Knowledge
+	Scope
+	view     view.View
+	withheld bool
+	parts    []*Part
+
+	// needs are sorted by data store.
+	needs []need
+	hits  map[hitKey]*hit
+	// order has the hits as they were found, and twins the pairs that may count.
+	order []*hit
+	twins []twinHit
+	// platforms has what is needed of the data stores of each. It is only filled if a source fails.
+	platforms map[string]mention.Use
+	gaps      []view.Gap
+}
+
+// A need is a node of the scope, with the uses of it that would add to the answer.
+type need struct {
+	node graph.ID
+	use  mention.Use
+}
+
+// A hit is a lead with the nodes of the scope that it concerns.
+type hit struct {
+	lead  *Lead
+	nodes []graph.ID
+	names []string
+	// use is what it may do with them, and line where it first names one.
+	use  mention.Use
+	line int
+}
+
+// A hitKey is the job of a lead, or else the lead.
+type hitKey struct {
+	job  graph.ID
+	lead *Lead
+}
+
+// A twinHit is a data store of the scope with its probable twin.
+type twinHit struct {
+	lead        *Lead
+	store, twin graph.ID
+	use         mention.Use
+}
+
+// examine looks up all nodes of the scope.
+func (f *finder) examine(ctx context.Context) error {
+	f.needs = make([]need, 0, len(f.Readers)+len(f.Writers))
+	if err := f.addNeeds(ctx, f.Readers, mention.Reads, graph.Downstream); err != nil {
+		return err
+	}
+	if err := f.addNeeds(ctx, f.Writers, mention.Writes, graph.Upstream); err != nil {
+		return err
+	}
+	slices.SortFunc(f.needs, func(a, b need) int { return a.node.Compare(b.node) })
+	bases := make([]graph.ID, 0, len(f.needs))
+	for _, n := range f.needs {
+		if base := n.node.Base(); len(bases) == 0 || bases[len(bases)-1] != base {
+			bases = append(bases, base)
+		}
+	}
+	if len(bases) > maxStores {
+		f.Everything = true
+		return nil
+	}
+	gaps, err := f.view.Nodes(ctx, bases, view.WantColumns, func(n view.Node) error {
+		f.lookUp(&n)
+		return nil
+	})
+	f.gaps = append(f.gaps, gaps...)
+	return err
+}
+
+// addNeeds adds the nodes of one direction, and what its processes lead to.
+func (f *finder) addNeeds(ctx context.Context, ids []graph.ID, use mention.Use, dir graph.Direction) error {
+	var processes []graph.ID
+	for _, id := range ids {
+		if f.needs = append(f.needs, need{id, use}); id.Kind() == graph.ProcessKind {
+			processes = append(processes, id)
+		}
+	}
+	if len(processes) == 0 {
+		return nil
+	}
+	used, gaps, err := view.Uses(ctx, f.view, graph.SortedSet(processes), dir)
+	for _, stores := range used {
+		for _, id := range stores {
+			f.needs = append(f.needs, need{id, use})
+		}
+	}
+	f.gaps = append(f.gaps, gaps...)
+	return err
+}
+
+// needsOf returns the needs of a data store or process and of its columns, and all their uses.
+func (f *finder) needsOf(base graph.ID) (needs []need, use mention.Use) {
+	from, _ := slices.BinarySearchFunc(f.needs, base, func(n need, id graph.ID) int { return n.node.Compare(id) })
+	to := from
+	for ; to < len(f.needs) && f.needs[to].node.Base() == base; to++ {
+		use |= f.needs[to].use
+	}
+	return f.needs[from:to], use
+}
+
+// lookUp finds the leads that concern a node under any of its names.
+func (f *finder) lookUp(n *view.Node) {
+	needs, use := f.needsOf(n.ID)
+	if len(f.Sources) > 0 && n.ID.Kind() == graph.DataStoreKind {
+		f.platforms[PlatformOf(n.Name.Namespace)] |= use
+	}
+	f.lookUpName(n, n.ID, n.Name.Name, needs, use)
+	for _, alias := range n.Aliases {
+		f.lookUpName(n, alias.ID(), alias.Name, needs, use)
+	}
+
+	// SQL that reads a table whose name it computes counts for the column that was asked about, unless that is a common word.
+	if f.Root.IsColumn() && f.Root.Base() == n.ID && use&mention.Reads != 0 {
+		if path := pathOf(n, f.Root); strings.Contains(path, "_") && !strings.HasSuffix(strings.ToLower(path), "_id") {
+			for _, p := range f.parts {
+				for _, l := range p.byColumn[mention.Hash(path)] {
+					f.hit(l, f.Root, n.Name.Name+"#"+path, mention.Reads, int(l.Mentions.UnnamedLine))
+				}
+			}
+		}
+	}
+}
+
+func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need, use mention.Use) {
+	var table mention.Table
+	if id.Kind() == graph.DataStoreKind && canBeMentioned(n.Facts.Kind) {
+		table = mention.Named(name, use)
+	}
+	for _, p := range f.parts {
+		for _, l := range p.byNode[id] {
+			if l.Kind == Twin {
+				f.twins = append(f.twins, twinHit{l, n.ID, l.Twins[1-slices.Index(l.Twins[:], id)], use})
+			} else if does := l.usesOf(id) & use; does != 0 {
+				f.hit(l, n.ID, n.Name.Name, does, 0)
+			}
+		}
+		for _, m := range p.byName[table.Name] {
+			does := m.Use & use
+			if does&mention.Reads != 0 && !mayRead(&m.lead.Mentions, n, needs) {
+				does &^= mention.Reads
+			}
+			if m.Use&mention.Defines != 0 && m.Sure && f.ByColumn {
+				does |= mention.Defines
+			}
+			if does != 0 && m.Matches(table) {
+				f.hit(m.lead, n.ID, n.Name.Name, does, int(m.Line))
+			}
+		}
+	}
+}
+
+// canBeMentioned reports whether texts name the data stores of a kind as they name tables.
+func canBeMentioned(kind string) bool {
+	switch kind {
+	case "API", "ENDPOINT", "PAGE", "DASHBOARD", "CHART", "METRIC":
+		return false
+	}
+	return true
+}
+
+// usesOf returns what a lead is known to do with a node. Its own job counts in both directions.
+func (l *Lead) usesOf(id graph.ID) (use mention.Use) {
+	if id == l.Job || slices.Contains(l.Reads, id) {
+		use |= mention.Reads
+	}
+	if id == l.Job || slices.Contains(l.Writes, id) {
+		use |= mention.Writes
+	}
+	return use
+}
+
+// mayRead reports whether a text that reads a data store may read a part of it that is needed.
+func mayRead(text *mention.Set, store *view.Node, needs []need) bool {
+	return slices.ContainsFunc(needs, func(n need) bool {
+		if n.use&mention.Reads == 0 {
+			return false
+		}
+		path := pathOf(store, n.node)
+		return path == "" || text.MayUse(path)
+	})
+}
+
+// pathOf returns the path of a column of a data store, or an empty string if id is none.
+func pathOf(store *view.Node, id graph.ID) string {
+	for i := 0; id.IsColumn() && i < len(store.Facts.Columns); i++ {
+		if path := store.Facts.Columns[i].Path; store.ID.Column(path) == id {
+			return path
+		}
+	}
+	return ""
+}
+
+// hit records that a lead concerns a node, which may be zero.
+func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) {
+	if !f.ByColumn && f.isAboutColumns(l) {
+		return
+	}
+	key := hitKey{job: l.Job}
+	if l.Job.IsZero() {
+		key.lead = l
+	}
+	h := f.hits[key]
+	if h == nil {
+		h = &hit{lead: l}
+		f.hits[key], f.order = h, append(f.order, h)
+	}
+	if h.lead.File.Source == "" && l.File.Source != "" {
+		h.lead = l
+	}
+	if !node.IsZero() && node.Kind() == graph.DataStoreKind && !slices.Contains(h.nodes, node) {
+		h.nodes, h.names = append(h.nodes, node), append(h.names, name)
+	}
+	if h.use |= use; line > 0 && (h.line == 0 || line < h.line) {
+		h.line = line
+	}
+}
+
+// isAboutColumns reports whether all tables of a lead, or of its job, are known.
+func (f *finder) isAboutColumns(l *Lead) bool {
+	return l.ColumnsOnly || slices.ContainsFunc(f.parts, func(p *Part) bool { return p.columnsOnly[l.Job] })
+}
+
+// hitEverything records all leads that have flows for sure.
+func (f *finder) hitEverything() {
+	for _, p := range f.parts {
+		for i := range p.Leads {
+			if l := &p.Leads[i]; l.Kind == Twin && len(f.twins) <= MaxOfKind {
+				f.twins = append(f.twins, twinHit{l, l.Twins[0], l.Twins[1], mention.Reads | mention.Writes})
+			} else if l.Kind != Twin && l.isSubstantial() {
+				f.hit(l, graph.ID{}, "", 0, 0)
+			}
+		}
+	}
+}
+
+// Mentioning returns the files that may use a table which is not in the graph.
+func (k *Knowledge) Mentioning(name string) (files []File) {
+	table := mention.Named(name, 0)
+	for i := 0; k != nil && i < len(k.Parts); i++ {
+		for _, m := range k.Parts[i].indexed().byName[table.Name] {
+			file := File{m.lead.File.Source, m.lead.File.Path, int(m.Line)}
+			isListed := slices.ContainsFunc(files, func(f File) bool { return f.Path == file.Path })
+			if m.Matches(table) && m.lead.File.Source != "" && m.lead.Kind != GuessedName && !isListed && len(files) < MaxNodes {
+				files = append(files, file)
+			}
+		}
+	}
+	return files
+}

@@ -1,0 +1,85 @@
+package doubt
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strconv"
+)
+
+// A Knowledge has what one or all regions know to lack. It is immutable. A nil Knowledge has nothing.
+type Knowledge struct {
+	// Parts with files precede those with jobs, whose reasons are less exact.
+	Parts   []*Part
+	Sources []Source
+	// Always are the doubts that every answer about the graph has: leads that are missing themselves.
+	Always []Doubt
+}
+
+// Join returns the knowledge of several regions.
+func Join(all ...*Knowledge) *Knowledge {
+	joined := &Knowledge{}
+	for _, k := range all {
+		if k != nil {
+			joined.Parts, joined.Sources = append(joined.Parts, k.Parts...), append(joined.Sources, k.Sources...)
+			joined.Always = append(joined.Always, k.Always...)
+		}
+	}
+	return joined
+}
+
+// Stamp returns a text that differs whenever the knowledge does.
+func (k *Knowledge) Stamp() string {
+	if k == nil {
+		return ""
+	}
+	var stamp uint64
+	for _, version := range k.Versions() {
+		stamp ^= version
+	}
+	if len(k.Sources)+len(k.Always) > 0 {
+		h := fnv.New64a()
+		fmt.Fprint(h, k.Sources, k.Always)
+		stamp ^= h.Sum64()
+	}
+	return strconv.FormatUint(stamp, 36)
+}
+
+// Versions returns those of the parts.
+func (k *Knowledge) Versions() (versions []uint64) {
+	for i := 0; k != nil && i < len(k.Parts); i++ {
+		versions = append(versions, k.Parts[i].Version)
+	}
+	return versions
+}
+
+// Encode returns the knowledge for a gateway, without the leads of the parts that it has already.
+func (k *Knowledge) Encode(known []uint64) ([]byte, error) {
+	sent := Knowledge{Sources: k.Sources, Always: k.Always}
+	for _, p := range k.Parts {
+		if slices.Contains(known, p.Version) {
+			p = &Part{Version: p.Version}
+		}
+		sent.Parts = append(sent.Parts, p)
+	}
+	var b bytes.Buffer
+	err := gob.NewEncoder(&b).Encode(sent)
+	return b.Bytes(), err
+}
+
+// Decode returns what Encode has written for the versions of k, which may be nil.
+func (k *Knowledge) Decode(b []byte) (*Knowledge, error) {
+	next := &Knowledge{}
+	if err := gob.NewDecoder(bytes.NewReader(b)).Decode(next); err != nil {
+		return nil, fmt.Errorf("decode the doubts of a region: %w", err)
+	}
+	versions := k.Versions()
+	for i, p := range next.Parts {
+		if known := slices.Index(versions, p.Version); known >= 0 {
+			next.Parts[i] = k.Parts[known]
+		}
+	}
+	return next, nil
+}

@@ -1,0 +1,149 @@
+package doubt
+
+import (
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/naming"
+	"headwater/internal/mention"
+)
+
+// A Lead is something that may hold flows which the graph lacks.
+type Lead struct {
+	// Kind is PartlyUnderstood, Unread, GuessedName or Twin.
+	Kind   Kind
+	Reason string
+	// File has no path if none is known.
+	File File
+	// Job is the process that was not understood, under its reported name, or zero. Two leads of one job make one doubt.
+	Job graph.ID
+	// ColumnsOnly is set if all its tables are known.
+	ColumnsOnly bool
+	// Reads and Writes are the data stores that it is known to use, and Mentions has those that it may.
+	Reads, Writes []graph.ID
+	Mentions      mention.Set
+	// Twins are two data stores that are probably one.
+	Twins [2]graph.ID
+}
+
+// OfUnread returns the lead for a part of a source.
+func OfUnread(source string, u *ingest.Unread) Lead {
+	l := Lead{Kind: Unread, Reason: u.Reason, File: File{source, u.Where, u.Line}, Mentions: u.Mentions}
+	switch u.Extent {
+	case ingest.UnreadInPart, ingest.UnreadColumns:
+		l.Kind, l.ColumnsOnly = PartlyUnderstood, u.Extent == ingest.UnreadColumns
+	case ingest.UnreadNames:
+		l.Kind = GuessedName
+	}
+	return l
+}
+
+// maxTwins is how many pairs of twins a region keeps. With that many, whole servers are there twice.
+const maxTwins = 20_000
+
+// OfTwins returns the leads for the probable duplicates among the names of different data stores, which it sorts.
+func OfTwins(names []graph.Name) (leads []Lead) {
+	// Twins end in the same word. Most names are alone in that, and need no closer look.
+	counts := make(map[mention.Word]uint8, len(names))
+	for _, n := range names {
+		word := mention.Named(n.Name, 0).Name
+		counts[word] = min(counts[word]+1, 2)
+	}
+	names = slices.DeleteFunc(names, func(n graph.Name) bool { return counts[mention.Named(n.Name, 0).Name] < 2 })
+	slices.SortFunc(names, graph.Name.Compare)
+	for d := range naming.Duplicates(names) {
+		if leads = append(leads, Lead{Kind: Twin, Reason: d.Reason, Twins: [2]graph.ID{d.From.ID(), d.To.ID()}}); len(leads) == maxTwins {
+			break
+		}
+	}
+	return leads
+}
+
+// isSubstantial reports whether a lead has data flows for sure, rather than words that may be the names of tables.
+func (l *Lead) isSubstantial() bool {
+	return l.Kind != Unread || l.Mentions.Unnamed != 0 || len(l.Mentions.Tables) == 0 ||
+		slices.ContainsFunc(l.Mentions.Tables, func(t mention.Table) bool { return t.Sure })
+}
+
+// A Part is a list of leads that changes as a whole: those of a region's files, its jobs, or its twins. It is immutable.
+type Part struct {
+	// Version differs whenever the leads do.
+	Version uint64
+	Leads   []Lead
+
+	once sync.Once
+	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that read tables whose
+	// names are computed, by the words of their SQL.
+	byName   map[mention.Word][]posting
+	byNode   map[graph.ID][]*Lead
+	byColumn map[mention.Word][]*Lead
+	// columnsOnly has the jobs of which all tables are known.
+	columnsOnly map[graph.ID]bool
+}
+
+type posting struct {
+	lead *Lead
+	*mention.Table
+}
+
+// Replace returns a part with other leads, or p if it has the same. p may be nil.
+func (p *Part) Replace(leads []Lead) *Part {
+	if p != nil && reflect.DeepEqual(p.Leads, leads) {
+		return p
+	}
+	return &Part{Version: rand.Uint64(), Leads: leads}
+}
+
+// indexed returns p once it has its maps.
+func (p *Part) indexed() *Part {
+	p.once.Do(func() {
+		p.byName, p.byNode, p.byColumn = map[mention.Word][]posting{}, map[graph.ID][]*Lead{}, map[mention.Word][]*Lead{}
+		p.columnsOnly = map[graph.ID]bool{}
+		for i := range p.Leads {
+			l := &p.Leads[i]
+			for j := range l.Mentions.Tables {
+				t := &l.Mentions.Tables[j]
+				p.byName[t.Name] = append(p.byName[t.Name], posting{l, t})
+			}
+			for _, id := range graph.SortedSet(slices.Concat(l.Reads, l.Writes, l.Twins[:], []graph.ID{l.Job})) {
+				if !id.IsZero() {
+					p.byNode[id] = append(p.byNode[id], l)
+				}
+			}
+			for _, word := range l.Mentions.Columns {
+				if l.Mentions.Unnamed&mention.Reads != 0 {
+					p.byColumn[word] = append(p.byColumn[word], l)
+				}
+			}
+			if l.ColumnsOnly && !l.Job.IsZero() {
+				p.columnsOnly[l.Job] = true
+			}
+		}
+	})
+	return p
+}
+
+// A Source is one that fails or is stale.
+type Source struct {
+	Name string
+	// Problem is the rest of a sentence about it, without Error, which may have any name in it.
+	Problem, Error string
+	// Platforms are those of the data stores that it has reported, such as postgres. If it is empty, any may be concerned.
+	Platforms []string
+	// OnlyReaders is set if it has dashboards, and Log if it is a log of queries.
+	OnlyReaders, Log bool
+}
+
+// PlatformOf returns the platform of a namespace for Source.Platforms.
+func PlatformOf(namespace string) string {
+	if p := naming.PlatformOf(namespace); p.Scheme != "" {
+		return p.Scheme
+	}
+	scheme, _, _ := strings.Cut(namespace, ":")
+	return scheme
+}

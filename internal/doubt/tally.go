@@ -1,0 +1,86 @@
+package doubt
+
+import (
+	"iter"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/internal/mention"
+)
+
+// A Written is a table that some job writes.
+type Written struct {
+	ID   graph.ID
+	Name string
+	// Sourced is set if it has a source.
+	Sourced bool
+}
+
+// A Tally says how much of what is written is understood. The summary of a scan and the report on quality both show it.
+type Tally struct {
+	// Written are the tables that are known to be written. Whole are those among them that have sources and no doubt about these,
+	// and Split those with a probable twin.
+	Written, Whole, Split int
+	// Missed are those that only leads write. A lead whose target is not known counts as one.
+	Missed int
+}
+
+// Tally counts tables.
+func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
+	f := &finder{}
+	for i := 0; k != nil && i < len(k.Parts); i++ {
+		f.parts = append(f.parts, k.Parts[i].indexed())
+	}
+	known := map[mention.Word][]mention.Table{}
+	for w := range tables {
+		table := mention.Named(w.Name, mention.Writes)
+		known[table.Name] = append(known[table.Name], table)
+		doubted, split := f.judge(w.ID, table)
+		if t.Written++; split {
+			t.Split++
+		} else if w.Sourced && !doubted && !strings.ContainsAny(w.Name, "{}") {
+			t.Whole++
+		}
+	}
+
+	counted := map[graph.ID]bool{} // a job may have the lead of its file, too
+	for _, p := range f.parts {
+		for i := range p.Leads {
+			l := &p.Leads[i]
+			if l.Kind == Twin || l.Kind == GuessedName || counted[l.Job] {
+				continue
+			}
+			counted[l.Job] = !l.Job.IsZero()
+			hasTarget := len(l.Writes) > 0 || l.ColumnsOnly || l.Kind == PartlyUnderstood && l.Mentions.Unnamed&mention.Writes != 0
+			for _, m := range l.Mentions.Tables {
+				if m.Use&mention.Writes == 0 {
+					continue
+				}
+				isKnown := slices.ContainsFunc(known[m.Name], m.Matches)
+				if hasTarget = hasTarget || m.Sure || isKnown; m.Sure && !isKnown {
+					known[m.Name], t.Missed = append(known[m.Name], m), t.Missed+1
+				}
+			}
+			if !hasTarget && l.isSubstantial() {
+				t.Missed++
+			}
+		}
+	}
+	return t
+}
+
+// judge reports whether something that was not understood may write a table, and whether that has a twin.
+func (f *finder) judge(id graph.ID, table mention.Table) (doubted, split bool) {
+	counts := func(l *Lead) bool { return l.Kind != GuessedName && !f.isAboutColumns(l) }
+	for _, p := range f.parts {
+		for _, l := range p.byNode[id] {
+			split = split || l.Kind == Twin
+			doubted = doubted || slices.Contains(l.Writes, id) && counts(l)
+		}
+		for _, m := range p.byName[table.Name] {
+			doubted = doubted || m.Sure && m.Use&mention.Writes != 0 && m.Matches(table) && counts(m.lead)
+		}
+	}
+	return doubted, split
+}

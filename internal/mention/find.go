@@ -1,0 +1,341 @@
+package mention
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// A Language says how much of a text counts.
+type Language uint8
+
+const (
+	// Program is code in any language. Its SQL counts, and strings that are or look like the names of tables.
+	Program Language = iota
+	// Config is YAML, JSON, XML and the like. Its SQL counts, and the values of keys such as "table".
+	Config
+	// SQL is a script that has been parsed. What its literals have counts, and the tables that it writes.
+	SQL
+	// BrokenSQL is a script that could not be parsed. Every word counts, since the one before it may be damaged.
+	BrokenSQL
+)
+
+// Limits of a set. With more columns than that, any may be used.
+const maxTables, maxColumns = 2000, 2000
+
+// Find returns what a text mentions.
+func Find(text string, language Language) Set {
+	f := finder{tokens: tokenize(text, language), language: language, queries: []query{{}}, taken: map[int]bool{}, local: map[Word]bool{}}
+	for f.at = range f.tokens {
+		if t := &f.tokens[f.at]; !t.isName() {
+			f.readMark(t.mark)
+		} else if !f.readKeyword(t) {
+			f.readName(t)
+		}
+	}
+
+	// A string that is a plain word only counts if the text computes names, which it may do from a list of such words.
+	if f.set.Unnamed != 0 {
+		f.tables = append(f.tables, f.plain...)
+	}
+	sure := map[Word]bool{}
+	for _, t := range f.tables {
+		sure[t.Name] = sure[t.Name] || t.Sure
+	}
+	f.set.Add(slices.DeleteFunc(f.tables, func(t Table) bool { return t.Schema == 0 && (f.local[t.Name] || !t.Sure && sure[t.Name]) })...)
+	if len(f.set.Tables) > maxTables {
+		slices.SortStableFunc(f.set.Tables, func(a, b Table) int { return cmp.Compare(rank(a), rank(b)) })
+		f.set.Tables = f.set.Tables[:maxTables]
+	}
+
+	slices.Sort(f.words)
+	inSQLOnly := language == BrokenSQL || !f.readsElsewhere && !slices.ContainsFunc(f.set.Tables, func(t Table) bool { return !t.Sure })
+	if f.words = slices.Compact(f.words); f.hasSQL && inSQLOnly && !f.star && len(f.words) <= maxColumns {
+		f.set.Columns = slices.Clone(f.words)
+	}
+	return f.set
+}
+
+func rank(t Table) int {
+	if t.Sure {
+		return 0
+	}
+	return 1
+}
+
+// A finder reads the tokens of a text in order.
+type finder struct {
+	tokens   []token
+	language Language
+	at       int
+	// queries has the state of the text, and of each pair of parentheses around the token.
+	queries []query
+	// taken has the tokens that a keyword has shown to be tables. local has the names of common table expressions.
+	taken map[int]bool
+	local map[Word]bool
+
+	set           Set
+	tables, plain []Table
+	words         []Word
+	// star is set if a query may select columns that it does not name, and readsElsewhere if something else than SQL may read a table.
+	hasSQL, star, readsElsewhere bool
+}
+
+// A query says which clause is being read.
+type query struct {
+	// verb is the keyword that began the statement, and at its position.
+	verb string
+	at   int
+	// inFrom is set from FROM to the next clause.
+	inFrom bool
+}
+
+// restOfQuery is the verb after the lists of columns and tables.
+const restOfQuery = "where"
+
+// maxStatement is the number of tokens after which a keyword in a program no longer counts as the beginning of a statement.
+const maxStatement = 5000
+
+// token returns the token at a distance from the current one. Beyond the text that is a semicolon.
+func (f *finder) token(distance int) *token {
+	if i := f.at + distance; i >= 0 && i < len(f.tokens) {
+		return &f.tokens[i]
+	}
+	return &token{mark: ';'}
+}
+
+// keywords has the words of SQL that are no names of tables, by their hashes.
+var keywords = func() map[Word]string {
+	all := map[Word]string{}
+	for word := range strings.FieldsSeq(`select from join where group order having limit union except intersect on using as into insert
+		overwrite merge update set delete table view create alter drop truncate copy if not exists only lateral unnest values with
+		distinct all or replace when qualify window import directory local call of for temp temporary external materialized`) {
+		all[Hash(word)] = word
+	}
+	return all
+}()
+
+// keyword returns the keyword that a token is, or an empty string.
+func (t *token) keyword() string {
+	if !t.isName() || t.qualified || t.continued {
+		return ""
+	}
+	return keywords[t.name]
+}
+
+func (f *finder) readMark(mark byte) {
+	q := &f.queries[len(f.queries)-1]
+	switch before := f.token(-1); {
+	case mark == '(':
+		f.queries = append(f.queries, query{})
+	case mark == ')' && len(f.queries) > 1:
+		f.queries = f.queries[:len(f.queries)-1]
+	case mark == ';':
+		*q = query{}
+	case mark == ',' && q.inFrom && before.closed && !before.opened: // the string with the query has ended
+		q.inFrom, q.verb = false, restOfQuery
+	case mark == ',' && q.inFrom:
+		f.expectTable(1, Reads, false)
+	case q.verb != "select" || q.inFrom:
+	case mark == '*' && (before.keyword() != "" || before.mark == ',' || before.mark == '.' || before.mark == '0' && f.token(1).keyword() == "from"):
+		f.star = true
+	case mark == '{' || mark == '$' || mark == '+' && f.language == Program && !f.token(1).opened:
+		f.star = true // the list of columns is computed
+	}
+}
+
+// readKeyword reads a keyword of SQL with the table after it. It reports whether the token is one.
+func (f *finder) readKeyword(t *token) bool {
+	word, before := t.keyword(), f.token(-1).keyword()
+	q := &f.queries[len(f.queries)-1]
+	if f.at-q.at > maxStatement {
+		*q = query{}
+	}
+	switch word {
+	case "":
+		return false
+	case "select", "delete":
+		if f.token(1).mark != '(' || f.language != Program { // select(…) is a method
+			*q = query{verb: word, at: f.at}
+		}
+	case "from":
+		if q.verb == "delete" && !q.inFrom {
+			f.expectTable(1, Writes, true)
+		} else if q.verb != "" && !f.isImport() && (before != "distinct" || f.token(-2).keyword() == "select") {
+			f.expectTable(1, Reads, true)
+		} else {
+			break
+		}
+		q.inFrom = true
+	case "join":
+		if q.verb != "" {
+			f.expectTable(1, Reads, true)
+		}
+	case "using":
+		if q.verb == "merge" || q.verb == "delete" {
+			f.expectTable(1, Reads, true)
+		}
+	case "insert", "merge", "truncate", "copy":
+		f.readWrite(q, word)
+	case "into":
+		if q.verb == "select" && !q.inFrom && f.token(1).qualified { // a plain name is a variable as often as a table
+			f.expectTable(1, Writes, false)
+		}
+	case "update":
+		if f.token(2).keyword() == "set" || f.token(3).keyword() == "set" || f.token(4).keyword() == "set" {
+			*q = query{verb: word, at: f.at}
+			f.expectTable(1, Writes, false)
+		}
+	case "table", "view":
+		if !f.readDefinition() {
+			return false // it may be the name of a function that takes a table
+		}
+	case "as":
+		if f.token(1).mark == '(' && (f.token(-2).keyword() == "with" || f.token(-2).mark == ',') {
+			f.local[f.token(-1).name] = true
+		}
+	case "where", "group", "order", "having", "limit", "union", "except", "intersect", "on", "qualify", "window", "lateral", "set", "when":
+		q.inFrom = false
+		if q.verb == "select" {
+			q.verb = restOfQuery
+		}
+	}
+	return true
+}
+
+// isImport reports whether FROM is that of Python or JavaScript.
+func (f *finder) isImport() bool {
+	for back := -1; f.token(back).line == f.token(0).line && f.at+back >= 0 && back > -maxPlaceholder; back-- {
+		if f.token(back).keyword() == "import" {
+			return true
+		}
+	}
+	return f.token(2).keyword() == "import"
+}
+
+// readWrite reads the beginning of INSERT, MERGE, TRUNCATE or COPY. These are words of English too, so without INTO or TABLE
+// they only count in SQL, or before a qualified name.
+func (f *finder) readWrite(q *query, verb string) {
+	next := 1
+	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace"}, f.token(next).keyword()) {
+		next++
+	}
+	isSQL := f.language == SQL || f.language == BrokenSQL
+	switch {
+	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
+	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
+		f.expectTable(next, Reads, false)
+	default:
+		*q = query{verb: verb, at: f.at}
+		f.expectTable(next, Writes, true)
+	}
+}
+
+// readDefinition reads the table or view of CREATE, ALTER or DROP. It reports whether one of these precedes the token.
+func (f *finder) readDefinition() bool {
+	const maxModifiers = 4
+	for back := -1; back >= -1-maxModifiers && f.token(back).isName(); back-- {
+		switch f.token(back).keyword() {
+		case "temp", "temporary":
+			f.local[f.token(f.skipConditions(1)).name] = true
+			return true
+		case "create", "alter", "drop":
+			f.expectTable(f.skipConditions(1), Writes|Defines, true)
+			return true
+		}
+	}
+	return false
+}
+
+func (f *finder) skipConditions(distance int) int {
+	for slices.Contains([]string{"if", "not", "exists", "only"}, f.token(distance).keyword()) {
+		distance++
+	}
+	return distance
+}
+
+// expectTable adds the table that a keyword has announced at a distance. With mayBeComputed, it notes a name that is none as written.
+func (f *finder) expectTable(distance int, use Use, mayBeComputed bool) {
+	// Strings are joined with +, || or a dot, and those of a notebook with commas. After these, a name without a quote before it is a variable.
+	distance = f.skipConditions(distance)
+	joined := false
+	for strings.IndexByte("+|.,[", f.token(distance).mark) >= 0 {
+		joined = joined || f.token(distance).mark != '['
+		distance++
+	}
+	t := f.token(distance)
+	if f.language == SQL && use == Reads && !f.token(0).inString && !t.inString {
+		return // the parser has read it
+	}
+	switch {
+	case t.isName() && t.text != "" && (!joined || t.opened):
+		if t.keyword() == "" && (use != Reads || f.token(distance+1).mark != '(' || f.token(distance+2).text == "nolock") {
+			f.add(distance, use)
+		}
+		return
+	case !mayBeComputed, f.language == SQL && !f.token(0).inString, !t.isName() && t.mark != '{' && t.mark != '$':
+		return
+	}
+
+	// The name is computed. Its end may be written out: {{ var('db') }}.orders, " + schema + ".orders.
+	const lookahead = 12
+	for i := distance; i < distance+lookahead && f.token(i).keyword() == ""; i++ {
+		switch end := f.token(i); {
+		case !t.isName() && slices.Contains([]string{"ref", "source", "resolve", "self", "this"}, end.text):
+			return // readName finds its arguments
+		case end.continued && end.text != "" && f.token(i+1).mark != '(':
+			f.add(i, use)
+			return
+		}
+	}
+	f.hasSQL = true
+	f.set.Unnamed, f.set.UnnamedLine = f.set.Unnamed|use, cmp.Or(f.set.UnnamedLine, t.line)
+}
+
+// add adds the token at a distance as a table of SQL.
+func (f *finder) add(distance int, use Use) {
+	t := f.token(distance)
+	f.tables = append(f.tables, Table{Name: t.name, Schema: t.schema, Use: use, Line: t.line, Sure: true})
+	f.taken[f.at+distance], f.hasSQL = true, true
+}
+
+// readName reads a name that is no keyword.
+func (f *finder) readName(t *token) {
+	if t.text == "" {
+		f.star = f.star || f.queries[len(f.queries)-1].verb == "select" && !f.queries[len(f.queries)-1].inFrom && !t.opened
+		return
+	}
+	if f.isSecret() {
+		return
+	}
+	if f.words = append(f.words, t.name); t.qualified {
+		f.words = append(f.words, t.schema) // it may be a column with fields
+	}
+	if f.taken[f.at] {
+		return
+	}
+	table := Table{Name: t.name, Schema: t.schema, Use: Reads | Writes, Line: t.line}
+	isKey := f.token(1).mark == ':' || f.token(1).mark == '='
+	isSubscript := f.token(-1).mark == '[' && (f.token(-2).isName() && f.token(-2).text != "in" || f.token(-2).mark == ')' || f.token(-2).mark == ']')
+	switch use := f.announced(t); {
+	case use != 0 && !isKey:
+		table.Use, table.Sure, f.readsElsewhere = use, true, f.readsElsewhere || use&Reads != 0
+		f.tables = append(f.tables, table)
+	case f.language == BrokenSQL:
+		f.tables = append(f.tables, table)
+	case f.language != Program || !t.quoted || isSubscript:
+	case !isKey && (t.qualified || strings.Contains(strings.Trim(t.text, "_"), "_")):
+		f.tables = append(f.tables, table)
+	default:
+		f.plain = append(f.plain, table)
+	}
+}
+
+// isSecret reports whether the current token may be a password: the value of a key with such a name, or what precedes a host.
+func (f *finder) isSecret() bool {
+	if before := f.token(-1).mark; before != '=' && before != ':' {
+		return false
+	}
+	key := strings.ToLower(f.token(-2).text)
+	return f.token(1).mark == '@' || slices.ContainsFunc([]string{"passw", "pwd", "secret", "token", "key"}, func(s string) bool { return strings.Contains(key, s) })
+}

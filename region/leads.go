@@ -1,0 +1,320 @@
+package region
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest/redact"
+	"headwater/internal/doubt"
+	"headwater/internal/mention"
+)
+
+// doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
+var doubtReasons = map[string]string{
+	"lineage-incomplete": "",
+	"sql-timed-out":      "its SQL is too large to be analyzed",
+	RefusedTag:           "its producer may not report that it changes ",
+}
+
+// leads are the jobs that were not understood and the probable twins; see package doubt. Intake only notes what has changed. The rest
+// is done when somebody asks.
+type leads struct {
+	jobs, twins *lazyPart
+
+	mu sync.Mutex // guards the fields below
+	// tagged has the processes that may have one of the tags or name an unknown table, each with whether it has changed since it was examined. It lacks those
+	// from before the start unless complete is set.
+	tagged   map[graph.ID]bool
+	complete bool
+
+	// examined belongs to the computation of jobs.
+	examined map[graph.ID]doubt.Lead
+}
+
+// leadsKey is the name under which the log has the offset at which the node stopped, followed by the IDs in leads.tagged.
+const leadsKey = "doubts/jobs"
+
+// openLeads reads what saveLeads has stored, if nothing has been applied since.
+func (n *Node) openLeads() error {
+	l := &n.leads
+	l.jobs, l.twins = newLazyPart("the jobs that were not understood", n.findDoubtfulJobs), newLazyPart("tables with two names", n.findTwins)
+	l.tagged, l.examined = map[graph.ID]bool{}, map[graph.ID]doubt.Lead{}
+	stored, err := n.log.Meta(leadsKey)
+	ids, isCurrent := bytes.CutPrefix(stored, binary.BigEndian.AppendUint64(nil, n.applied.Position))
+	if l.complete = isCurrent || n.applied.Position == 0; isCurrent {
+		for id := range slices.Chunk(ids, len(graph.ID{})) {
+			l.tagged[graph.ID(id)] = true
+		}
+	}
+	return err
+}
+
+// saveLeads spares the next start the search of all processes. Nothing else may be running.
+func (n *Node) saveLeads() error {
+	if !n.leads.complete {
+		return nil
+	}
+	stored := binary.BigEndian.AppendUint64(nil, n.mark().Position)
+	for _, id := range slices.SortedFunc(maps.Keys(n.leads.tagged), graph.ID.Compare) {
+		stored = append(stored, id[:]...)
+	}
+	return n.log.SetMeta(leadsKey, stored)
+}
+
+// noteLeads records what a batch that has been written may change.
+func (n *Node) noteLeads(b *plan.Batch) {
+	l := &n.leads
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	jobsChanged, namesChanged := false, false
+	for i := range b.Changes {
+		c := &b.Changes[i]
+		_, known := l.tagged[c.Key.Subject]
+		if known || c.Key.Subject.Kind() == graph.ProcessKind && (slices.ContainsFunc(c.Facts, addsDoubt) || n.waiting.tablesOf(c.Key.Subject) != nil) {
+			l.tagged[c.Key.Subject], jobsChanged = true, true
+		}
+		namesChanged = namesChanged || len(c.Aliases)+len(c.Deletions) > 0 || slices.ContainsFunc(c.Names, isDataStore) ||
+			slices.ContainsFunc(c.Facts, func(e plan.FactsEdit) bool { return (e.Facts == nil) != (e.OldFacts == nil) })
+	}
+	if jobsChanged {
+		l.jobs.invalidate()
+	}
+	if namesChanged {
+		l.twins.invalidate()
+	}
+}
+
+func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && reasonToDoubt(e.Facts) != "" }
+
+func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
+
+// reasonToDoubt returns why a process was not fully understood, or an empty string.
+func reasonToDoubt(f *graph.Facts) string {
+	for _, t := range f.Tags {
+		if reason, ok := doubtReasons[t.Name]; ok && t.Column == "" {
+			return cmp.Or(reason+t.Value, "its producer says so")
+		}
+	}
+	return ""
+}
+
+// Doubts returns what the region knows to lack, apart from its sources. It waits until that covers all that has been applied,
+// unless the graph is large.
+func (n *Node) Doubts(ctx context.Context) *doubt.Knowledge {
+	k := &doubt.Knowledge{}
+	for _, lazy := range [...]*lazyPart{n.leads.jobs, n.leads.twins} {
+		part, behind := lazy.get(ctx)
+		if part != nil {
+			k.Parts = append(k.Parts, part)
+		}
+		if behind {
+			k.Always = append(k.Always, doubt.New(doubt.Pending, nil, "region %s is still looking for %s", n.options.Region, lazy.what))
+		}
+	}
+	return k
+}
+
+// findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.
+func (n *Node) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int, err error) {
+	l := &n.leads
+	if err := n.findTagged(ctx); err != nil {
+		return nil, 0, err
+	}
+	l.mu.Lock()
+	var changed []graph.ID
+	for id, hasChanged := range l.tagged {
+		if l.tagged[id] = false; hasChanged {
+			changed = append(changed, id)
+		}
+	}
+	l.mu.Unlock()
+
+	err = n.inBackgroundView(ctx, func(v view.View) error { return n.examineDoubtful(ctx, v, changed) })
+	l.mu.Lock()
+	for _, id := range changed {
+		if _, doubtful := l.examined[id]; err != nil {
+			l.tagged[id] = true
+		} else if !doubtful && !l.tagged[id] {
+			delete(l.tagged, id)
+		}
+	}
+	l.mu.Unlock()
+	if err != nil {
+		return nil, 0, err
+	}
+
+	all = slices.SortedFunc(maps.Values(l.examined), func(a, b doubt.Lead) int { return a.Job.Compare(b.Job) })
+	return all, len(all), nil
+}
+
+func (n *Node) inBackgroundView(ctx context.Context, read func(view.View) error) error {
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	return errors.Join(read(v), v.Close())
+}
+
+// findTagged completes leads.tagged after a crash or an upgrade, by reading all processes.
+func (n *Node) findTagged(ctx context.Context) error {
+	l := &n.leads
+	if l.complete {
+		return nil
+	}
+	var ids, found []graph.ID
+	for name, err := range n.store.Names(ctx) {
+		if err != nil {
+			return err
+		}
+		if name.Kind == graph.ProcessKind {
+			ids = append(ids, name.ID())
+		}
+	}
+	pace := n.newPacer(scanRest)
+	for batch := range slices.Chunk(graph.SortedSet(ids), examineBatch) {
+		if err := n.inBackgroundView(ctx, func(v view.View) error {
+			_, err := v.Nodes(ctx, batch, view.WantUncached, func(job view.Node) error {
+				for _, name := range append([]graph.Name{job.Name}, job.Aliases...) {
+					if reasonToDoubt(&job.Facts) != "" || n.waiting.tablesOf(name.ID()) != nil {
+						found = append(found, name.ID())
+					}
+				}
+				return nil
+			})
+			return err
+		}); err != nil {
+			return err
+		}
+		pace.yield(ctx)
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, id := range found {
+		l.tagged[id] = true
+	}
+	l.complete = true
+	return nil
+}
+
+// examineDoubtful updates leads.examined for some processes.
+func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID) error {
+	pace := n.newPacer(scanRest)
+	for _, id := range ids {
+		lead, err := n.leadOf(ctx, v, id)
+		if err != nil && !isDamaged(err) {
+			return err
+		}
+		if delete(n.leads.examined, id); lead.Reason != "" {
+			n.leads.examined[id] = lead
+		}
+		pace.yield(ctx)
+	}
+	return nil
+}
+
+// leadOf returns the lead for what is reported under one name of a process. It has no reason if all of that was understood.
+func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt.Lead, err error) {
+	contributions, err := view.StoredContributions(ctx, v, id)
+	if err != nil {
+		return lead, err
+	}
+	lead = doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}
+	var scripts []*graph.Content
+	for _, stored := range contributions {
+		current, err := stored.At(plan.Forever)
+		if err != nil {
+			return lead, err
+		}
+		c := cmp.Or(current.Content, &graph.Content{})
+		if lead.Reason = cmp.Or(lead.Reason, reasonToDoubt(&c.Facts)); c.SQL != "" {
+			scripts = append(scripts, c)
+		}
+		for _, d := range c.Reads {
+			lead.Reads = append(lead.Reads, d.Name.ID())
+		}
+		for _, d := range c.Writes {
+			lead.Writes = append(lead.Writes, d.Name.ID())
+		}
+	}
+
+	if unknown := n.waiting.tablesOf(id); lead.Reason == "" && unknown != nil && slices.ContainsFunc(scripts, reliesOnSQL) {
+		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
+	}
+	if lead.Reason == "" {
+		return lead, nil
+	}
+
+	// The script of a task is not stored, so its decoder has kept what that mentions.
+	job := view.Node{Observed: map[string][]byte{}}
+	for _, facet := range []string{"task", mention.Facet} {
+		if job.Observed[facet], err = view.StoredFacet(ctx, v, id, facet); err != nil {
+			return lead, err
+		}
+	}
+	_ = json.Unmarshal(job.Observed[mention.Facet], &lead.Mentions.Tables) // most jobs have none
+	for _, c := range scripts {
+		lead.Mentions.Add(mention.Find(c.SQL, mention.Program).Tables...)
+	}
+	lead.Reason, lead.File.Path = redact.Text(lead.Reason), redact.Text(doubt.FileOf(&job))
+	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)
+	return lead, nil
+}
+
+// reliesOnSQL reports whether only its SQL says what a job reads. A producer that lists inputs, or a rename or a drop, has named all
+// tables, and the other names in its SQL are views, temporary or gone.
+func reliesOnSQL(c *graph.Content) bool {
+	return len(c.Reads) == 0 && !slices.ContainsFunc(c.Writes, func(d graph.Dataset) bool { return d.Lifecycle != "" })
+}
+
+// findTwins returns the leads for the data stores that are probably there twice, and how many it has compared.
+func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err error) {
+	var names []graph.Name
+	err = n.inBackgroundView(ctx, func(v view.View) error {
+		pace := n.newPacer(scanRest)
+		for name, err := range n.store.Names(ctx) {
+			if err != nil {
+				return err
+			}
+			if pace.yield(ctx); !isDataStore(name) {
+				continue
+			}
+			id := name.ID()
+			if node, err := v.Resolve(ctx, id); err != nil {
+				return err
+			} else if node == id {
+				names = append(names, name)
+			}
+		}
+		work, twins = len(names), doubt.OfTwins(names)
+		return nil
+	})
+	if err != nil {
+		return nil, 0, err
+	}
+
+	// A name stays stored when nothing reports it any more.
+	exists := map[graph.ID]bool{}
+	var ids []graph.ID
+	for _, t := range twins {
+		ids = append(ids, t.Twins[:]...)
+	}
+	err = n.inBackgroundView(ctx, func(v view.View) error {
+		_, err := v.Nodes(ctx, graph.SortedSet(ids), view.WantUncached, func(store view.Node) error {
+			exists[store.ID] = store.Deleted == 0
+			return nil
+		})
+		return err
+	})
+	return slices.DeleteFunc(twins, func(t doubt.Lead) bool { return !exists[t.Twins[0]] || !exists[t.Twins[1]] }), work, err
+}

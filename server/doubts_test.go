@@ -1,0 +1,219 @@
+package server
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vektah/gqlparser/v2/ast"
+
+	"headwater/ingest/scan"
+	"headwater/ingest/source"
+)
+
+// payroll is a folder of which a program, a statement and a string are not understood.
+var payroll = map[string]string{
+	"tables.sql": "create table hr.staff (id int, born date, pay int); create table hr.teams (id int); create table mart.ages (born date);\n" +
+		"create table mart.oldest (born date); create table mart.sizes (n int);",
+	"ages.sql":   "insert into mart.ages select born from hr.staff;",
+	"oldest.sql": "insert into mart.oldest select min(born) from mart.ages;",
+	"sizes.sql":  "insert into mart.sizes select count(id) from hr.teams;\nfrobnicate mart.sizes;",
+	"export.py":  "import db\n\ndb.run('select pay from hr.staff')\n",
+}
+
+// sendFolder scans some files, and sends the listing to a region.
+func (c *policyCluster) sendFolder(region string, files map[string]string) {
+	c.t.Helper()
+	dir := c.t.TempDir()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			c.t.Fatal(err)
+		}
+	}
+	listing, err := scan.Folder(c.t.Context(), dir, scan.Options{Name: "payroll", Namespaces: []string{"mysql://db:3306"}})
+	if err == nil {
+		options := source.LoadOptions{Server: c.regions[region], Token: c.tokens["admin"], Wait: true}
+		_, err = source.SendListing(c.t.Context(), "payroll", "folder", &listing, options)
+	}
+	if err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// wantDoubts waits until a field has some doubts, each written as its kind and its files.
+func (c *policyCluster) wantDoubts(who, field string, want ...string) {
+	c.t.Helper()
+	var answer string
+	defer func() {
+		if c.t.Failed() {
+			c.t.Log(answer)
+		}
+	}()
+	eventually(c.t, fmt.Sprintf("%s has the doubts %q", field, want), func() bool {
+		var r struct {
+			Data struct {
+				A struct {
+					Complete, Certain bool
+					Doubts            []struct {
+						Kind  string
+						Files []struct {
+							Path string
+							Line int
+						}
+					}
+				}
+			}
+		}
+		answer = c.ask(who, `{ a: `+field+` { complete certain doubts { kind message nodes { name } files { path line } } } }`)
+		if json.Unmarshal([]byte(answer), &r) != nil {
+			return false
+		}
+		var got []string
+		for _, d := range r.Data.A.Doubts {
+			for _, f := range d.Files {
+				d.Kind += fmt.Sprintf(" %s:%d", f.Path, f.Line)
+			}
+			got = append(got, d.Kind)
+		}
+		return r.Data.A.Complete && r.Data.A.Certain == (len(want) == 0) && slices.Equal(got, want)
+	})
+}
+
+func payrollRef(name string) string {
+	table, column, _ := strings.Cut(name, "#")
+	if column != "" {
+		return fmt.Sprintf(`{namespace: "mysql://db:3306", name: %q, column: %q}`, table, column)
+	}
+	return fmt.Sprintf(`{namespace: "mysql://db:3306", name: %q}`, table)
+}
+
+func lineageOf(name, arguments string) string {
+	return `lineage(of: ` + payrollRef(name) + `, ` + arguments + `)`
+}
+
+func TestDoubtsAreNarrow(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", payroll)
+		for field, want := range map[string][]string{
+			lineageOf("hr.staff", "direction: DOWNSTREAM"):                                      {"UNREAD export.py:3"},
+			lineageOf("hr.staff", "direction: UPSTREAM"):                                        nil,
+			lineageOf("mart.ages", "direction: BOTH"):                                           nil,
+			lineageOf("mart.oldest", "direction: UPSTREAM, depth: 1"):                           {"DEPTH"},
+			lineageOf("mart.oldest", "direction: UPSTREAM, depth: 2"):                           nil,
+			lineageOf("mart.sizes", "direction: UPSTREAM"):                                      {"PARTLY_UNDERSTOOD sizes.sql:2"},
+			lineageOf("hr.teams", `direction: DOWNSTREAM, filter: {dataStoreKinds: ["PAGE"]}`):  {"PARTLY_UNDERSTOOD sizes.sql:2"},
+			`impact(change: DROP, of: ` + payrollRef("hr.staff#pay") + `)`:                      {"UNREAD export.py:3"},
+			`impact(change: DROP, of: ` + payrollRef("hr.staff#born") + `)`:                     nil,
+			`backfill(of: ` + payrollRef("hr.staff") + `)`:                                      {"UNREAD export.py:3"},
+			`paths(from: ` + payrollRef("hr.staff") + `, to: ` + payrollRef("mart.sizes") + `)`: {"UNREAD export.py:3"},
+			`rootCause(of: ` + payrollRef("mart.oldest") + `)`:                                  {"NO_RUNS"},
+			`usage(of: ` + payrollRef("mart.oldest") + `)`:                                      {"NO_LOG"},
+			`overview(by: NAMESPACE)`:                                                           {"PARTLY_UNDERSTOOD sizes.sql:2", "UNREAD export.py:3"},
+		} {
+			c.wantDoubts("reader", field, want...)
+		}
+
+		// Only an unread file changes, so the cache must not rely on the graph.
+		files := map[string]string{"mail.rb": "DB.exec('update mart.ages set born = null')"}
+		for name, text := range payroll {
+			if name != "export.py" {
+				files[name] = text
+			}
+		}
+		c.sendFolder("eu", files)
+		c.wantDoubts("reader", lineageOf("hr.staff", "direction: DOWNSTREAM"))
+		c.wantDoubts("reader", lineageOf("mart.ages", "direction: BOTH"), "UNREAD mail.rb:1")
+
+		// A source that is suddenly empty keeps what it had, and is in doubt.
+		c.sendFolder("eu", nil)
+		c.wantDoubts("reader", lineageOf("mart.ages", "direction: BOTH"), "UNREAD mail.rb:1", "SOURCE")
+	})
+}
+
+func TestDoubtsOfTasksAndTwins(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		send := func(id, members string) {
+			body := fmt.Sprintf(`{"task": {"namespace": "night", "id": %q, "servers": ["mysql://db:3306"], %s}}`, id, members)
+			if status, answer := c.as("admin").post(c.regions["eu"]+"/api/v1/lineage?wait=applied", body); status >= http.StatusBadRequest {
+				t.Fatal(status, answer)
+			}
+		}
+		sql := func(port int, text string) string {
+			return fmt.Sprintf(`"sql": %q, "database": {"namespace": "mysql://db:%d"}`, text, port)
+		}
+		down := lineageOf("hr.staff", "direction: DOWNSTREAM")
+		send("ages", sql(3306, "insert into mart.ages select born from hr.staff"))
+		c.wantDoubts("reader", down)
+
+		// The script is not stored, but what it mentions is.
+		send("mail", `"type": "unheard-of", "config": "run('select born from mart.ages')"`)
+		c.wantDoubts("reader", down, "PARTLY_UNDERSTOOD")
+		send("mail", `"deleted": true`)
+		c.wantDoubts("reader", down)
+
+		send("pay", sql(3307, "insert into mart.pay select pay from hr.staff"))
+		c.wantDoubts("reader", down, "TWIN")
+		c.wantDoubts("reader", lineageOf("hr.staff", "direction: UPSTREAM"))
+	})
+}
+
+func TestDoubtsObeyPolicies(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.plant()
+		c.sendFolder("eu", payroll)
+		c.as("admin").change(`kind: TAG, of: %s, value: "secret"`, payrollRef("mart.sizes"))
+		c.restrict()
+		down := lineageOf("hr.teams", "direction: DOWNSTREAM")
+		c.as("reader").await(`{ `+down+` { nodes { node { restricted } } } }`, `"restricted":true`)
+		c.wantDoubts("reader", down, "PARTLY_UNDERSTOOD")
+		if answer := c.ask("reader", `{ `+down+` { doubts { message remedy nodes { name } files { path } } } }`); strings.Contains(answer, "sizes") {
+			t.Errorf("a doubt names what is hidden: %s", answer)
+		}
+	})
+}
+
+// TestEveryAnswerHasDoubts asks each field of Query whose type has complete, with arguments that follow from the schema.
+func TestEveryAnswerHasDoubts(t *testing.T) {
+	t.Parallel()
+	c := &policyCluster{t: t, regions: map[string]string{}, routers: map[string]*router{}}
+	file, tokens := tokensForRoles(t)
+	c.tokens = tokens
+	c.url = c.addRegion("eu", file, false)
+	c.regions["us"] = c.url
+	c.plant()
+	g := c.generator(nil)
+	for name, d := range g.schema.Types {
+		if d.Fields.ForName("complete") != nil && (d.Fields.ForName("doubts") == nil || d.Fields.ForName("certain") == nil) {
+			t.Errorf("%s has complete, but not doubts and certain", name)
+		}
+	}
+	for _, f := range g.schema.Query.Fields {
+		if d := g.schema.Types[f.Type.Name()]; d.Kind != ast.Object || d.Fields.ForName("complete") == nil {
+			continue
+		}
+		for _, call := range g.calls(f) {
+			var r struct {
+				Data struct {
+					A *struct {
+						Complete, Certain bool
+						Doubts            []struct{ Message, Remedy string }
+					}
+				}
+			}
+			answer := c.ask("admin", `{ a: `+call+` { complete certain doubts { message remedy } } }`)
+			if err := json.Unmarshal([]byte(answer), &r); err != nil || strings.Contains(answer, "INTERNAL") || strings.Contains(answer, "GRAPHQL_") {
+				t.Errorf("%s: %s", call, answer)
+			} else if a := r.Data.A; a != nil && (a.Certain != (len(a.Doubts) == 0) || a.Certain && !a.Complete || strings.Contains(answer, `:""`)) {
+				t.Errorf("%s contradicts itself: %s", call, answer)
+			}
+		}
+	}
+}
