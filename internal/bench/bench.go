@@ -59,6 +59,7 @@ var benchmarks = []benchmark{
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
+	{"doubts", "what doubts add to lineage, with 5,000 unread files", (*suite).doubts},
 	{"sources", "intake, lineage and impact if one source reports each job, and if three do (20 minutes)", (*suite).sources},
 	{"dashboards", "time until the queries of 85,000 charts are loaded and can be queried", (*suite).dashboards},
 	{"impact", "the impact of a change, compared with the lineage of the same reach", (*suite).impact},
@@ -81,7 +82,7 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"sources", "history", "temporary", "replay", "nebula", "postgres"}
+var optional = []string{"doubts", "sources", "history", "temporary", "replay", "nebula", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

@@ -37,7 +37,12 @@ func (c *client) close() { c.http.CloseIdleConnections() }
 
 // post sends a body and reads the response into buf.
 func (c *client) post(ctx context.Context, path string, body []byte, buf *bytes.Buffer) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url+path, bytes.NewReader(body))
+	return c.send(ctx, http.MethodPost, path, body, buf)
+}
+
+// send is post with any method.
+func (c *client) send(ctx context.Context, method, path string, body []byte, buf *bytes.Buffer) error {
+	req, err := http.NewRequestWithContext(ctx, method, c.url+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}

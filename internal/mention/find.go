@@ -264,7 +264,7 @@ func (f *finder) expectTable(distance int, use Use, mayBeComputed bool) {
 		distance++
 	}
 	t := f.token(distance)
-	if f.language == SQL && use == Reads && !f.token(0).inString && !t.inString {
+	if f.language == SQL && use != Writes && !f.token(0).inString && !t.inString {
 		return // the parser has read it
 	}
 	switch {

@@ -64,7 +64,7 @@ func TestFind(t *testing.T) {
 		{"SQL in XML", Config, `<select id="a">select a from staff where id = #{id}</select>`, "staff:r"},
 		{"dynamic SQL", SQL, "select a from teams; exec('insert pay select a from hr.staff where b = ''x''')", "hr.staff:r pay:w"},
 		{"the body of a function", SQL, "create function f() as $body$ select a from staff $body$; select b from teams", "staff:r"},
-		{"connectors", SQL, "create table t (a int) with ('topic' = 'staff-events'); select 1 where table_name = 'x'", "staff-events:rw t:d"},
+		{"connectors", SQL, "create table t (a int) with ('topic' = 'staff-events'); select 1 where table_name = 'x'", "staff-events:rw"},
 		{"comments", SQL, "-- insert into a\n/* it's\ninsert into b */ select 'x'", ""},
 		{"damaged keywords", BrokenSQL, "insrt pay select 1 frm hr.staff", "frm:rw? hr.staff:rw? insrt:rw? pay:rw?"},
 		{"other alphabets", Program, `"select a from Größen"`, "größen:r"},

@@ -187,8 +187,14 @@ func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) erro
 	for _, f := range files {
 		places = append(places, f.String())
 	}
-	if len(places) > 0 {
-		e.message += " (the table is mentioned in what was not understood: " + strings.Join(places, ", ") + ")"
+	if len(places) == 0 {
+		return e
 	}
+	hint := " (the table is mentioned in what was not understood: " + strings.Join(places, ", ") + ")"
+	if problem, ok := e.extensions["problem"].(string); ok {
+		before, after, _ := strings.Cut(problem, ";")
+		e.extensions["problem"] = strings.TrimSuffix(before+hint+";"+after, ";")
+	}
+	e.message += hint
 	return e
 }
