@@ -136,7 +136,7 @@ func checkHead(namespace string, at, now time.Time, names ...string) (member, re
 }
 
 func (d *Decoder) query(q *querylog.Query, now time.Time) ingest.Decoded {
-	member, reason := checkHead(q.Namespace, q.Time, now, q.User, q.Session, q.Database, q.Schema, q.ID)
+	member, reason := checkHead(q.Namespace, q.Time, now, q.User, q.Session, q.Database, q.Schema, q.ID, q.Truncated)
 	switch {
 	case reason != "":
 	case q.State != "" && q.State != querylog.Started && q.State != querylog.Failed:
@@ -168,6 +168,12 @@ func (d *Decoder) newExecution(q *querylog.Query) *execution {
 	e.Namespace, _ = naming.Namespace(redact.Address(q.Namespace))
 	e.Dialect = cmp.Or(q.Dialect, naming.PlatformOf(e.Namespace).Dialect, "ansi")
 	e.Statement = syntax.FoldLiterals(strings.ToValidUTF8(q.Statement, "\ufffd"), syntax.Lookup(e.Dialect))
+	if q.Truncated != "" {
+		e.Statement = withoutCutName(e.Statement, q.Statement)
+	}
+	if q.Destination != "" {
+		e.Statement = withDestination(e.Statement, q.Destination, e.Namespace)
+	}
 	if e.Statement == "" && q.Statement != "" {
 		e.Statement = ";" // it has only comments, but is another statement than the one before
 	}

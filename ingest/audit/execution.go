@@ -32,11 +32,24 @@ type execution struct {
 
 // database returns where the query runs.
 func (e *execution) database() database {
-	schema := e.Schema
-	if e.Database != "" {
-		schema = graph.CurrentSchema(naming.PlatformOf(e.Namespace).Scheme, e.Database, e.Schema)
+	scheme, name, schema := naming.PlatformOf(e.Namespace).Scheme, e.Database, e.Schema
+	// A log has these names as they are stored, but SQL folds them. Snowflake stores upper case unless a name was quoted, so
+	// if both are in lower case, a person has typed them.
+	if scheme == "postgres" || scheme == "snowflake" && name+schema != strings.ToLower(name+schema) {
+		name, schema = e.storedName(name), e.storedName(schema)
+	}
+	if name != "" {
+		schema = graph.CurrentSchema(scheme, name, schema)
 	}
 	return database{graph.Database{Namespace: e.Namespace, Schema: schema}, e.Dialect}
+}
+
+// storedName returns the part of a table's name for an identifier whose case counts. One with quotes or dots is such a part already.
+func (e *execution) storedName(identifier string) string {
+	if identifier == "" || strings.ContainsAny(identifier, `".`) {
+		return identifier
+	}
+	return naming.Identifier(e.Namespace, identifier, true)
 }
 
 // A turn is the part of a transaction that one query has.
@@ -55,6 +68,9 @@ func (t *turn) warn(member, reason string) {
 func (t *turn) handle(e *execution, statements []*statement) {
 	if len(statements) > 0 && t.seen(e) {
 		return
+	}
+	if hidesChildJobs(e) {
+		t.warn("statement", "is a script whose statements are jobs of their own; what they write is missing unless the log has these child jobs")
 	}
 	t.updateSession(e, func(s *session) {
 		failed := e
@@ -114,6 +130,9 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		done, script, temporaries := t.inSession(e, done, s, len(statements) > 1)
 		if done == nil {
 			continue
+		}
+		if e.Truncated != "" && i == len(statements)-1 {
+			done = t.truncated(e, done)
 		}
 		if done.problem != "" && len(e.Flows) == 0 {
 			t.warn("statement", "was not understood completely: "+done.problem)
@@ -217,6 +236,7 @@ func (t *turn) report(e *execution, s *statement, script string, temporaries []s
 		writes = t.addFlows(e, &content)
 	} else if s.problem != "" {
 		content.Facts.Tags = []graph.Tag{{Name: task.IncompleteTag, Value: s.problem}}
+		content.Writes = s.coarse
 	}
 	for _, change := range s.changes {
 		if len(writes) == 0 || change.Lifecycle != "CREATE" {

@@ -32,6 +32,11 @@ type statement struct {
 	// writes are the tables into which rows of others flow. mode is that of the first; see sql.Target.
 	writes []graph.Name
 	mode   string
+	// target is the first table that it writes, even if no rows of another flow there. targetMode is the mode of that.
+	target     graph.Name
+	targetMode string
+	// coarse has flows between tables that its text does not show.
+	coarse []graph.Dataset
 	// viewed are the tables of the view that it makes.
 	viewed []graph.Name
 	// changes are the tables that it creates, drops or renames.
@@ -110,6 +115,9 @@ func (t *translator) add(s *sql.Statement) {
 	for _, target := range s.Targets {
 		if target.Table.Temporary {
 			t.fills = append(t.fills, strings.ToLower(target.Table.Name))
+		}
+		if name, ok := t.table(target.Table); ok && t.target.IsZero() {
+			t.target, t.targetMode = name, target.Mode
 		}
 		if target.Mode != "VIEW" || target.Table.Temporary {
 			t.addReads(target)

@@ -2,6 +2,7 @@ package querylog
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -9,14 +10,21 @@ import (
 var (
 	// dorisLine matches the beginning of a record of fe.audit.log: its time and its kind.
 	dorisLine = regexp.MustCompile(`^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[,.]\d+)?(?:Z|[+-]\d\d:\d\d)?) .*?\[(\w+)\] ?\|`)
-	// dorisField matches what precedes a value. In the versions in which the statement is not the last one, afterStatement ends it.
-	dorisField     = regexp.MustCompile(`\|([A-Za-z]\w*(?:\(ms\))?)=`)
-	afterStatement = regexp.MustCompile(`\|CpuTimeMS=`)
-	// ownCatalog matches what names the catalog of the tables that Doris stores itself.
-	ownCatalog = regexp.MustCompile("(?i)(^|[^\\w.`])(?:internal|`internal`)\\.((?:\\w+|`[^`]+`)\\.)")
+	// dorisField matches what precedes a value.
+	dorisField = regexp.MustCompile(`\|([A-Za-z]\w*(?:\(ms\))?)=`)
+	// ownCatalog matches what names the catalog of the tables that Doris or StarRocks stores itself.
+	ownCatalog = regexp.MustCompile("(?i)(^|[^\\w.`])(?:internal|`internal`|default_catalog|`default_catalog`)\\.((?:\\w+|`[^`]+`)\\.)")
+	// choosesCatalog matches a statement that only changes the current catalog or database.
+	choosesCatalog = regexp.MustCompile(`(?i)^\s*(?:use|switch|set\s+catalog)\s[^;]*[\s;]*$`)
+	// truncation matches what Doris appends to a statement that it has cut. The first group is set for an insert of values, and
+	// the second has the setting.
+	truncation = regexp.MustCompile(`^ \.\.\. /\* (total \d+ rows, )?truncated\.? (\w{1,60})=\d+ \*/\s*$`)
 )
 
-// readDoris reads fe.audit.log, or an export of the table audit_log.
+// ownCatalogs are the names of that catalog in Doris and in StarRocks.
+var ownCatalogs = []string{"internal", "default_catalog"}
+
+// readDoris reads fe.audit.log of Doris or StarRocks, or an export of the table that has the same.
 func (r *reader) readDoris() error {
 	if first := r.lines.peek(); !strings.Contains(first, "|Stmt=") && !dorisLine.MatchString(first) {
 		return r.readTable()
@@ -30,18 +38,13 @@ func (r *reader) readDoris() error {
 		if head[2] != "query" { // a slow query is logged twice
 			return nil
 		}
-		before, statement, ok := strings.Cut(text, "|Stmt=")
-		var after string
-		if ends := afterStatement.FindAllStringIndex(statement, -1); len(ends) > 0 {
-			statement, after = statement[:ends[len(ends)-1][0]], statement[ends[len(ends)-1][0]:]
-		}
-		if !ok || after == "" && !afterStatement.MatchString(before) {
+		statement, others, ok := splitRecord(text)
+		if !ok {
 			return r.fault(l, "the record is torn")
 		}
 		var w row
 		w.set(columnOf("eventtime"), head[1]) // the last resort: it is when the query ended
 		w.set(columnOf("stmt"), statement)
-		others := before + after
 		names := dorisField.FindAllStringSubmatchIndex(others, -1)
 		for i, at := range names {
 			end := len(others)
@@ -54,6 +57,21 @@ func (r *reader) readDoris() error {
 		}
 		return r.row(l, &w)
 	})
+}
+
+// splitRecord returns the statement of a record and its other fields, or false if the record is torn. The statement may have any
+// text, so it ends at the field that is known to follow it: Digest in StarRocks, CpuTimeMS in older versions of Doris, and none in newer.
+func splitRecord(text string) (statement, others string, ok bool) {
+	const inDoris, inStarRocks = "|CpuTimeMS=", "|Digest="
+	before, statement, ok := strings.Cut(text, "|Stmt=")
+	if !ok || strings.Contains(before, inDoris) {
+		return statement, before, ok
+	}
+	end := max(strings.LastIndex(statement, inDoris), strings.LastIndex(statement, inStarRocks))
+	if end < 0 {
+		return "", "", false
+	}
+	return statement[:end], before + statement[end:], true
 }
 
 // withContinuation returns the first line of a record with those that follow it up to the next record.
@@ -69,24 +87,49 @@ func (r *reader) withContinuation(first string) string {
 	return strings.TrimSpace(strings.Join(parts, "\n"))
 }
 
+// isDoris reports whether a record with a catalog is one of Doris or StarRocks. MySQL, whose namespaces they share, calls its only
+// catalog def.
+func (r *reader) isDoris(catalog string) bool {
+	names := []string{"doris", "starrocks"}
+	scheme, _, _ := strings.Cut(r.Namespace, "://")
+	return r.Format == "doris" || slices.Contains(names, r.Dialect) || slices.Contains(names, scheme) ||
+		scheme == "mysql" && catalog != "" && catalog != "def"
+}
+
 // fromDoris names the tables of a query as Doris' clients do: database.table, with a catalog only if that is an external one. It
-// returns that catalog.
-func fromDoris(q *Query, catalog string) string {
+// returns that catalog, and false if the query tells nothing.
+func fromDoris(q *Query, catalog string) (external string, ok bool) {
 	q.Dialect = "doris"
 	q.User, q.Database = strings.TrimPrefix(q.User, "default_cluster:"), strings.TrimPrefix(q.Database, "default_cluster:")
-	q.Statement, _ = restoreWhitespace(q.Statement)
-	for _, names := range [][]string{q.Reads, q.MaterializedViews} {
-		for i := range names {
-			names[i] = strings.TrimPrefix(names[i], "internal.")
+	if at := strings.LastIndex(q.Statement, " ... /* "); at >= 0 {
+		switch m := truncation.FindStringSubmatch(q.Statement[at:]); {
+		case m == nil:
+		case m[1] != "": // an insert of values reads nothing
+			return "", false
+		default:
+			q.Statement, q.Truncated = q.Statement[:at], "Doris has cut it in the audit log; raise "+m[2]
 		}
 	}
-	if strings.Contains(strings.ToLower(q.Statement), "internal") {
+	q.Statement, _ = restoreWhitespace(q.Statement)
+	if catalog != "" && choosesCatalog.MatchString(q.Statement) { // the next record has the result
+		return "", false
+	}
+
+	for _, own := range ownCatalogs {
+		for _, names := range [][]string{q.Reads, q.MaterializedViews} {
+			for i := range names {
+				names[i] = strings.TrimPrefix(names[i], own+".")
+			}
+		}
+	}
+	lower := strings.ToLower(q.Statement)
+	if slices.ContainsFunc(ownCatalogs, func(own string) bool { return strings.Contains(lower, own) }) {
 		q.Statement = ownCatalog.ReplaceAllString(q.Statement, "$1$2")
 	}
-	if catalog == "internal" {
-		return ""
+	if slices.Contains(ownCatalogs, catalog) {
+		return "", true
 	}
-	return catalog
+	return catalog, true
 }
 
 // whitespace has the characters that some versions of Doris write as \n, \r and \t.

@@ -44,6 +44,10 @@ type Query struct {
 	// ID tells it from another query that is equal in all else.
 	ID        string `json:"id,omitempty"`
 	Statement string `json:"statement,omitempty"`
+	// Truncated, unless empty, says why the statement lacks its end.
+	Truncated string `json:"truncated,omitempty"`
+	// Destination, unless empty, is the table that gets the rows if the statement is a query, as in a job of BigQuery.
+	Destination string `json:"destination,omitempty"`
 	// State is empty for a success. Without a Statement, the message only says how the session's started one has ended.
 	State State `json:"state,omitempty"`
 	// Error says why it has failed. It is stored as it is, so it should have no values.

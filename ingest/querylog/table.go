@@ -33,6 +33,10 @@ const (
 	viewsField
 	upstreamField
 	downstreamField
+	kindField
+	destinationField
+	destinationProjectField
+	destinationDatasetField
 	fieldCount
 )
 
@@ -43,16 +47,21 @@ var fieldNames = [fieldCount][]string{
 	catalogField:    {"catalog", "ctl"},
 	databaseField:   {"database", "db", "databasename", "currentdatabase"},
 	schemaField:     {"schema", "schemaname"},
-	sessionField:    {"session", "sessionid", "clientip", "client"},
+	sessionField:    {"session", "sessionid", "parentjobid", "clientip", "client"},
 	idField:         {"id", "queryid", "jobid"},
 	statementField:  {"statement", "stmt", "query", "querytext", "sql"},
 	stateField:      {"state", "status", "executionstatus"},
-	errorField:      {"error", "failed", "exception"},
+	errorField:      {"error", "failed", "exception", "errorresult", "errorresult.reason"},
 	internalField:   {"isinternal"},
 	readsField:      {"reads", "queriedtablesandviews"},
 	viewsField:      {"materializedviews", "chosenmviews"},
 	upstreamField:   {"upstreamtables"},
 	downstreamField: {"downstreamtables"},
+	kindField:       {"querytype"},
+
+	destinationField:        {"destination", "destinationtable", "destinationtable.tableid"},
+	destinationProjectField: {"destinationtable.projectid"},
+	destinationDatasetField: {"destinationtable.datasetid"},
 }
 
 var withoutSeparators = strings.NewReplacer("_", "", " ", "", "-", "")
@@ -101,6 +110,9 @@ func (r *reader) readTable() error {
 			var members map[string]jsontext.Value
 			if json.Unmarshal(text, &members, lenient) != nil {
 				return r.fault(at, "the record is not a JSON object")
+			}
+			if members["Stmt"] != nil && members["Timestamp"] != nil { // in the JSON of StarRocks' log, this is a duration
+				delete(members, "Time")
 			}
 			var w row
 			for name, value := range members {
@@ -202,12 +214,13 @@ func isTrue(value string) bool {
 // row emits the query of a record.
 func (r *reader) row(at line, w *row) error {
 	v := &w.values
-	if isTrue(v[internalField]) {
+	if isTrue(v[internalField]) || v[kindField] == "connection" { // StarRocks also logs who connects
 		return nil
 	}
 	q := &Query{Statement: v[statementField], Reads: list(v[readsField]), MaterializedViews: list(v[viewsField])}
 	q.User, q.Session, q.ID = strings.TrimSpace(v[userField]), strings.TrimSpace(v[sessionField]), strings.TrimSpace(v[idField])
 	q.Database, q.Schema = strings.TrimSpace(v[databaseField]), strings.TrimSpace(v[schemaField])
+	q.Destination = w.destination()
 	var err error
 	if q.Time, err = r.parseTime(v[timeField]); v[timeField] == "" || q.Statement == "" {
 		err = errors.New("the record needs a time and a statement")
@@ -232,13 +245,37 @@ func (r *reader) row(at line, w *row) error {
 		}
 	}
 	catalog := strings.TrimSpace(v[catalogField])
-	if r.Format == "doris" {
-		catalog = fromDoris(q, catalog)
+	if r.isDoris(catalog) {
+		var ok bool
+		if catalog, ok = fromDoris(q, catalog); !ok {
+			return nil
+		}
 	}
 	if catalog != "" && q.Schema == "" {
 		q.Database, q.Schema = catalog, cmp.Or(q.Database, r.Schema)
 	}
 	return r.query(at, q)
+}
+
+// destination returns the table that a job of BigQuery has filled. Exports have it as a name, as an object, or in three columns.
+func (w *row) destination() string {
+	parts := []string{w.values[destinationProjectField], w.values[destinationDatasetField], strings.TrimSpace(w.values[destinationField])}
+	if strings.HasPrefix(parts[2], "{") {
+		var members map[string]jsontext.Value
+		_ = json.Unmarshal([]byte(parts[2]), &members, lenient)  // without them there is no table
+		if inner := members["destination_table"]; inner != nil { // a sheet has the name of the column around it
+			_ = json.Unmarshal(inner, &members, lenient)
+		}
+		var flat row
+		for name, value := range members {
+			flat.set(columnOf("destination_table."+name), strings.Trim(string(value), `"`))
+		}
+		parts = []string{flat.values[destinationProjectField], flat.values[destinationDatasetField], flat.values[destinationField]}
+	}
+	if parts[2] == "" {
+		return ""
+	}
+	return strings.TrimLeft(strings.Join(parts, "."), ".")
 }
 
 // list returns the names in a list, which may be in brackets and have them in quotes.
