@@ -2,8 +2,13 @@ package dbcatalog
 
 import (
 	"context"
+	"errors"
 	"regexp"
 	"strings"
+
+	"github.com/go-sql-driver/mysql"
+
+	"headwater/ingest/metadata"
 )
 
 var (
@@ -22,11 +27,12 @@ func (s *mysqlServer) readWarehouse(ctx context.Context, database string, tables
 		materialized = `SELECT table_name, materialized_view_definition FROM information_schema.materialized_views WHERE table_schema = ?`
 	}
 	rows, err := s.query(ctx, partitions, database)
-	if err != nil && !unknownObject.MatchString(err.Error()) {
+	if err := s.skipList(database, "partitions", err); err != nil {
 		return err
 	}
 	tables.addPartitions(rows)
-	if rows, err = s.query(ctx, materialized, database); err != nil && !unknownObject.MatchString(err.Error()) {
+	rows, err = s.query(ctx, materialized, database)
+	if err := s.skipList(database, "materialized views", err); err != nil {
 		return err
 	}
 	for _, row := range rows {
@@ -35,7 +41,7 @@ func (s *mysqlServer) readWarehouse(ctx context.Context, database string, tables
 			continue
 		}
 		if !strings.HasPrefix(strings.ToUpper(statement), "CREATE ") {
-			statement = createView(materializedViewKind, backquoted(".", database, row[0]), statement)
+			statement = createView(materializedViewKind, backquoted(".", database, row[0])+columnList(view), statement)
 		}
 		view.Kind = materializedViewKind
 		s.addView(view, withoutOwnCatalog(statement), s.product, database)
@@ -51,6 +57,34 @@ func (s *mysqlServer) readWarehouse(ctx context.Context, database string, tables
 		}
 	}
 	return nil
+}
+
+// skipList handles the error of a query about all objects of a kind, which one broken object fails. If the server has answered, the
+// rest of the database is still read. It is not known which objects are missing, so the listing is partial.
+func (s *mysqlServer) skipList(database, what string, err error) error {
+	if err == nil || unknownObject.MatchString(err.Error()) {
+		return nil
+	}
+	if _, answered := errors.AsType[*mysql.MySQLError](err); !answered {
+		return err
+	}
+	s.partial = true
+	s.unread(database, "the %s were not read: %v", what, err)
+	return nil
+}
+
+// columnList returns the columns of a materialized view as its definition lists them. Doris keeps these names apart from the query.
+func columnList(view *metadata.DataStore) string {
+	var names []string
+	for _, c := range view.Columns {
+		if !strings.HasPrefix(c.Name, "__DORIS_") { // hidden columns
+			names = append(names, c.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return " (" + backquoted(", ", names...) + ")"
 }
 
 // withoutOwnCatalog names the tables of a statement as clients do: database.table.
