@@ -153,6 +153,9 @@ func (p *Platform) hosts(s string) string {
 }
 
 func (p *Platform) withPort(host string) string {
+	for _, port := range p.otherPorts {
+		host = strings.TrimSuffix(host, port)
+	}
 	if p.Port == "" || strings.IndexByte(host, ':') >= 0 && !strings.HasSuffix(host, "]") {
 		return host
 	}

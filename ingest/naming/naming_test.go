@@ -32,6 +32,8 @@ var spellings = [][]string{
 	{"snowflake://xy1.eu-west-1.aws L.S.T", "snowflake://XY1.eu-west-1.privatelink.snowflakecomputing.com l.s.t"},
 	{"kafka://a:9092,b:9092 T", "kafka://b,a T", "kafka://SSL://b:9092,SSL://a:9092 T"},
 	{"kafka://a:9092 t_20250101"},
+	{"clickhouse://ch:9000 l.t", "clickhouse://ch:8123 l.t", "jdbc:clickhouse://ch:8443/l t", "clickhouse://ch:9440 l.t"},
+	{"clickhouse://ch:18123 l.t"},
 	{"bigquery p.d.v_*", "bigquery p:d.v_20250228", "bigquery:// `p.d.v_2025*`"},
 	{"bigquery p.d.v", "bigquery p.d.v$20250228"},
 	{"bigquery p.d.V"}, {"bigquery p.d.v_20250230"}, {"bigquery p.d.v_51230101"},

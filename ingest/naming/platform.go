@@ -13,8 +13,10 @@ type Platform struct {
 
 	// synonyms are other schemes, values of OpenTelemetry's db.system, and types of dbt's adapters.
 	synonyms []string
-	layout   layout
-	letters  letterCase
+	// otherPorts are the default ports of its other protocols, each after a colon. They are written as Port.
+	otherPorts []string
+	layout     layout
+	letters    letterCase
 }
 
 // A layout is the structure of the names in a namespace.
@@ -60,7 +62,7 @@ var platforms = []Platform{
 	{Scheme: "vertica", Port: "5433", layout: threeParts, letters: ignored},
 	{Scheme: "snowflake", Dialect: "snowflake", layout: threeParts, letters: toUpper},
 	{Scheme: "bigquery", Dialect: "bigquery", layout: threeParts},
-	{Scheme: "clickhouse", Port: "9000", Dialect: "clickhouse", layout: twoParts},
+	{Scheme: "clickhouse", Port: "9000", Dialect: "clickhouse", layout: twoParts, otherPorts: []string{":8123", ":8443", ":9440"}},
 	{Scheme: "unitycatalog", layout: threeParts, letters: ignored},
 	{Scheme: "trino", Port: "8080", Dialect: "trino", layout: threeParts},
 	{Scheme: "presto", Port: "8080", Dialect: "trino", layout: threeParts},

@@ -120,7 +120,7 @@ func TestParseConnection(t *testing.T) {
 	for url, want := range map[string]string{
 		"pydoris://bi:s3cret@FE/internal.shop":     "mysql://fe:9030/shop doris",
 		"starrocks://fe:9031/default_catalog.shop": "mysql://fe:9031/shop doris",
-		"clickhousedb+connect://bi@ch:8123/shop":   "clickhouse://ch:8123/shop clickhouse",
+		"clickhousedb+connect://bi@ch:8123/shop":   "clickhouse://ch:9000/shop clickhouse",
 		"bigquery-cloud-sdk://project/":            "bigquery://project bigquery",
 	} {
 		if c := parseConnection(url); c.URL()+" "+c.Dialect != want {
