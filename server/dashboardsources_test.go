@@ -159,7 +159,7 @@ func TestDashboardAPIs(t *testing.T) {
 				c.mock.set(failing, numbers...)
 				u := opened.Read(t.Context(), "")
 				applied, err := s.region.sources.Apply(t.Context(), opened.Name, u)
-				if err != nil || len(u.Problems) > 0 || (applied.Incomplete == "") != (failing == "") || strings.Contains(applied.Incomplete, "hunter2") {
+				if err != nil || (len(u.Problems) == 0) != (failing == "") || strings.Contains(fmt.Sprint(u.Problems, applied), "hunter2") {
 					t.Fatal(err, u.Problems, applied)
 				}
 				if err := s.region.Node.WaitApplied(t.Context(), applied.Receipt); err != nil {
@@ -174,7 +174,7 @@ func TestDashboardAPIs(t *testing.T) {
 			if !strings.Contains(found, `{"owners":["Ann"],"url":"`+server.URL+c.link+`"}`) {
 				t.Errorf("a search finds %s", found)
 			}
-			pullOnce(c.failing, 2)
+			pullOnce(c.failing, 1, 2)
 			s.wantDashboards(table, "One", "Two")
 			pullOnce("", 2)
 			s.wantDashboards(table, "Two")

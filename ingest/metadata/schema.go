@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -16,32 +17,50 @@ import (
 // SchemaColumns returns the columns for a schema of Avro, JSON Schema or Protocol Buffers. imports are the schemas that it
 // refers to. A type that contains itself is expanded once.
 func SchemaColumns(schema string, imports ...string) ([]Column, error) {
-	columns, err := flatten(schema, imports)
-	if _, ok := errors.AsType[*budget.Error](err); ok {
-		return nil, fmt.Errorf("the schema %w", err)
+	unnamed := make([]Import, len(imports))
+	for i, text := range imports {
+		unnamed[i].Schema = text
 	}
+	columns, _, err := ResolveSchema(schema, unnamed)
 	return columns, err
 }
 
+// An Import is a schema that another refers to. Name is what a $ref of JSON Schema calls it, and may be empty.
+type Import struct{ Name, Schema string }
+
+// ResolveSchema is SchemaColumns for imports with names. It also returns the documents that a $ref names and no import is.
+func ResolveSchema(schema string, imports []Import) (columns []Column, missing []string, err error) {
+	f := flattener{named: map[string]*jsonType{}, documents: map[string]*jsonType{}, budget: budget.Budget{Limits: &budget.Schema}}
+	columns, err = f.flatten(schema, imports)
+	if _, ok := errors.AsType[*budget.Error](err); ok {
+		return nil, nil, fmt.Errorf("the schema %w", err)
+	}
+	slices.Sort(f.missing)
+	return columns, slices.Compact(f.missing), err
+}
+
 // flatten works within a budget, since types that refer to each other can have more fields than there is memory for.
-func flatten(schema string, imports []string) (_ []Column, err error) {
+func (f *flattener) flatten(schema string, imports []Import) (_ []Column, err error) {
 	defer budget.Catch(&err)
 	tokens := budget.Tokens(schema)
-	for _, text := range imports {
-		tokens += budget.Tokens(text)
+	var texts []string
+	for _, i := range imports {
+		tokens, texts = tokens+budget.Tokens(i.Schema), append(texts, i.Schema)
 	}
 	budget.SchemaTokens.Enforce(tokens)
-	f := flattener{named: map[string]*jsonType{}, budget: budget.Budget{Limits: &budget.Schema}}
 	if text := strings.TrimSpace(schema); !strings.HasPrefix(text, "{") && !strings.HasPrefix(text, `"`) && !strings.HasPrefix(text, "[") {
-		return f.protoColumns(schema, imports)
+		return f.protoColumns(schema, texts)
 	}
 	var root *jsonType
-	for _, text := range append(slices.Clip(imports), schema) {
+	for _, i := range append(slices.Clip(imports), Import{Schema: schema}) {
 		root = new(jsonType)
-		if err := json.Unmarshal([]byte(text), root); err != nil {
+		if err := json.Unmarshal([]byte(i.Schema), root); err != nil {
 			return nil, errors.New("the schema is neither one of Avro nor a JSON Schema")
 		}
-		f.register(root)
+		if i.Name != "" {
+			f.documents[i.Name], f.documents[path.Base(i.Name)] = root, cmp.Or(f.documents[path.Base(i.Name)], root)
+		}
+		f.register(root, root)
 	}
 	f.addFields("", root)
 	return f.columns, nil
@@ -52,6 +71,8 @@ type jsonType struct {
 	// name is that of a primitive type, or of a named one that is referred to. options are those of a union.
 	name    string
 	options []*jsonType
+	// document is the schema that it is a part of.
+	document *jsonType
 	members
 }
 
@@ -126,21 +147,51 @@ type flattener struct {
 	named   map[string]*jsonType
 	open    []*jsonType
 	columns []Column
-	budget  budget.Budget
+	// documents has the imports by name, and missing the names that are none of them.
+	documents map[string]*jsonType
+	missing   []string
+	budget    budget.Budget
 }
 
 func lastName(name string) string { return name[strings.LastIndexAny(name, "./")+1:] }
 
-func (f *flattener) register(t *jsonType) {
+func (f *flattener) register(t, document *jsonType) {
+	t.document = document
 	if t.Fields != nil {
 		f.named[lastName(t.Name)] = t
 	}
 	for _, d := range slices.Concat(t.Defs, t.Definitions) {
+		f.register(d.Type, document)
 		f.named[d.Name] = d.Type
 	}
 	for _, inner := range slices.Concat(t.parts(), t.fields()) {
-		f.register(inner)
+		f.register(inner, document)
 	}
+}
+
+// referred returns the type that a name or a $ref means, or nil. A definition of the right document precedes its namesakes.
+func (f *flattener) referred(t *jsonType) *jsonType {
+	name, pointer, _ := strings.Cut(t.Ref, "#")
+	document := t.document
+	if name != "" {
+		document = cmp.Or(f.documents[name], f.documents[path.Base(name)])
+		if document != nil && strings.Trim(pointer, "/") == "" {
+			return document
+		}
+	}
+	if document != nil && pointer != "" {
+		f.budget.Step((len(document.Defs) + len(document.Definitions)) / 64)
+		for _, list := range [...]properties{document.Defs, document.Definitions} {
+			if i := slices.IndexFunc(list, func(d *jsonType) bool { return d.Name == lastName(pointer) }); i >= 0 {
+				return list[i].Type
+			}
+		}
+	}
+	found := f.named[lastName(cmp.Or(t.name, t.Ref))]
+	if found == nil && name != "" {
+		f.missing = append(f.missing, name)
+	}
+	return found
 }
 
 func (f *flattener) add(c Column) {
@@ -164,8 +215,8 @@ func (f *flattener) addFields(prefix string, t *jsonType) {
 	for _, part := range t.parts() {
 		f.addFields(prefix, part)
 	}
-	if name := cmp.Or(t.name, t.Ref); name != "" {
-		f.addFields(prefix, f.named[lastName(name)])
+	if t.name != "" || t.Ref != "" {
+		f.addFields(prefix, f.referred(t))
 	}
 	f.open = f.open[:len(f.open)-1]
 	f.budget.Leave(1)
@@ -182,6 +233,9 @@ func (f *flattener) describe(t *jsonType) string {
 	f.budget.Enter(1)
 	defer f.budget.Leave(1)
 	f.budget.Step(1 + t.size())
+	if document := f.documents[path.Base(strings.TrimSuffix(t.Ref, "#"))]; document != nil && document.Ref == "" && t.Ref != "" {
+		return f.describe(document)
+	}
 	if name := cmp.Or(t.LogicalType, t.name, lastName(t.Ref)); name != "" {
 		return name
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/ingest"
 	"headwater/internal/budget"
 	"headwater/internal/retry"
 	"headwater/internal/usertext"
@@ -20,7 +22,7 @@ import (
 
 // An api is an HTTP service that answers with JSON.
 type api struct {
-	// url may have a user and a password. tokenFile, unless empty, has a bearer token.
+	// url may have a user and a password. tokenFile, unless empty, has the password if it has only a user, or else a bearer token.
 	url       *url.URL
 	tokenFile string
 	// patience is how long a request is retried.
@@ -49,18 +51,31 @@ func hasStatus(err error, status int) bool {
 	return ok && e.status == status
 }
 
+func basicAuth(user, password string) string {
+	return "Basic " + base64.StdEncoding.EncodeToString([]byte(user+":"+password))
+}
+
 // get decodes the answer for a URL.
 func (a *api) get(ctx context.Context, u *url.URL, into any) error {
+	return a.getWith(ctx, a.do, u, into)
+}
+
+// getWith is get with another way to send the request.
+func (a *api) getWith(ctx context.Context, send func(context.Context, request) ([]byte, error), u *url.URL, into any) error {
 	header := http.Header{"Accept": {"application/json"}}
 	if a.tokenFile != "" {
 		token, err := usertext.ReadLenient(a.tokenFile)
 		if err != nil {
 			return err
 		}
-		header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
+		secret := strings.TrimSpace(string(token))
+		header.Set("Authorization", "Bearer "+secret)
+		if _, hasPassword := u.User.Password(); u.User.Username() != "" && !hasPassword {
+			header.Set("Authorization", basicAuth(u.User.Username(), secret))
+		}
 	}
 	r := request{client: http.DefaultClient, method: http.MethodGet, url: u, header: header}
-	body, err := a.do(ctx, r)
+	body, err := send(ctx, r)
 	if err != nil {
 		return err
 	}
@@ -68,10 +83,10 @@ func (a *api) get(ctx context.Context, u *url.URL, into any) error {
 	const levels = 3
 	body = usertext.Convert(body)
 	if err := budget.JSONOutline(body, levels); err != nil {
-		return r.failure(fmt.Errorf("the answer %w", err))
+		return r.failure(fmt.Errorf("%w: the answer %w", ingest.ErrUnreadable, err))
 	}
 	if json.Unmarshal(body, into) != nil {
-		return r.failure(errors.New("the answer is not the JSON that was expected"))
+		return r.failure(fmt.Errorf("%w: the answer is not the JSON that was expected", ingest.ErrUnreadable))
 	}
 	return nil
 }
@@ -102,6 +117,49 @@ func (a *api) do(ctx context.Context, r request) ([]byte, error) {
 			return nil, r.failure(err)
 		}
 	}
+}
+
+// A reading is the requests of one pull that asks for many objects. It tells an object that fails from a service that is down.
+type reading struct {
+	*api
+	// probe is the first request that has succeeded.
+	probe *request
+}
+
+// fetch is do for the request for an object. The error wraps [ingest.ErrUnreadable] if the service answers other requests.
+func (p *reading) fetch(ctx context.Context, r request) ([]byte, error) {
+	if p.probe == nil {
+		body, err := p.do(ctx, r)
+		if err == nil {
+			p.probe = &r
+		} else if hasStatus(err, http.StatusForbidden) || hasStatus(err, http.StatusNotFound) {
+			err = fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
+		}
+		return body, err
+	}
+	body, err := r.send(ctx)
+	if err == nil {
+		return body, nil
+	}
+
+	// Patience is spent on the service, and not on each broken object, which is tried only once more.
+	if _, passing := retryAfter(err, 0); passing && !hasStatus(err, http.StatusTooManyRequests) {
+		probe := *p.probe
+		probe.header = r.header // the session may be a new one
+		if _, down := p.do(ctx, probe); down != nil {
+			return nil, down
+		}
+		body, err = r.send(ctx)
+	}
+	if hasStatus(err, http.StatusTooManyRequests) {
+		body, err = p.do(ctx, r)
+	} else if err != nil {
+		err = r.failure(err)
+	}
+	if err == nil || ctx.Err() != nil || hasStatus(err, http.StatusUnauthorized) || hasStatus(err, http.StatusTooManyRequests) {
+		return body, err
+	}
+	return nil, fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
 }
 
 // retryAfter returns how long to wait after an error, or false if trying again will not help.

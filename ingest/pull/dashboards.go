@@ -3,7 +3,7 @@ package pull
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -21,7 +21,7 @@ func openTool(c Config, kind string, u *url.URL) *Source {
 	server.User, server.RawQuery, server.Fragment = nil, "", ""
 	o := tool.Options{Name: cmp.Or(c.Name, apiName(u)), Namespaces: c.Namespaces}
 	return &Source{Name: o.Name, Kind: kind, read: func(ctx context.Context, _ string) (result Update) {
-		s := session{api: api{url: &server, patience: c.Patience}, tool: kind, user: u.User.Username(), options: u.Query()}
+		s := session{reading: reading{api: &api{url: &server, patience: c.Patience}}, tool: kind, user: u.User.Username(), options: u.Query()}
 		from, err := c.withSecret(*u)
 		if err != nil {
 			return Update{Err: err}
@@ -36,7 +36,7 @@ func openTool(c Config, kind string, u *url.URL) *Source {
 
 // A session is one pull from a tool.
 type session struct {
-	api
+	reading
 	tool string
 	// secret is the password of user. Without a user it is a token, or empty.
 	user, secret string
@@ -61,7 +61,7 @@ func (s *session) signIn(ctx context.Context) error {
 	case s.user == "":
 		s.header.Set("Authorization", "Bearer "+strings.TrimSpace(s.secret))
 	case s.tool == tool.Grafana:
-		s.header.Set("Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(s.user+":"+s.secret)))
+		s.header.Set("Authorization", basicAuth(s.user, s.secret))
 	case s.tool == tool.Metabase:
 		id, err := s.logIn(ctx, "api/session", login, "id")
 		s.header.Set("X-Metabase-Session", id)
@@ -80,6 +80,10 @@ func (s *session) logIn(ctx context.Context, path string, login map[string]strin
 	body, err := json.Marshal(login)
 	if err == nil {
 		header := http.Header{"Accept": {"application/json"}, "Content-Type": {"application/json"}}
+		if s.tool == tool.Metabase { // it sends the user a mail for each sign-in from a device that it does not know
+			id := sha256.Sum256([]byte("headwater " + s.url.String() + " " + s.user))
+			header.Set("Cookie", fmt.Sprintf("metabase.DEVICE=%x-%x-%x-%x-%x", id[:4], id[4:6], id[6:8], id[8:10], id[10:16]))
+		}
 		body, err = s.do(ctx, request{client: sameServer, method: http.MethodPost, url: s.url.JoinPath(path), header: header, body: body})
 	}
 	if err != nil {
@@ -97,13 +101,13 @@ func (s *session) logIn(ctx context.Context, path string, login map[string]strin
 func (s *session) read(ctx context.Context, path string, query url.Values) ([]byte, error) {
 	r := request{client: sameServer, method: http.MethodGet, url: s.url.JoinPath(path), header: s.header}
 	r.url.RawQuery = query.Encode()
-	body, err := s.do(ctx, r)
+	body, err := s.fetch(ctx, r)
 	if hasStatus(err, http.StatusUnauthorized) && s.user != "" {
 		if err = s.signIn(ctx); err != nil {
 			return nil, err
 		}
 		r.header = s.header
-		body, err = s.do(ctx, r)
+		body, err = s.fetch(ctx, r)
 	}
 	switch s.size += len(body); {
 	case hasStatus(err, http.StatusNotFound) || hasStatus(err, http.StatusForbidden):

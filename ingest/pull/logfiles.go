@@ -96,9 +96,16 @@ func (f *logFollower) read(ctx context.Context, cursor string) (u Update) {
 	before, after := map[uint64]logPosition{}, map[uint64]logPosition{}
 	_ = json.Unmarshal([]byte(cursor), &before) // without one, all is read
 	paths, err := f.files()
+	unreadable := 0
 	for i := 0; i < len(paths) && err == nil; i++ {
 		if err = f.readFile(ctx, paths[i], before, after, &u); errors.Is(err, fs.ErrNotExist) {
 			err = nil // it has just been rotated
+		}
+		if errors.Is(err, ingest.ErrUnreadable) {
+			unreadable++
+		}
+		if unreadable < len(paths) { // otherwise it is the source that fails
+			err = u.Skip(paths[i], err)
 		}
 	}
 	encoded, _ := json.Marshal(after) // it has only numbers
@@ -111,11 +118,14 @@ const headBytes = 4096
 
 var headTable = crc64.MakeTable(crc64.ECMA)
 
+// openLog is a variable because tests may run as root, whom no file is refused.
+var openLog = os.Open
+
 // readFile reads what is new in a file, and adds its position to after.
 func (f *logFollower) readFile(ctx context.Context, path string, before, after map[uint64]logPosition, u *Update) (err error) {
-	file, err := os.Open(path)
+	file, err := openLog(path)
 	if err != nil {
-		return err
+		return fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
 	info, err := file.Stat()

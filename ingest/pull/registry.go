@@ -3,7 +3,6 @@ package pull
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 type subjectVersion struct {
 	Schema     string `json:"schema"`
 	References []struct {
+		Name    string `json:"name"`
 		Subject string `json:"subject"`
 		Version int    `json:"version"`
 	} `json:"references"`
@@ -29,53 +29,77 @@ const maxReferences = 100
 
 // readRegistry describes the topics of a namespace by the latest schemas of their values.
 func (a *api) readRegistry(ctx context.Context, namespace string) (u Update) {
+	p := &reading{api: a}
 	var subjects []string
-	if u.Err = a.get(ctx, a.url.JoinPath("subjects"), &subjects); u.Err != nil {
+	if u.Err = a.getWith(ctx, p.fetch, a.url.JoinPath("subjects"), &subjects); u.Err != nil {
 		return u
 	}
 	slices.Sort(subjects)
+	_, own, _ := strings.Cut(a.url.Path, "/contexts/")
+	own = strings.Trim(own, ":./")
+	var passedOver []string
 	for _, subject := range subjects {
 		topic, ok := strings.CutSuffix(subject, "-value")
 		if !ok {
 			continue
 		}
+		// The list covers all contexts, as :.CONTEXT:SUBJECT. Others than that of the URL describe the topics of other clusters.
+		if qualified, ok := strings.CutPrefix(topic, ":."); ok {
+			var in string
+			if in, topic, _ = strings.Cut(qualified, ":"); in != own {
+				passedOver = append(passedOver, "."+in)
+				continue
+			}
+		}
 		s := metadata.DataStore{Ref: metadata.Ref{Namespace: namespace, Name: topic}, Reporter: "schema-registry", Kind: "TOPIC"}
-		latest, imports, err := a.readSchema(ctx, subject)
-		if err != nil && !hasStatus(err, http.StatusNotFound) && !hasStatus(err, http.StatusForbidden) {
-			u.Err = err
+		if u.Err = u.Skip(subject, p.listSubject(ctx, subject, s, &u.Listing)); u.Err != nil {
 			return u
 		}
-		if err == nil {
-			s.Columns, err = metadata.SchemaColumns(latest.Schema, imports...)
-		}
-		if err != nil {
-			u.Problems = append(u.Problems, ingest.Problem{Where: subject, Reason: err.Error(), Unread: true})
-			continue
-		}
-		if owner := latest.Metadata.Properties["owner"]; owner != "" {
-			s.Owners = []string{owner}
-		}
-		u.Items = append(u.Items, ingest.Item{Where: subject, Body: s.Message()})
+	}
+	if len(passedOver) > 0 {
+		u.Guesses = append(u.Guesses, "the subjects in the contexts "+strings.Join(slices.Compact(passedOver), ", ")+
+			" are taken to be those of other clusters; to read one, end the URL with /contexts/NAME")
 	}
 	return u
 }
 
+// listSubject adds a topic to a listing, with the latest schema of a subject.
+func (p *reading) listSubject(ctx context.Context, subject string, s metadata.DataStore, to *ingest.Listing) error {
+	latest, imports, err := p.readSchema(ctx, subject)
+	if err != nil {
+		return err
+	}
+	var missing []string
+	if s.Columns, missing, err = metadata.ResolveSchema(latest.Schema, imports); err != nil {
+		return fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
+	}
+	if len(missing) > 0 {
+		reason := "the schema refers to " + strings.Join(missing, ", ") + ", which is none of its references; the fields there are missing"
+		to.Problems = append(to.Problems, ingest.Problem{Where: subject, Reason: reason})
+	}
+	if owner := latest.Metadata.Properties["owner"]; owner != "" {
+		s.Owners = []string{owner}
+	}
+	to.Items = append(to.Items, ingest.Item{Where: subject, Body: s.Message()})
+	return nil
+}
+
 // readSchema returns the latest version of a subject, and the schemas that it refers to, directly or not.
-func (a *api) readSchema(ctx context.Context, subject string) (latest subjectVersion, imports []string, err error) {
-	type version struct{ subject, number string }
-	queue := []version{{subject, "latest"}}
+func (p *reading) readSchema(ctx context.Context, subject string) (latest subjectVersion, imports []metadata.Import, err error) {
+	type version struct{ subject, number, name string }
+	queue := []version{{subject, "latest", ""}}
 	for i := 0; i < len(queue) && i <= maxReferences; i++ {
 		var v subjectVersion
-		if err := a.get(ctx, a.url.JoinPath("subjects", url.PathEscape(queue[i].subject), "versions", queue[i].number), &v); err != nil {
+		if err := p.getWith(ctx, p.fetch, p.url.JoinPath("subjects", url.PathEscape(queue[i].subject), "versions", queue[i].number), &v); err != nil {
 			return latest, nil, err
 		}
 		if i == 0 {
 			latest = v
 		} else {
-			imports = append(imports, v.Schema)
+			imports = append(imports, metadata.Import{Name: queue[i].name, Schema: v.Schema})
 		}
 		for _, r := range v.References {
-			if next := (version{r.Subject, fmt.Sprint(r.Version)}); !slices.Contains(queue, next) {
+			if next := (version{r.Subject, fmt.Sprint(r.Version), r.Name}); !slices.Contains(queue, next) {
 				queue = append(queue, next)
 			}
 		}

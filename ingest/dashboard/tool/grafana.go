@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
+	"headwater/ingest"
 	"headwater/ingest/dashboard"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task/parser"
@@ -23,9 +25,15 @@ type grafana struct {
 	dashboards []document
 	// library has the models of library panels by UID.
 	library map[string]*config.Value
+	// apiNamespace is the organization or the stack in the paths below /apis, once it is needed.
+	apiNamespace string
+	// creators has those of the dashboards in schema 2 by their place, as far as the classic API names them.
+	creators map[string]string
 }
 
-func newGrafana(l *lister) reader { return &grafana{lister: l, library: map[string]*config.Value{}} }
+func newGrafana(l *lister) reader {
+	return &grafana{lister: l, library: map[string]*config.Value{}, creators: map[string]string{}}
+}
 
 func (g *grafana) add(where string, v *config.Value) {
 	if list := v.Get("datasources"); list.IsList() {
@@ -57,25 +65,43 @@ func (g *grafana) pull(ctx context.Context, api API) error {
 	})
 	for _, hit := range hits {
 		where := "dashboard/" + hit.Text("uid")
-		v, err := api.optional(ctx, "api/dashboards/uid/"+url.PathEscape(hit.Text("uid")))
-		if err != nil {
+		if err := g.listing.Skip(where, g.pullDashboard(ctx, api, where, hit.Text("uid"))); err != nil {
 			return err
-		} else if v == nil {
-			g.unread(where, "%v", ErrRefused)
-			continue
 		}
-		for _, panel := range panelsOf(v.Get("dashboard")) {
-			if uid := panel.Text("libraryPanel.uid"); uid != "" && g.library[uid] == nil {
-				element, err := api.optional(ctx, "api/library-elements/"+url.PathEscape(uid))
-				if err != nil {
-					return err
-				}
-				g.library[uid] = element.Get("result.model")
-			}
-		}
-		g.dashboards = append(g.dashboards, document{v, where})
 	}
 	return err
+}
+
+// pullDashboard adds a dashboard with its library panels.
+func (g *grafana) pullDashboard(ctx context.Context, api API, where, uid string) error {
+	v, err := api.get(ctx, "api/dashboards/uid/"+url.PathEscape(uid), nil)
+	// Some versions refuse a dashboard that is stored in schema 2. Later ones, which name a version, convert it with losses.
+	if errors.Is(err, ingest.ErrUnreadable) || v.Text("meta.apiVersion") != "" {
+		stored, failure := g.pullSchema2(ctx, api, uid)
+		if failure != nil {
+			return failure
+		}
+		if stored != nil {
+			g.creators[where], v, err = v.Text("meta.createdBy"), stored, nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if v.Get("dashboard", "spec") == nil {
+		return fmt.Errorf("%w: the answer has no dashboard", ingest.ErrUnreadable)
+	}
+	for _, panel := range panelsOf(modelOf(v)) {
+		if uid := panel.Text("libraryPanel.uid"); uid != "" && g.library[uid] == nil {
+			element, err := api.optional(ctx, "api/library-elements/"+url.PathEscape(uid))
+			if err != nil {
+				return err
+			}
+			g.library[uid] = element.Get("result.model")
+		}
+	}
+	g.dashboards = append(g.dashboards, document{v, where})
+	return nil
 }
 
 // panelsOf returns the panels of a dashboard, also those in rows.
@@ -89,17 +115,17 @@ func panelsOf(v *config.Value) (panels []*config.Value) {
 func (g *grafana) list() {
 	first := map[string]string{}
 	for _, d := range g.dashboards {
-		model := cmp.Or(d.Get("dashboard", "spec"), d.Value)
-		uid := cmp.Or(model.Text("uid"), d.Text("metadata.name"))
+		model := modelOf(d.Value)
+		uid := cmp.Or(model.Text("uid"), d.Text("metadata.name", "dashboard.uid"))
 		b := board{grafana: g, model: model, where: d.where}
 		b.item = dashboard.Item{ID: cmp.Or(uid, d.where), Title: model.Text("title"), Description: model.Text("description")}
 		b.item.URL, b.item.Tags = g.link("/d/", uid), tags(model.Get("tags").Strings())
-		if creator := d.Text("meta.createdBy"); creator != "" && creator != "Anonymous" {
+		if creator := cmp.Or(d.Text("meta.createdBy"), g.creators[d.where]); creator != "" && creator != "Anonymous" {
 			b.item.Owners = []string{creator}
 		}
 		switch {
-		case model.Get("elements") != nil:
-			g.unread(d.where, "the dashboard has version 2 of the schema, which is not read: export it in the classic model")
+		case model == nil:
+			g.unread(d.where, "the dashboard is too large")
 		case first[b.item.ID] != "":
 			g.unread(d.where, "the dashboard has the same uid as that in %s, which counts", first[b.item.ID])
 		default:
@@ -115,6 +141,22 @@ type board struct {
 	model *config.Value
 	where string
 	item  dashboard.Item
+	// section is the position of the row or tab whose variables apply to the current panel, or empty. See converter.
+	section string
+}
+
+// variable returns the variable with a name: that of the innermost section that has one, or of the dashboard. It may be nil.
+func (b *board) variable(name string) *config.Value {
+	sections := b.model.Get("sections").Items()
+	at, err := strconv.Atoi(b.section)
+	for end := len(sections); err == nil && at >= 0 && at < end; { // a parent precedes its sections
+		if v := named(sections[at].Get("variables"), "name", name); v != nil {
+			return v
+		}
+		end = at
+		at, err = strconv.Atoi(sections[at].Text("parent"))
+	}
+	return named(b.model.Get("templating.list"), "name", name)
 }
 
 func (b *board) list() {
@@ -122,6 +164,7 @@ func (b *board) list() {
 	for i, panel := range panels {
 		id := cmp.Or(panel.Text("id"), "n"+strconv.Itoa(i))
 		link := b.item.URL
+		b.section = panel.Text("section")
 		if link != "" && panel.Text("id") != "" {
 			link += "?viewPanel=" + url.QueryEscape(id)
 		}
@@ -135,16 +178,26 @@ func (b *board) list() {
 			b.listTargets(chart, reused(panel, panels))
 		}
 	}
-	for _, v := range b.model.Get("templating.list").Items() {
-		if sql := v.Text("query.rawSql", "query.rawSQL", "query"); v.Text("type") == "query" {
-			b.listQuery(dashboard.Item{ID: "var-" + v.Text("name"), Title: "Filter " + v.Text("label", "name")}, v.Get("datasource"), sql)
-		}
+	for i, section := range b.model.Get("sections").Items() {
+		b.section = strconv.Itoa(i)
+		b.listVariables(section.Get("variables"), "var-"+b.section+"-")
 	}
+	b.section = ""
+	b.listVariables(b.model.Get("templating.list"), "var-")
 	for i, a := range b.model.Get("annotations.list").Items() {
 		chart := dashboard.Item{ID: "annotation-" + strconv.Itoa(i), Title: "Annotation " + a.Text("name")}
 		b.listQuery(chart, a.Get("datasource"), a.Text("target.rawSql", "rawQuery"))
 	}
 	b.emit(b.where, dashboard.Dashboard, &b.item)
+}
+
+// listVariables lists the variables that query a database. prefix begins their IDs.
+func (b *board) listVariables(variables *config.Value, prefix string) {
+	for _, v := range variables.Items() {
+		if sql := v.Text("query.rawSql", "query.rawSQL", "query"); v.Text("type") == "query" {
+			b.listQuery(dashboard.Item{ID: prefix + v.Text("name"), Title: "Filter " + v.Text("label", "name")}, v.Get("datasource"), sql)
+		}
+	}
 }
 
 // reused returns the panel whose results a panel shows, which is usually itself.
@@ -235,6 +288,11 @@ func (d *dataSource) isBuiltIn() bool {
 		strings.HasPrefix(d.name, "-- ") || strings.Contains(d.kind, "testdata")
 }
 
+// isPlugin reports whether a plugin is the one that a reference asks for, if it asks for one. That of PostgreSQL has two names.
+func isPlugin(plugin, wanted string) bool {
+	return wanted == "" || plugin == wanted || strings.Contains(plugin, "postgres") && strings.Contains(wanted, "postgres")
+}
+
 // dataSource resolves a reference: an object with type and uid, a name, a variable, or nothing for the default.
 func (b *board) dataSource(ref *config.Value) dataSource {
 	d := dataSource{name: cmp.Or(ref.String(), ref.Text("uid")), kind: ref.Text("type")}
@@ -242,13 +300,13 @@ func (b *board) dataSource(ref *config.Value) dataSource {
 		name := m[1] + m[2] + m[3]
 		if input := named(b.model.Get("__inputs"), "name", name); input != nil {
 			d.name, d.kind = cmp.Or(input.Text("label"), name), input.Text("pluginId")
-		} else if v := named(b.model.Get("templating.list"), "name", name); v != nil {
+		} else if v := b.variable(name); v != nil {
 			d.name, d.kind, d.variable = cmp.Or(v.Text("current.value"), name), cmp.Or(v.Text("query"), d.kind), name
 		}
 	}
 	var found *config.Value
 	for _, s := range b.dataSources {
-		isDefault := (d.name == "" || d.name == "default") && s.Text("isDefault") == "true"
+		isDefault := (d.name == "" || d.name == "default") && s.Text("isDefault") == "true" && isPlugin(s.Text("type"), d.kind)
 		if isDefault || d.name != "" && (s.Text("uid") == d.name || s.Text("name") == d.name) {
 			found = s
 		}

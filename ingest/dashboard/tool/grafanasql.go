@@ -31,7 +31,7 @@ func (b *board) expandVariables(chart *dashboard.Item, sql string) string {
 		inString, end = inString != (strings.Count(sql[end:at[0]], "'")%2 == 1), at[1]
 		m := variable.FindStringSubmatch(text)
 		name := m[1] + m[2] + m[3]
-		v := named(b.model.Get("templating.list"), "name", name)
+		v := b.variable(name)
 		value := v.Text("current.value")
 		if v.Text("type") == "constant" {
 			value = v.Text("query", "current.value")

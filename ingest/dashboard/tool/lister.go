@@ -231,7 +231,7 @@ func tags(names []string) map[string]string {
 
 // person returns the e-mail address of a user, or else the name.
 func person(user *config.Value) []string {
-	if name := cmp.Or(user.Text("email"), strings.TrimSpace(user.Text("first_name")+" "+user.Text("last_name"))); name != "" {
+	if name := cmp.Or(user.Text("email"), strings.TrimSpace(user.Text("first_name")+" "+user.Text("last_name")), user.Text("label")); name != "" {
 		return []string{name}
 	}
 	return nil

@@ -2,10 +2,7 @@ package tool
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"net/url"
-	"strconv"
+	"slices"
 	"strings"
 
 	"headwater/ingest/dashboard"
@@ -18,6 +15,9 @@ type metabase struct {
 	*lister
 	cards, dashboards                                    map[string]document
 	databases, tables, fields, segments, snippets, users map[string]*config.Value
+	measures                                             map[string]*config.Value
+	// failed has the parts of the API that could not be read: a kind such as snippet, or database/ID.
+	failed map[string]bool
 	// fieldNames has the names of fields as the results of cards have them, for fields whose table is missing.
 	fieldNames map[string]string
 	// listed has the references to the cards that have been listed.
@@ -26,8 +26,8 @@ type metabase struct {
 
 func newMetabase(l *lister) reader {
 	m := &metabase{lister: l, cards: map[string]document{}, dashboards: map[string]document{}, listed: map[string]dashboard.Item{}}
-	m.fieldNames = map[string]string{}
-	for _, index := range [...]*map[string]*config.Value{&m.databases, &m.tables, &m.fields, &m.segments, &m.snippets, &m.users} {
+	m.fieldNames, m.failed = map[string]string{}, map[string]bool{}
+	for _, index := range [...]*map[string]*config.Value{&m.databases, &m.tables, &m.fields, &m.segments, &m.measures, &m.snippets, &m.users} {
 		*index = map[string]*config.Value{}
 	}
 	return m
@@ -35,6 +35,8 @@ func newMetabase(l *lister) reader {
 
 // keyOf returns the key of a document.
 func keyOf(v *config.Value) string { return v.Text("id", "entity_id", "name") }
+
+func aggregatesRows(stage *config.Value) bool { return len(stage.Get("aggregation").Items()) > 0 }
 
 // add adds any answer of the API, or a file of a serialization. It tells them by their members.
 func (m *metabase) add(where string, v *config.Value) {
@@ -71,6 +73,8 @@ func (m *metabase) add(where string, v *config.Value) {
 		m.add(where, v.Get("fields"))
 	case has("table_id") && has("base_type"):
 		m.fields[key] = v
+	case has("definition") && slices.ContainsFunc(stagesOf(v.Get("definition")), aggregatesRows):
+		m.measures[key] = v
 	case has("table_id") && has("definition"):
 		m.segments[key] = v
 	case has("content"):
@@ -78,74 +82,15 @@ func (m *metabase) add(where string, v *config.Value) {
 	}
 }
 
-// metabasePage is the size of a page of dashboards.
-const metabasePage = 500
-
-func (m *metabase) pull(ctx context.Context, api API) (err error) {
-	defer func() {
-		if err != nil { // a card is not complete without the tables and the other cards
-			m.cards, m.dashboards = nil, nil
-		}
-	}()
-	for _, path := range [...]string{"api/database", "api/card"} {
-		v, err := api.get(ctx, path, nil)
-		if err != nil {
-			return err
-		} else if !cmp.Or(v.Get("data"), v).IsList() {
-			return errors.New("the answer for " + path + " is no list; is this Metabase?")
-		}
-		m.add("", v)
+// definitions returns the segments or the measures, by the operator that refers to them. For any other it returns nil.
+func (m *metabase) definitions(operator string) map[string]*config.Value {
+	switch operator {
+	case "segment":
+		return m.segments
+	case "measure":
+		return m.measures
 	}
-	for _, path := range [...]string{"api/segment", "api/native-query-snippet"} {
-		v, err := api.optional(ctx, path)
-		if err != nil {
-			return err
-		}
-		m.add("", v)
-	}
-	used := map[string]bool{}
-	for _, card := range sorted(m.cards) {
-		if id := card.Text("dataset_query.database"); m.databases[id] != nil && !used[id] {
-			used[id] = true
-			v, err := api.get(ctx, "api/database/"+url.PathEscape(id)+"/metadata", url.Values{"include_hidden": {"true"}})
-			if err != nil && !errors.Is(err, ErrRefused) {
-				return err
-			}
-			m.add("", v)
-		}
-	}
-	collections, err := api.get(ctx, "api/collection", nil)
-	for _, c := range collections.Items() {
-		if err := m.pullCollection(ctx, api, c.Text("id")); err != nil {
-			return err
-		}
-	}
-	return err
-}
-
-// pullCollection adds the dashboards of a collection.
-func (m *metabase) pullCollection(ctx context.Context, api API, id string) error {
-	items, err := pages("dashboards", "id", func(_, offset int) ([]*config.Value, int, error) {
-		query := url.Values{"models": {"dashboard"}, "limit": {strconv.Itoa(metabasePage)}, "offset": {strconv.Itoa(offset)}}
-		v, err := api.get(ctx, "api/collection/"+url.PathEscape(id)+"/items", query)
-		total, _ := strconv.Atoi(v.Text("total")) // it is null for an empty collection
-		return v.Get("data").Items(), total, err
-	})
-	for _, item := range items {
-		v, err := api.optional(ctx, "api/dashboard/"+url.PathEscape(keyOf(item)))
-		if err != nil {
-			return err
-		} else if v == nil {
-			m.unread("dashboard/"+keyOf(item), "%v", ErrRefused)
-		}
-		m.add("", v)
-		if _, asked := m.users[v.Text("creator_id")]; !asked && v.Text("creator_id") != "" {
-			if m.users[v.Text("creator_id")], err = api.optional(ctx, "api/user/"+url.PathEscape(v.Text("creator_id"))); err != nil {
-				return err
-			}
-		}
-	}
-	return err
+	return nil
 }
 
 func dashcards(d document) []*config.Value { return d.Get("dashcards", "ordered_cards").Items() }
@@ -200,7 +145,11 @@ func (m *metabase) listCard(card document) dashboard.Item {
 	t := m.newTranslator(&it, card)
 	t.asMetric = isMetric(card)
 	it.SQL = t.card(card).sql
-	m.listed[key] = m.emit(card.where, kind, &it)
+	if t.lacks != "" {
+		m.unread(card.where, "the %s %q needs a %s that could not be read", kind, it.Title, t.lacks)
+	} else {
+		m.listed[key] = m.emit(card.where, kind, &it)
+	}
 	return m.listed[key]
 }
 
@@ -241,8 +190,11 @@ func (m *metabase) listFilter(d document, to *dashboard.Item, mapping *config.Va
 	name := cmp.Or(named(d.Get("parameters"), "id", mapping.Text("parameter_id")).Text("name"), mapping.Text("parameter_id"))
 	it := dashboard.Item{Title: "Filter " + name, URL: to.URL, Owners: to.Owners}
 	it.ID = to.ID + "/" + mapping.Text("parameter_id") + "/" + mapping.Text("card_id")
-	it.SQL = m.newTranslator(&it, card).values(card, parseClause(target.argument(0)))
-	if !done[it.Database+it.SQL] {
+	t := m.newTranslator(&it, card)
+	it.SQL = t.values(card, parseClause(target.argument(0)))
+	if t.lacks != "" {
+		m.unread(d.where, "the filter %q needs a %s that could not be read", name, t.lacks)
+	} else if !done[it.Database+it.SQL] {
 		done[it.Database+it.SQL] = true
 		to.Charts = append(to.Charts, m.emit(d.where, dashboard.Chart, &it))
 	}
@@ -264,5 +216,5 @@ func (m *metabase) newTranslator(it *dashboard.Item, card document) *translator 
 	}
 	c = m.connect(it, cmp.Or(database.Text("name"), key), c)
 	it.Schema = details.Text("schema")
-	return &translator{metabase: m, item: it, connection: c}
+	return &translator{metabase: m, item: it, connection: c, database: "database/" + key}
 }

@@ -17,6 +17,10 @@ type translator struct {
 	*metabase
 	item       *dashboard.Item
 	connection dashboard.Connection
+	// database is the part of the API with the tables and fields.
+	database string
+	// lacks, unless empty, is the kind of something that the query needs, and that could not be read. What is stored is better then.
+	lacks string
 	// asMetric is set if the item is a metric. Its grouping is only a default for display.
 	asMetric bool
 	// depth counts the queries and definitions around the current one, and expansions all of them.
@@ -37,6 +41,14 @@ func (t *translator) enter() bool {
 }
 
 func (t *translator) leave() { t.depth-- }
+
+// missing reports something that the query refers to. part is the part of the API that should have had it.
+func (t *translator) missing(part, format string, args ...any) {
+	t.item.AddProblem(format, args...)
+	if t.failed[part] {
+		t.lacks, _, _ = strings.Cut(part, "/")
+	}
+}
 
 // A relation is a table or a query.
 type relation struct {
@@ -118,7 +130,7 @@ func isNumber(text string) bool {
 
 func (t *translator) cardByKey(key string) relation {
 	if t.cards[key].Value == nil {
-		t.item.AddProblem("the card %s is missing", key)
+		t.missing("card", "the card %s is missing", key)
 		return unknownRelation
 	}
 	return t.card(t.cards[key])
@@ -132,7 +144,7 @@ func (t *translator) table(ref *config.Value) relation {
 		schema, name = path[1], path[2]
 	}
 	if name == "" {
-		t.item.AddProblem("the table %s is missing", ref.String())
+		t.missing(t.database, "the table %s is missing", ref.String())
 		return unknownRelation
 	}
 	if t.connection.Scheme == "bigquery" && !strings.Contains(t.connection.Path, ".") {
@@ -166,10 +178,12 @@ func (t *translator) native(sql string, tags *config.Value) string {
 		case m != nil:
 			text = enclosed(t.cardByKey(cmp.Or(tag.Text("card-id"), m[1])).sql)
 		case isSnippet && t.snippets[strings.TrimSpace(snippet)] == nil:
-			t.item.AddProblem("the snippet %s is missing", strings.TrimSpace(snippet))
+			t.missing("snippet", "the snippet %s is missing", strings.TrimSpace(snippet))
 		case isSnippet && t.enter():
 			text = closed(t.native(t.snippets[strings.TrimSpace(snippet)].Text("content"), tags))
 			t.leave()
+		case tag.Text("type") == "table":
+			text = t.tableVariable(tag, name)
 		case tag.Text("type") == "dimension":
 			text = t.fieldFilter(tag) + " = " + text
 		case tag.Text("type") == "temporal-unit":
@@ -180,11 +194,23 @@ func (t *translator) native(sql string, tags *config.Value) string {
 	})
 }
 
+// tableVariable returns the SQL for a variable that is connected to a table.
+func (t *translator) tableVariable(tag *config.Value, name string) string {
+	r := t.table(tag.Get("table-id"))
+	switch {
+	case tag.Text("emit-alias") == "true":
+		return r.in(t.item.Dialect, name)
+	case r.isTable:
+		return r.sql
+	}
+	return enclosed(r.sql)
+}
+
 // fieldFilter returns the column of a variable that is connected to a field. Metabase qualifies it by the name of its table.
 func (t *translator) fieldFilter(tag *config.Value) string {
-	f := t.field(parseClause(tag.Get("dimension")))
+	f := t.fieldAt(cmp.Or(parseClause(tag.Get("dimension")).argument(0), tag.Get("field-id"))) // the latter since version 66
 	if f.name == "" {
-		t.item.AddProblem("the field of the filter %s is missing", tag.Text("name"))
+		t.missing(t.database, "the field of the filter %s is missing", tag.Text("name"))
 		return "NULL"
 	}
 	table := t.tables[f.table.String()].Text("name")

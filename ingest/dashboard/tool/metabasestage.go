@@ -219,6 +219,9 @@ func (s *stage) addAggregation(v *config.Value, position int, outermost bool) {
 	}
 	s.aggregations[strconv.Itoa(position)], s.aggregations[options.Text("lib/uuid")] = expression, expression
 	name := map[string]string{"distinct": "count", "cum-count": "count", "cum-sum": "sum"}[c.operator]
+	if c.operator == "measure" {
+		name = s.measures[c.argument(0).String()].Text("name")
+	}
 	name = cmp.Or(options.Text("name", "display-name"), name, c.operator)
 	switch metric := s.cards[c.argument(0).String()]; {
 	case outermost && s.asMetric:
@@ -248,7 +251,7 @@ func (s *stage) column(c clause) (expression, name string) {
 		alias, from, column = sourceAlias, s.relations[sourceAlias], name
 	}
 	if column = cmp.Or(from.names[f.key], column); f.name == "" {
-		s.item.AddProblem("the field %s is missing, so it may be any column", f.key)
+		s.missing(s.database, "the field %s is missing, so it may be any column", f.key)
 		return "any_column(" + dashboard.Quote(s.item.Dialect, alias) + ".*)", "field " + f.key
 	}
 	return tableName(s.item.Dialect, alias, column), name
@@ -329,18 +332,18 @@ func (s *stage) expression(v *config.Value) string {
 	return "mbql_" + notInName.ReplaceAllString(c.operator, "_") + "(" + list + ")"
 }
 
-// saved returns the SQL of a segment, or of a metric within an expression.
+// saved returns the SQL of a segment, a measure, or of a metric within an expression.
 func (s *stage) saved(kind, key string) string {
-	definition := s.segments[key].Get("definition")
-	if kind != "segment" {
-		definition = nil
-	}
-	if kind == "metric" && isMetric(s.cards[key]) {
-		definition = s.cards[key].Get("dataset_query")
+	definition, part := s.definitions(kind)[key].Get("definition"), kind
+	if kind == "metric" {
+		part = "card"
+		if isMetric(s.cards[key]) {
+			definition = s.cards[key].Get("dataset_query")
+		}
 	}
 	stages := stagesOf(definition)
 	if len(stages) == 0 {
-		s.item.AddProblem("the %s %s is missing", kind, key)
+		s.missing(part, "the %s %s is missing", kind, key)
 		return "NULL"
 	}
 	// Its custom columns are its own, and its tables those of the stage.

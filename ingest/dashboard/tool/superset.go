@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"headwater/ingest"
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
 )
@@ -23,6 +24,8 @@ type superset struct {
 	timeFiltered map[string]bool
 	// metrics has the references to the metrics that have been listed, by ID.
 	metrics map[string]dashboard.Item
+	// lacksDatasets is set if the API has listed a data set that could not be read.
+	lacksDatasets bool
 }
 
 func newSuperset(l *lister) reader {
@@ -70,25 +73,36 @@ func (s *superset) pull(ctx context.Context, api API) (err error) {
 		for _, v := range list {
 			id := v.Text("id")
 			if kind != "chart" { // the list has all of a chart, but little of the others
-				if v, err = api.optional(ctx, "api/v1/"+kind+"/"+url.PathEscape(id)); err != nil {
+				v, err = api.get(ctx, "api/v1/"+kind+"/"+url.PathEscape(id), nil)
+				if v = v.Get("result"); err == nil && v == nil {
+					err = fmt.Errorf("%w: the answer has no result", ingest.ErrUnreadable)
+				}
+			}
+			if err != nil {
+				if err = s.listing.Skip(kind+"/"+id, err); err != nil {
 					return err
 				}
-				v = v.Get("result")
-			}
-			if v == nil {
-				s.unread(kind+"/"+id, "%v", ErrRefused)
+				s.lacksDatasets = s.lacksDatasets || kind == "dataset"
 				continue
 			}
 			into[id] = document{v, kind + "/" + id}
 		}
 	}
+
+	// Without its connection, the tables of a data set would move to a server that is made up.
+	failures := map[string]error{}
 	for _, d := range sorted(s.datasets) {
-		if id := d.Text("database.id"); s.databases[id].where == "" {
+		id := d.Text("database.id")
+		if s.databases[id].where == "" {
 			v, err := api.optional(ctx, "api/v1/database/"+url.PathEscape(id)+"/connection")
-			if err != nil {
+			s.databases[id], failures[id] = document{v.Get("result"), "database/" + id}, err
+		}
+		if failures[id] != nil {
+			if err := s.listing.Skip(d.where, failures[id]); err != nil {
 				return err
 			}
-			s.databases[id] = document{v.Get("result"), "database/" + id}
+			delete(s.datasets, strings.TrimPrefix(d.where, "dataset/"))
+			s.lacksDatasets = true
 		}
 	}
 	return nil
@@ -155,7 +169,7 @@ func nativeFilters(d document) []*config.Value {
 // describe returns the item for a chart or a dashboard, without its sources.
 func (s *superset) describe(d document) dashboard.Item {
 	it := dashboard.Item{ID: supersetID(d), Title: d.Text("slice_name", "dashboard_title"), Description: d.Text("description")}
-	for _, owner := range d.Get("owners").Items() {
+	for _, owner := range slices.Concat(d.Get("owners").Items(), d.Get("editors").Items()) { // newer versions have only editors
 		it.Owners = append(it.Owners, person(owner)...)
 	}
 	var names []string
@@ -226,6 +240,9 @@ func (s *superset) listDashboard(d document, keys []string, charts map[string]da
 	}
 	for _, filter := range nativeFilters(d) {
 		s.listFilter(d, &it, filter, datasets)
+	}
+	if s.lacksDatasets && len(it.Problems) > 0 && len(nativeFilters(d)) > 0 {
+		s.unread(d.where, "filters of the dashboard %q may need a data set that could not be read", it.Title)
 	}
 	s.emit(d.where, dashboard.Dashboard, &it)
 }

@@ -53,7 +53,8 @@ type reader interface {
 
 var readers = map[string]func(*lister) reader{Superset: newSuperset, Metabase: newMetabase, Grafana: newGrafana}
 
-// An API returns the answer for a path below a tool's URL. It has signed in.
+// An API returns the answer for a path below a tool's URL. It has signed in. An error that concerns only that path wraps
+// [ingest.ErrUnreadable] or [ErrRefused].
 type API func(ctx context.Context, path string, query url.Values) ([]byte, error)
 
 // ErrRefused is wrapped by the errors of an API for what does not exist, or what the user may not see.
@@ -61,15 +62,18 @@ var ErrRefused = errors.New("it does not exist, or the user may not read it")
 
 func (api API) get(ctx context.Context, path string, query url.Values) (*config.Value, error) {
 	body, err := api(ctx, path, query)
+	if errors.Is(err, ErrRefused) && !errors.Is(err, ingest.ErrUnreadable) {
+		err = fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
+	}
 	if err != nil {
 		return nil, err
 	}
 	v, err := config.JSON(string(body))
 	if err != nil { // it does not quote the answer
-		return nil, fmt.Errorf("the answer for %s is not the JSON that was expected: %w", path, err)
+		return nil, fmt.Errorf("%w: the answer for %s is not the JSON that was expected: %w", ingest.ErrUnreadable, path, err)
 	}
 	if !v.IsObject() && !v.IsList() {
-		return nil, errors.New("the answer for " + path + " is not the JSON that was expected")
+		return nil, fmt.Errorf("%w: the answer for %s is not the JSON that was expected", ingest.ErrUnreadable, path)
 	}
 	return v, nil
 }
@@ -136,6 +140,7 @@ var signatures = []struct {
 	{Metabase, expressions(jsonStart, `"(dataset_query|dashcards|ordered_cards|is_full_sync|db_id)"\s*:`, `"(created_at|entity_id)"`)},
 	{Metabase, expressions(jsonStart, `"(definition|content)"\s*:`, `"creator_id"`, `"entity_id"`)}, // segments and snippets
 	{Grafana, expressions(jsonStart, `"(panels|rows|elements)"\s*:`, `"(schemaVersion|gridPos|templating|timeSettings)"\s*:`)},
+	{Grafana, expressions(`(?m)^apiVersion: ["']?dashboard\.grafana\.app/`, `(?m)^kind: ["']?Dashboard\b`)},
 	{Grafana, expressions(`(?m)^datasources:`, `(?m)^[\s-]+(access|url|uid|jsonData):`, `(?m)^[\s-]+type:`)},
 }
 
