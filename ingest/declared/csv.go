@@ -35,9 +35,9 @@ func ReadCSV(file string, text []byte) (rows []Row, err error) {
 		return nil, fmt.Errorf("%s: no line is a header with the columns kind, namespace and name", file)
 	}
 	for i, name := range header {
-		if name != "" && !slices.Contains(Columns, name) {
+		if !slices.Contains(Columns, name) && isMisspelled(name, header) {
 			return nil, fmt.Errorf("%s:%d: the column %q is not known; there are %s", file, headerLine, name, strings.Join(Columns, ", "))
-		} else if name != "" && slices.Index(header, name) < i {
+		} else if slices.Contains(Columns, name) && slices.Index(header, name) < i {
 			return nil, fmt.Errorf("%s:%d: there are two columns %q", file, headerLine, name)
 		}
 	}
@@ -64,6 +64,15 @@ func ReadCSV(file string, text []byte) (rows []Row, err error) {
 		return nil, fmt.Errorf("%s:%d: there are no rows below the header", file, headerLine)
 	}
 	return rows, errors.Join(errs...)
+}
+
+// isMisspelled reports whether a column that is not known may be meant as one that the header lacks: the two begin or end alike.
+// Ignoring it would declare something else. Other columns, such as a ticket or a date, are the author's own.
+func isMisspelled(name string, header []string) bool {
+	const alike = 3
+	return len(name) >= alike && slices.ContainsFunc(Columns, func(known string) bool {
+		return !slices.Contains(header, known) && (strings.HasPrefix(known, name[:alike]) || strings.HasSuffix(known, name[len(name)-alike:]))
+	})
 }
 
 // findHeader returns a reader of the lines below the header, or nil, the names in the header, and its line.

@@ -17,6 +17,7 @@ func TestReadCSV(t *testing.T) {
 		text string
 		line int
 	}{
+		"own_column":  {"ticket,kind,namespace,name,column,from_name,action,why\nT-1,flow,db,b,y,a,remove,\"wrong, since\nMay\"\n", 2},
 		"plain":       {"kind,namespace,name,column,from_name,action,why\nflow,db,b,y,a,remove,\"wrong, since\nMay\"\n", 2},
 		"spreadsheet": {"Flows of May;;\r\n\r\nAction;Kind;Namespace;Name;Column;From name;Why;\r\n;;;\r\nREMOVE;Flow; db;b ;y;a;\"wrong, since\r\nMay\";\r\n", 5},
 		"tabs":        {"kind\tregion\tnamespace\tname\tcolumn\tfrom-name\taction\twhy\rflow\t\tdb\tb\ty\ta\tremove\t\"wrong, since\rMay\"", 2},
