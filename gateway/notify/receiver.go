@@ -12,7 +12,9 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -36,6 +38,8 @@ type Receiver struct {
 	name string
 	kind Kind
 	url  string
+	// members are the other URLs of a cluster of Alertmanager.
+	members []string
 	// secret signs messages. For Alertmanager it is a bearer token.
 	secret []byte
 	// pace is the pause between two messages.
@@ -64,8 +68,29 @@ const (
 // validName matches the names that the catalog accepts.
 var validName = regexp.MustCompile(`^[a-zA-Z0-9][-_.a-zA-Z0-9]{0,63}$`)
 
-// NewReceiver returns a receiver, or an error if a setting is invalid.
+// NewReceiver returns a receiver, or an error if a setting is invalid. For a cluster of Alertmanager, address has the URLs of all
+// members, separated by white space.
 func NewReceiver(name string, kind Kind, address, secret string) (*Receiver, error) {
+	addresses := strings.Fields(address)
+	if kind != Alertmanager || len(addresses) < 2 {
+		return newSingleReceiver(name, kind, address, secret)
+	}
+	var cluster *Receiver
+	for _, address := range addresses {
+		member, err := newSingleReceiver(name, kind, strings.TrimSuffix(address, ","), secret)
+		switch {
+		case err != nil:
+			return nil, err
+		case cluster == nil:
+			cluster = member
+		default:
+			cluster.members = append(cluster.members, member.url)
+		}
+	}
+	return cluster, nil
+}
+
+func newSingleReceiver(name string, kind Kind, address, secret string) (*Receiver, error) {
 	if !validName.MatchString(name) {
 		return nil, errors.New("the name must have 1 to 64 letters, digits and, after the first character, - _ or a dot")
 	}
@@ -117,13 +142,29 @@ type sendError struct {
 	retryAfter time.Duration
 }
 
-// send makes one request. Only Alertmanager takes more than one message.
+// send makes one request to each URL. Only Alertmanager takes more than one message. Its members do not pass alerts on to each
+// other, but any of them notifies, so one that accepts them is enough.
 func (r *Receiver) send(ctx context.Context, messages []Message, now time.Time) *sendError {
 	body, header, err := r.encode(messages, now)
 	if err != nil {
 		return &sendError{reason: "cannot encode the message: " + err.Error(), rejected: true}
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, r.url, bytes.NewReader(body))
+	urls := append([]string{r.url}, r.members...)
+	failures := make([]*sendError, len(urls))
+	var requests sync.WaitGroup
+	for i, address := range urls {
+		requests.Go(func() { failures[i] = r.post(ctx, address, body, header.Clone()) })
+	}
+	requests.Wait()
+	if slices.Contains(failures, nil) {
+		return nil
+	}
+	// A message is given up only if all have rejected it.
+	return failures[max(0, slices.IndexFunc(failures, func(e *sendError) bool { return !e.rejected }))]
+}
+
+func (r *Receiver) post(ctx context.Context, address string, body []byte, header http.Header) *sendError {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(body))
 	if err != nil {
 		return &sendError{reason: "the URL is invalid"}
 	}

@@ -203,3 +203,19 @@ func TestRealAlertmanager(t *testing.T) {
 	}
 	want("resolved")
 }
+
+func TestAlertsReachEveryMemberOfACluster(t *testing.T) {
+	arrived, urls := make(chan string, 3), ""
+	for _, status := range []int{http.StatusBadGateway, http.StatusOK, http.StatusOK} {
+		member := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			arrived <- r.URL.Path
+			w.WriteHeader(status)
+		}))
+		defer member.Close()
+		urls += member.URL + "\n"
+	}
+	failure := newReceiver(t, Alertmanager, urls, "").send(t.Context(), []Message{messageAbout("load", "failed")}, time.Now())
+	if failure != nil || len(arrived) != 3 || <-arrived != alertsPath {
+		t.Errorf("got %v after %d requests", failure, len(arrived))
+	}
+}
