@@ -237,6 +237,17 @@ func (p *Provider) identity(claims map[string]any) (*Identity, error) {
 	return i, nil
 }
 
+// omittedClaim says which claim the provider has left out of an ID token although it is needed, or returns "".
+func (p *Provider) omittedClaim(claims map[string]any) string {
+	switch {
+	case claim(claims, "_claim_names.groups") != nil || claims["hasgroups"] != nil:
+		return "the token has no groups, since there are too many; have the provider send only those that are assigned to the application"
+	case len(p.o.Domains) > 0 && claims["email_verified"] == nil:
+		return "the ID token has no claim email_verified, which the setting domains needs"
+	}
+	return ""
+}
+
 // domain returns the domain to which a person is proven to belong, or "".
 func (p *Provider) domain(claims map[string]any) string {
 	email, _ := claims["email"].(string)

@@ -31,12 +31,15 @@ func (s *SignIn) newSession(ctx context.Context, response *oauth2.Token, nonce s
 	created := &session{Refresh: packedToken(response.RefreshToken)}
 	var subject string
 	if raw, _ := response.Extra("id_token").(string); raw != "" {
-		id, _, err := s.provider.verify(ctx, raw)
+		id, claims, err := s.provider.verify(ctx, raw)
 		if err != nil {
 			return nil, fmt.Errorf("the ID token: %w", err)
 		}
 		if nonce != "" && !equal(id.Nonce, nonce) {
 			return nil, errors.New("the ID token belongs to another sign-in")
+		}
+		if hint := s.provider.omittedClaim(claims); hint != "" && nonce != "" {
+			s.log.Warn("a person may lack roles or groups: "+hint, "subject", id.Subject)
 		}
 		created.ID, created.Expires, subject = packedToken(raw), id.Expiry, id.Subject
 	} else if nonce != "" {

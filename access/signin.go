@@ -66,7 +66,8 @@ func NewSignIn(p *Provider, o SignInOptions) (*SignIn, error) {
 		http: &http.Client{Timeout: providerTimeout}, refreshes: refreshes{recent: map[packedToken]recentRefresh{}},
 	}
 	for _, scope := range o.Scopes {
-		if !slices.Contains(s.scopes, scope) {
+		// Entra ID has no scope groups, and refuses the whole sign-in for it.
+		if !slices.Contains(s.scopes, scope) && (scope != "groups" || !entraIssuer.MatchString(p.o.Issuer)) {
 			s.scopes = append(s.scopes, scope)
 		}
 	}

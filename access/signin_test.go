@@ -498,3 +498,27 @@ func TestDefaultRoles(t *testing.T) {
 		}
 	}
 }
+
+func TestEntraIsNotAskedForGroups(t *testing.T) {
+	p := NewProvider(ProviderOptions{Issuer: "https://login.microsoftonline.com/tenant/v2.0", ClientID: "headwater"})
+	s, err := NewSignIn(p, SignInOptions{PublicURL: publicURL, Scopes: []string{"offline_access", "groups"}})
+	if err != nil || slices.Contains(s.scopes, "groups") || !slices.Contains(s.scopes, "offline_access") {
+		t.Errorf("got %v, %v", s, err)
+	}
+}
+
+func TestOmittedClaimsAreLogged(t *testing.T) {
+	for want, claims := range map[string]map[string]any{
+		"too many":       {"_claim_names": map[string]string{"groups": "src1"}, "_claim_sources": map[string]any{"src1": map[string]string{"endpoint": "https://graph.example"}}},
+		"email_verified": {"email_verified": nil},
+	} {
+		m := newMockProvider(t)
+		s := m.server(ProviderOptions{Domains: map[string]Role{"shop.example": Roles[0]}}).SignIn
+		var log strings.Builder
+		s.log = slog.New(slog.NewTextHandler(&log, nil))
+		response := (&oauth2.Token{}).WithExtra(map[string]any{"id_token": m.sign(map[string]any{"nonce": "n"}, claims)})
+		if _, err := s.newSession(t.Context(), response, "n"); err != nil || !strings.Contains(log.String(), want) {
+			t.Errorf("got %v and the log %q, want %q", err, log.String(), want)
+		}
+	}
+}
