@@ -28,6 +28,8 @@ func (s *Region) routeAtlas(catalog api.Catalog) {
 		Timeout: time.Duration(s.config.Timeout), Incomplete: s.metrics.incomplete, Log: s.logger,
 	}))
 	s.router.handle(http.MethodPost+" "+atlasImportPath, access.Produce, &atlasImport{region: s, turn: make(chan struct{}, 1)})
+	s.router.handle(http.MethodPost+" "+atlasHookPath, access.Produce, s.intake.WithBody(s.serveAtlasHook))
+	s.router.routeAtlasStatus()
 }
 
 // routeAtlas adds the routes of Atlas' API.
@@ -36,6 +38,7 @@ func (s *Gateway) routeAtlas() {
 		Reader: s.router.guard.Reader(s.Gateway.Reader()), Catalog: s.Gateway.Catalog, Clusters: atlas.Clusters(s.Config.AtlasClusters),
 		Timeout: time.Duration(s.Config.Timeout), Incomplete: s.metrics.incomplete, Log: s.Logger,
 	}))
+	s.router.routeAtlasStatus()
 }
 
 // AtlasClusters are written CLUSTER=NAMESPACE and separated by spaces. In a YAML file they are a list.

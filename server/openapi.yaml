@@ -499,6 +499,30 @@ paths:
             application/json: {schema: {$ref: "#/components/schemas/AtlasImport"}}
         "422": {description: Some or all were rejected., content: *importResult}
         default: {$ref: "#/components/responses/AtlasError"}
+  /api/atlas/v2/notification/topic/{topic}:
+    post:
+      operationId: atlasNotify
+      summary: Send messages of a hook of Atlas
+      tags: [Atlas]
+      x-role: producer
+      x-only: region
+      security: *atlasSecurity
+      parameters: [{name: topic, in: path, required: true, schema: {type: string}}]
+      requestBody: {required: true, content: {application/json: {schema: {type: array, items: {}}}}}
+      responses:
+        "204": {description: All messages were accepted.}
+        default: {$ref: "#/components/responses/AtlasError"}
+  /api/atlas/admin/status:
+    get:
+      <<: &atlasStatus
+        tags: [Atlas]
+        security: []
+        responses:
+          "200": {description: As in Atlas., content: {application/json: *object}}
+      operationId: atlasStatus
+      summary: Ask whether the server is active
+  /api/atlas/admin/version:
+    get: {<<: *atlasStatus, operationId: atlasVersion, summary: Ask whether the server is ready}
   /api/atlas/v2/lineage/{guid}:
     get:
       <<: &atlas

@@ -308,6 +308,9 @@ func callAtlas(s *describedServer) {
 	}
 	s.call(200, "POST /api/atlas/admin/import application/zip", archive.String())
 	s.call(400, "POST /api/atlas/admin/import application/zip", "nonsense")
+	s.call(204, "POST /api/atlas/v2/notification/topic/ATLAS_HOOK", "["+atlasCreate(atlasTable("db.a", "ann"))+"]")
+	s.call(200, "GET /api/atlas/admin/status", "")
+	s.call(200, "GET /api/atlas/admin/version", "")
 
 	const get, byType, name = "GET /api/atlas/v2/", "uniqueAttribute/type/hive_table", "?attr:qualifiedName=db.a@c&partial=true"
 	guid := regexp.MustCompile(`"guid":"([^"]+)"`).FindStringSubmatch(s.call(200, get+"entity/"+byType+"/header"+name, ""))[1]

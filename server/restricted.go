@@ -39,6 +39,7 @@ var restrictedRoutes = map[string]restrictedUse{
 	"POST /api/v1/lineage/batch":                producerUse,
 	"POST /api/v1/logs/{format}":                producerUse,
 	"POST " + atlasImportPath:                   producerUse,
+	"POST " + atlasHookPath:                     producerUse,
 	"POST " + trace.HTTPPath:                    producerUse,
 	trace.GRPCPath:                              producerUse,
 	"PUT " + source.ListingPath + "{source...}": producerUse,

@@ -87,7 +87,7 @@ func compareTable(t *testing.T, file, got string) {
 var wildcard = regexp.MustCompile(`\{\$\}|\{[a-z]+\}`)
 
 // wildcards replaces those in the patterns of routes.
-var wildcards = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{format}", "queries")
+var wildcards = strings.NewReplacer("{$}", "", "{region}", "eu", "{source...}", "jobs", "{topic}", "ATLAS_HOOK", "{format}", "queries")
 
 // routeTable requests each route with each token.
 func routeTable(t *testing.T, s *router, tokens map[string]string) string {
