@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -72,16 +73,36 @@ func Reject(path, reason string) Decoded {
 // Unmarshal decodes a message into a struct. If ok is false, rejected says why. Otherwise it has the first member that the
 // struct lacks, if any: that is most often a misspelling.
 func Unmarshal[T any](body []byte) (v T, rejected []Rejected, ok bool) {
+	options := json.DefaultOptionsV2()
 	err := json.Unmarshal(body, &v, json.RejectUnknownMembers(true))
+	if e, ok := errors.AsType[*json.SemanticError](err); ok && e.GoType == reflect.TypeFor[time.Time]() || errors.Is(err, json.ErrUnknownName) {
+		options, v = looseTimes, *new(T) // most messages are spared its cost
+		err = json.Unmarshal(body, &v, options, json.RejectUnknownMembers(true))
+	}
 	if errors.Is(err, json.ErrUnknownName) {
 		rejected, v = []Rejected{rejection(err)}, *new(T)
-		err = json.Unmarshal(body, &v)
+		err = json.Unmarshal(body, &v, options)
 	}
 	if err != nil {
 		return v, []Rejected{rejection(err)}, false
 	}
 	return v, rejected, true
 }
+
+// looseTimes also accepts times as databases print them: with a space before the hour, and an offset without a colon or minutes.
+var looseTimes = json.WithUnmarshalers(json.UnmarshalFunc(func(value []byte, t *time.Time) (err error) {
+	var text *string
+	if err := json.Unmarshal(value, &text); err != nil || text == nil {
+		return err
+	}
+	written := strings.ReplaceAll(strings.Replace(*text, " ", "T", 1), " ", "")
+	for _, zone := range [...]string{"Z07:00", "Z0700", "Z07"} {
+		if *t, err = time.Parse("2006-01-02T15:04:05"+zone, written); err == nil {
+			break
+		}
+	}
+	return err
+}))
 
 // rejection describes an error of the JSON decoder without the names of Go's types.
 func rejection(err error) Rejected {
@@ -96,7 +117,7 @@ func rejection(err error) Rejected {
 	switch {
 	case errors.Is(err, json.ErrUnknownName):
 		r.Reason = "is not a known member, and is ignored"
-	case e.GoType == reflect.TypeFor[time.Time]():
+	case e.GoType == reflect.TypeFor[time.Time](), e.GoType == reflect.TypeFor[*time.Time]():
 		r.Reason = "must be a time like 2026-03-01T09:30:00Z"
 	case e.Err != nil && !errors.Is(e.Err, strconv.ErrSyntax):
 		r.Reason = e.Err.Error()

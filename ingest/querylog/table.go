@@ -162,6 +162,8 @@ func (r *reader) readCSV() error {
 	switch {
 	case headerLine.number == 0 || header == nil && r.lines.offset == 0:
 		return nil
+	case strings.Contains(headerLine.text, "\r"): // all rows would be taken for the header
+		return r.fault(headerLine, "the lines end with CR alone; save the file with LF or CRLF")
 	case header == nil:
 		return r.fault(headerLine, "the file is neither JSON nor CSV with a header that names the columns time and statement")
 	}
