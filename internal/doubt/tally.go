@@ -57,8 +57,8 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 				if m.Use&mention.Writes == 0 {
 					continue
 				}
-				isKnown := slices.ContainsFunc(known[m.Name], m.Matches)
-				if hasTarget = hasTarget || m.Sure || isKnown; m.Sure && !isKnown {
+				isKnown, isWritten := slices.ContainsFunc(known[m.Name], m.Matches), m.Sure && m.Use&mention.Reads == 0
+				if hasTarget = hasTarget || isWritten || isKnown; isWritten && !isKnown {
 					known[m.Name], t.Missed = append(known[m.Name], m), t.Missed+1
 				}
 			}

@@ -14,7 +14,7 @@ const (
 	Program Language = iota
 	// Config is YAML, JSON, XML and the like. Its SQL counts, and the values of keys such as "table".
 	Config
-	// SQL is a script that has been parsed. What its literals have counts, and the tables that it writes.
+	// SQL is a script that has been parsed. What its literals have counts, and the tables that it fills.
 	SQL
 	// BrokenSQL is a script that could not be parsed. Every word counts, since the one before it may be damaged.
 	BrokenSQL

@@ -130,6 +130,33 @@ export type Direction =
   /** Towards the sources of the data. */
   | 'UPSTREAM';
 
+/** Why an answer may be short or wrong. */
+export type DoubtKind =
+  /** The answer was cut at a limit of its size or its time. */
+  | 'CUT'
+  /** The lineage goes on beyond the depth that was asked for. */
+  | 'DEPTH'
+  /** A region did not respond. `gaps` has it, too. */
+  | 'GAP'
+  /** A scan has guessed the schema of a table, or the value of a variable in its name. */
+  | 'GUESSED_NAME'
+  /** The question needs a query log, and none covers the data store. */
+  | 'NO_LOG'
+  /** The question needs the runs of jobs that report none. */
+  | 'NO_RUNS'
+  /** The question needs a tag that no node has. */
+  | 'NO_TAGS'
+  /** A job on the way was only partly understood, or what was not understood of a job mentions a node of the answer. */
+  | 'PARTLY_UNDERSTOOD'
+  /** The server has not finished looking for what the answer needs. */
+  | 'PENDING'
+  /** A source that may have more fails, or has not been read for long. */
+  | 'SOURCE'
+  /** A data store of the answer is probably there under a second name, which has further flows. */
+  | 'TWIN'
+  /** A file or an object that was not understood mentions a table or a column of the answer. */
+  | 'UNREAD';
+
 /** Something that a source can report about a node. */
 export type Fact =
   /** The columns of a data store. */
@@ -360,7 +387,7 @@ export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ no
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
 
@@ -453,7 +480,7 @@ export type ReportQuery = { report: { ready: boolean, computing: boolean, time: 
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, gaps: Array<{ region: string, reason: string }> } };
+      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ReportValueFragment = { text: string | null, number: number | null, estimated: boolean };
 
@@ -476,7 +503,7 @@ export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node:
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      > }>, gaps: Array<{ region: string, reason: string }> } };
+      > }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AwaitTagsQueryVariables = Exact<{
   of: NodeRef;
@@ -547,7 +574,7 @@ export type RootCauseQuery = { rootCause: { suspectCount: number, examined: numb
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type RunsQueryVariables = Exact<{
   of: NodeRef;
@@ -555,7 +582,7 @@ export type RunsQueryVariables = Exact<{
 }>;
 
 
-export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineListQueryVariables = Exact<{
   through?: NodeRef | null | undefined;
@@ -567,7 +594,7 @@ export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boo
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-       }>, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineQueryVariables = Exact<{
   name: string;
@@ -650,7 +677,7 @@ export type AffectedQuery = { impact: { complete: boolean, root:
         | { name: string }
         | { name: string }
         | { name: string }
-       }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type BackfillQueryVariables = Exact<{
   of: NodeRef;
@@ -664,7 +691,7 @@ export type BackfillQuery = { backfill: { complete: boolean, steps: Array<{ wave
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-      , runs: { from: string | null, to: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
 
@@ -743,7 +770,7 @@ export type LineageQuery = { lineage: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
@@ -757,7 +784,7 @@ export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimp
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -812,7 +839,7 @@ export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportan
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
   from: NodeRef;
@@ -825,7 +852,7 @@ export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boole
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    >, gaps: Array<{ region: string, reason: string }> } };
+    >, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
 
@@ -1048,6 +1075,11 @@ export const ComputationDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -1320,6 +1352,11 @@ export const ReportDocument = new TypedDocumentString(`
     omittedCount
     findingCount
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     gaps {
       region
       reason
@@ -1371,6 +1408,11 @@ export const TagPathsDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     gaps {
       region
       reason
@@ -1481,6 +1523,11 @@ export const RootCauseDocument = new TypedDocumentString(`
     suspectCount
     examined
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -1526,6 +1573,11 @@ export const RunsDocument = new TypedDocumentString(`
       passed
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     gaps {
       region
       reason
@@ -1548,6 +1600,11 @@ export const DeadlineListDocument = new TypedDocumentString(`
     }
     totalCount
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     gaps {
       region
       reason
@@ -1707,6 +1764,11 @@ export const AffectedDocument = new TypedDocumentString(`
       reason
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -1771,6 +1833,11 @@ export const BackfillDocument = new TypedDocumentString(`
       doubt
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -2003,6 +2070,11 @@ export const LineageDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
       after
@@ -2098,6 +2170,11 @@ export const ColumnLineageDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -2479,6 +2556,11 @@ export const UpstreamDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     truncated {
       reason
     }
@@ -2546,6 +2628,11 @@ export const PathsDocument = new TypedDocumentString(`
       }
     }
     complete
+    doubts {
+      kind
+      message
+      remedy
+    }
     gaps {
       region
       reason

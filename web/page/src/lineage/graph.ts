@@ -59,7 +59,7 @@ export function graphOfPaths(answers: PathsQuery['paths'][], root: string): Grap
   return mergeAnswers(answers.map(a => ({
     root: {__typename: 'DataStore', id: root}, nodes: a.nodes.map(node => ({node, upstream: node.id === root ? 0 : null, downstream: null})),
     edges: a.paths.flatMap(path => path.slice(1).map((to, i) => edge(path[i]!, to))),
-    complete: a.complete, truncated: null, gaps: a.gaps, hidden: {temporary: 0, unimportant: 0, filtered: 0},
+    complete: a.complete, doubts: a.doubts, truncated: null, gaps: a.gaps, hidden: {temporary: 0, unimportant: 0, filtered: 0},
   })), root)
 }
 
