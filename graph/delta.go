@@ -78,9 +78,10 @@ const (
 	Report Task = iota
 	// Expire removes versions that ended by Time.
 	Expire
-	// Rederive recomputes the lineage that is derived from the SQL which Origin reports for Subject.
+	// Rederive recomputes the lineage that is derived from the SQL which Origin reports for Subject, from Time on. If
+	// that is 0, it replaces only what is derived now.
 	Rederive
-	// RederiveUsers schedules a Rederive for each process whose derived lineage involves the data store Node.
+	// RederiveUsers schedules a Rederive with its Time for each process whose derived lineage involves the data store Node.
 	RederiveUsers
 	// Rebind replaces the bindings of what Origin reports for Subject by Bindings.
 	Rebind
@@ -110,7 +111,10 @@ type Delta struct {
 	ParentRun string
 	State     RunState
 	// Time is the event's time in nanoseconds since 1970, UTC.
-	Time    int64
+	Time int64
+	// Since, unless 0, hides the report from views of earlier times. Only lineage that a region derives has it, which is
+	// never in a log, so it has no binary form.
+	Since   int64 `json:",omitzero"`
 	Content Content
 	// Observed is what changes with every run, and so is kept without history.
 	Observed []Observation

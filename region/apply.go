@@ -312,7 +312,7 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 	case graph.Rederive:
 		return n.rederive(ctx, s, d, planned)
 	case graph.RederiveUsers:
-		return n.scheduleUsers(ctx, d.Node)
+		return n.scheduleUsers(ctx, d.Node, d.Time)
 	}
 	if d.Content.Declaration.RemovesFlow() {
 		if err := n.activateRemovals(); err != nil {

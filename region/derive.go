@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"headwater/graph"
@@ -46,12 +45,17 @@ type derivations struct {
 	view      view.View // view shows what has been written; it is opened when needed.
 	// columns caches schemas read from view.
 	columns map[graph.ID][]string
+	// histories caches past schemas, written the contributions that they were read from, and ids the IDs of the names in these.
+	histories map[graph.ID][]pastSchema
+	written   *plan.State
+	ids       graph.IDCache
+	clock     schemaClock
 }
 
 func (d *derivations) init() {
 	if d.sources == nil {
 		d.sources, d.changedSchemas, d.columns = map[graph.ID]bool{}, map[graph.ID]bool{}, map[graph.ID][]string{}
-		d.newNames, d.newTables = map[string]bool{}, map[graph.ID]bool{}
+		d.newNames, d.newTables, d.histories = map[string]bool{}, map[graph.ID]bool{}, map[graph.ID][]pastSchema{}
 	}
 }
 
@@ -68,8 +72,9 @@ func (d *derivations) release() (err error) {
 	if d.view != nil {
 		err = d.view.Close()
 	}
-	d.view = nil
+	d.view, d.written, d.ids = nil, nil, graph.IDCache{}
 	clear(d.columns)
+	clear(d.histories)
 	return err
 }
 
@@ -102,7 +107,7 @@ func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan
 	if n.options.Derive == nil || p.Change == nil {
 		return nil
 	}
-	if err := n.trackSchemas(ctx, p.Change); err != nil {
+	if err := n.trackSchemas(ctx, s, d, p.Change); err != nil {
 		return err
 	}
 	for _, b := range d.Bindings { // the name now has another schema for the users of this table
@@ -142,64 +147,7 @@ func (n *Node) retireDerived(ctx context.Context, s *plan.State, d *graph.Delta,
 	if planned(p); p.Change == nil {
 		return nil
 	}
-	return n.trackSchemas(ctx, p.Change)
-}
-
-// deriveFrom plans the lineage derived from what d's subject reports now.
-func (n *Node) deriveFrom(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
-	content, run, provisional, err := s.Current(d.Key())
-	if err != nil {
-		return err
-	}
-	next := graph.Delta{Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Run: run.ID, State: graph.Completed, Time: run.Start}
-	if provisional {
-		next.State = graph.Started
-	} else if run.ID == "" {
-		next.State = graph.Declared
-	}
-	var derived *graph.Content
-	if content != nil {
-		if derived, err = n.deriveRuns(ctx, s, d); err != nil {
-			return err
-		}
-	}
-	switch {
-	case derived != nil:
-		next.Content = *derived
-	case !n.derivations.active:
-		return nil // nothing was derived before
-	}
-	if err := n.loadWhole(ctx, s, next.Subject, next.Origin); err != nil {
-		return err
-	}
-	before, _, wasProvisional, err := s.Current(next.Key())
-	if err != nil {
-		return err
-	}
-	switch {
-	case derived == nil && before == nil:
-		return nil
-	case derived == nil:
-		next = graph.Delta{Subject: next.Subject, Origin: next.Origin, State: graph.Deleting, Time: run.Start}
-		if content == nil { // the process has been deleted, not replaced by a run that needs nothing derived
-			next.Time = max(d.Time, run.Start)
-		}
-	case before != nil && wasProvisional == provisional && graph.Fold(derived).Equal(before):
-		return nil
-	}
-	n.placeAfter(s, &next)
-	q, err := n.plan(ctx, s, &next)
-	if err != nil {
-		return err
-	}
-	planned(q)
-	if q.Change == nil {
-		return nil
-	}
-	if err := n.ruleNewNames(q.Change); err != nil {
-		return err
-	}
-	return n.trackSchemas(ctx, q.Change)
+	return n.trackSchemas(ctx, s, &next, p.Change)
 }
 
 // loadWhole loads a contribution with all its parts, so that its current content is known.
@@ -207,25 +155,9 @@ func (n *Node) loadWhole(ctx context.Context, s *plan.State, subject graph.Name,
 	return plan.LoadContribution(ctx, n.store, s, graph.Key{Subject: subject.ID(), Origin: origin})
 }
 
-// placeAfter moves a delta after everything that was derived before, so that it replaces that from its start on.
-func (n *Node) placeAfter(s *plan.State, d *graph.Delta) {
-	c := s.Contribution(d.Key())
-	if c == nil || len(c.Record.Runs) == 0 {
-		return
-	}
-	runs := c.Record.Runs
-	d.Time = max(d.Time, runs[len(runs)-1].Start+1)
-	if d.Run != "" && slices.ContainsFunc(runs, func(r plan.Run) bool { return r.ID == d.Run }) {
-		d.Run += "@" + strconv.FormatInt(d.Time, 36)
-	}
-}
-
-// deriveRuns returns what is derived from the SQL of all runs that add up to what d's subject reports now.
-func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta) (*graph.Content, error) {
-	runs, newest, err := s.CurrentRuns(d.Key())
-	if err != nil {
-		return nil, err
-	}
+// deriveRuns returns what is derived at a moment from the SQL of all runs that add up to a period of d's subject.
+func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment) (*graph.Content, error) {
+	runs, newest := reported.Runs, reported.Newest
 	var all []*graph.Content
 	var unresolved [][]string
 	seen := map[string]bool{graph.WithoutLiterals(runs[newest].SQL): true}
@@ -237,7 +169,7 @@ func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta) (*
 			}
 			seen[statement] = true
 		}
-		derived, missing, err := n.deriveContent(ctx, d, content, s.Contribution(d.Key()).Record.Bindings)
+		derived, missing, err := n.deriveContent(ctx, d, content, s.Contribution(d.Key()).Record.Bindings, m)
 		if err != nil {
 			return nil, err
 		}
@@ -250,7 +182,9 @@ func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta) (*
 		}
 		all = append(all, derived)
 	}
-	n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
+	if reported.To == plan.Forever {
+		n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
+	}
 	switch len(all) {
 	case 0:
 		return nil, nil
@@ -260,8 +194,9 @@ func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta) (*
 	return graph.Sum(all...), nil
 }
 
-// deriveContent calls the deriver, and records which data stores the result depends on.
-func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph.Content, bindings []graph.Binding) (derived *graph.Content, unresolved [][]string, err error) {
+// deriveContent calls the deriver with the schemas of a moment, and records which data stores the result depends on.
+func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph.Content, bindings []graph.Binding,
+	m *moment) (derived *graph.Content, unresolved [][]string, err error) {
 	x := &n.derivations
 	x.init()
 	var failed error
@@ -297,12 +232,12 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 			failed = errors.Join(failed, err)
 			return nil, false
 		}
-		columns, ok := x.columns[id]
-		if !ok {
-			columns, _, err = view.ColumnPaths(ctx, x.view, name)
+		columns, until, err := n.columnsAt(ctx, name, id, m.seenAt())
+		if err != nil {
 			failed = errors.Join(failed, err)
-			x.columns[id] = columns
+			return nil, false
 		}
+		m.until = min(m.until, until)
 		return columns, len(columns) > 0
 	}, find)
 	if failed != nil {
@@ -311,7 +246,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 	derived = redact.Content(confine(derived, content.Writable)) // the SQL may be that of an earlier version
 	for _, table := range unresolved {
 		if x.newNames[lastPart(table[len(table)-1])] {
-			x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive})
+			x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
 			break
 		}
 	}
@@ -328,7 +263,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		}
 	}
 	if fresh && derived != nil {
-		x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive})
+		x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
 	}
 	return derived, unresolved, nil
 }

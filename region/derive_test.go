@@ -59,7 +59,12 @@ func (r *testNode) settle() {
 // columnFlows tells the flows between columns, sorted.
 func columnFlows(t testing.TB, reader view.Reader, tables ...string) string {
 	t.Helper()
-	v, err := reader.View(context.Background(), view.At{})
+	return columnFlowsAt(t, reader, view.At{}, tables...)
+}
+
+func columnFlowsAt(t testing.TB, reader view.Reader, at view.At, tables ...string) string {
+	t.Helper()
+	v, err := reader.View(context.Background(), at)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package region
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,9 +13,9 @@ import (
 	"headwater/region/log"
 )
 
-// trackSchemas records which schemas and aliases a change alters, and schedules the lineage that was derived from them
+// trackSchemas records which schemas and aliases the change of a delta alters, and schedules the lineage that was derived from them
 // to be recomputed.
-func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
+func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, c *plan.Change) error {
 	x := &n.derivations
 	x.init()
 	var changed []graph.ID
@@ -24,12 +25,20 @@ func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
 			changed = append(changed, e.Node)
 		}
 	}
+	from, late := changedSince(s, d)
+	if late && c.History {
+		ids, err := n.describedAround(ctx, s, d, from)
+		if err != nil {
+			return err
+		}
+		changed = append(changed, ids...)
+	}
 	for _, name := range c.Names {
 		if name.Kind == graph.DataStoreKind && name.Column == "" {
 			x.newNames[lastPart(name.Name)] = true
 		}
 		for _, job := range n.waiting.waitingFor(name) {
-			x.scheduled = append(x.scheduled, graph.Delta{Subject: job.Subject, Origin: job.Origin, Task: graph.Rederive})
+			x.scheduled = append(x.scheduled, graph.Delta{Subject: job.Subject, Origin: job.Origin, Task: graph.Rederive, Time: from})
 		}
 	}
 	for i := range c.Aliases {
@@ -38,6 +47,7 @@ func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
 	for _, id := range changed {
 		x.changedSchemas[id] = true
 		if !x.active {
+			x.clock.others = max(x.clock.others, from)
 			continue
 		}
 		node, err := n.resolve(ctx, id)
@@ -45,6 +55,7 @@ func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
 			return err
 		}
 		x.changedSchemas[node] = true
+		x.clock.note(node, from)
 		used := x.sources[id] || x.sources[node]
 		if !used {
 			users, err := n.dependents(ctx, x.view, id, 1)
@@ -54,10 +65,36 @@ func (n *Node) trackSchemas(ctx context.Context, c *plan.Change) error {
 			used = len(users) > 0
 		}
 		if used {
-			x.scheduled = append(x.scheduled, graph.Delta{Task: graph.RederiveUsers, Node: id})
+			x.scheduled = append(x.scheduled, graph.Delta{Task: graph.RederiveUsers, Node: id, Time: from})
 		}
 	}
 	return nil
+}
+
+// describedAround returns the data stores whose columns d's subject reports at a time or just before it. A late report changes
+// no row of the present, but their past.
+func (n *Node) describedAround(ctx context.Context, s *plan.State, d *graph.Delta, at int64) (ids []graph.ID, err error) {
+	if !n.derivations.active {
+		return nil, nil
+	}
+	if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+		return nil, err
+	}
+	for _, at := range [...]int64{at - instant, at} {
+		period, err := s.Contribution(d.Key()).PeriodAt(at)
+		if err != nil {
+			return nil, err
+		}
+		if period.Content == nil {
+			continue
+		}
+		for i := range period.Content.Writes {
+			if w := &period.Content.Writes[i]; len(w.Facts.Columns) > 0 {
+				ids = append(ids, w.Name.ID())
+			}
+		}
+	}
+	return graph.SortedSet(ids), nil
 }
 
 func samePaths(a, b *graph.Facts) bool {
@@ -128,8 +165,8 @@ func splitAtRederive(entries []log.Entry) (until []log.Entry, settled bool) {
 	return entries, settled
 }
 
-// scheduleUsers schedules a Rederive for each contribution that was derived over a data store.
-func (n *Node) scheduleUsers(ctx context.Context, id graph.ID) error {
+// scheduleUsers schedules a Rederive from a time on for each contribution that was derived over a data store.
+func (n *Node) scheduleUsers(ctx context.Context, id graph.ID, from int64) error {
 	if n.options.Derive == nil {
 		return nil
 	}
@@ -139,7 +176,7 @@ func (n *Node) scheduleUsers(ctx context.Context, id graph.ID) error {
 	}
 	keys, err := n.dependents(ctx, v, id, 0)
 	if err == nil {
-		err = n.scheduleRederive(ctx, v, keys)
+		err = n.scheduleRederive(ctx, v, keys, from)
 	}
 	return errors.Join(err, v.Close())
 }
@@ -156,20 +193,20 @@ func (n *Node) rederive(ctx context.Context, s *plan.State, d *graph.Delta, plan
 }
 
 // scheduleRederive schedules a Rederive task for each contribution from which keys were derived.
-func (n *Node) scheduleRederive(ctx context.Context, v view.View, keys []graph.Key) error {
+func (n *Node) scheduleRederive(ctx context.Context, v view.View, keys []graph.Key, from int64) error {
 	origins := map[graph.ID][]string{}
 	var subjects []graph.ID
 	for _, k := range keys {
 		if origins[k.Subject] == nil {
 			subjects = append(subjects, k.Subject)
 		}
-		from, _ := graph.SourceOrigin(k.Origin)
-		origins[k.Subject] = append(origins[k.Subject], from)
+		origin, _ := graph.SourceOrigin(k.Origin)
+		origins[k.Subject] = append(origins[k.Subject], origin)
 	}
 	_, err := v.Contributions(ctx, subjects, func(content plan.Version) error {
 		r := &content.Record
 		if slices.Contains(origins[r.Subject.ID()], r.Origin) {
-			n.derivations.scheduled = append(n.derivations.scheduled, graph.Delta{Subject: r.Subject, Origin: r.Origin, Task: graph.Rederive})
+			n.derivations.scheduled = append(n.derivations.scheduled, graph.Delta{Subject: r.Subject, Origin: r.Origin, Task: graph.Rederive, Time: from})
 		}
 		return nil
 	})
@@ -181,21 +218,23 @@ func (n *Node) appendScheduled(ctx context.Context) error {
 	if len(n.derivations.scheduled) == 0 {
 		return nil
 	}
-	// Only the last of equal tasks is needed. Otherwise a script would be derived again for each table that it creates.
+	// Only the last of equal tasks is needed, with the earliest time. Otherwise a script would be derived again for each table that
+	// it creates.
 	type task struct {
 		report reportKey
 		node   graph.ID
 	}
-	seen := map[task]bool{}
+	seen := map[task]*graph.Delta{}
 	var events [][]graph.Delta
 	for i := len(n.derivations.scheduled) - 1; i >= 0; i-- {
 		d := &n.derivations.scheduled[i]
 		if d.Task == graph.Rederive || d.Task == graph.RederiveUsers {
 			key := task{reportKey{d.Subject, d.Origin}, d.Node}
-			if seen[key] {
+			if last := seen[key]; last != nil {
+				last.Time = min(cmp.Or(last.Time, d.Time), cmp.Or(d.Time, last.Time))
 				continue
 			}
-			seen[key] = true
+			seen[key] = d
 		}
 		events = append(events, n.derivations.scheduled[i:i+1:i+1])
 	}

@@ -217,6 +217,9 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, err
 	}
 	n.derivations.active = derives != nil
+	if mark.Position > 0 {
+		n.derivations.clock.others = time.Now().UnixNano()
+	}
 	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads()); err != nil {
 		return nil, err
 	}

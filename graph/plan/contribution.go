@@ -51,6 +51,7 @@ func (c *Contribution) setParts(parts map[uint64][]byte) {
 // is none.
 func (c *Contribution) At(at int64) (Version, error) {
 	version := Version{Record: c.Record}
+	c = c.knownAt(at)
 	segs, err := c.segments()
 	if err != nil {
 		return version, err

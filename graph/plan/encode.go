@@ -43,6 +43,7 @@ const (
 	runIsSilent
 	runHasLineage
 	runIsMuted
+	runHasSince
 )
 
 func codeRecord(c *codec.Coder, r *Record) {
@@ -79,7 +80,7 @@ func codeRun(c *codec.Coder, r, before *Run) {
 		{runIsUUID, codec.ParseUUID(&id, r.ID)}, {runSameParts, len(r.Parts) > 0 && samePartHashes(r.Parts, before.Parts)},
 		{runSaidBefore, r.ContentHash == before.ContentHash}, {runSaidPart, len(r.Parts) > 0 && r.ContentHash == r.Parts[0].Hash},
 		{runHasParent, r.Parent != 0}, {runIsSilent, r.Scope == ScopeSilent}, {runHasLineage, r.Scope == ScopeLineage},
-		{runIsMuted, r.Muted}} {
+		{runIsMuted, r.Muted}, {runHasSince, r.Since != 0}} {
 		if f.is {
 			flags |= f.bit
 		}
@@ -102,6 +103,9 @@ func codeRun(c *codec.Coder, r, before *Run) {
 	}
 	c.Fixed(&r.Start) // not relative to anything, so that a record does not grow as it ages
 	c.Near(&r.End, r.Start)
+	if flags&runHasSince != 0 {
+		c.Near(&r.Since, r.Start)
+	}
 	if flags&runCompleted != 0 {
 		c.Near(&r.Complete, r.End)
 	}

@@ -110,7 +110,9 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	if err := index(old, next); err != nil {
 		return Planned{}, err
 	}
-	if ch.History = !sameSegments(was, is); ch.History {
+	// A run that repeats a revision may show it from an earlier time on.
+	ch.History = !sameSegments(was, is) || p.Refresh.Record != nil && d.Task == graph.Report && old.Record.isRevised(max(d.Time, d.Since))
+	if ch.History {
 		if err := ch.diffRows(old, was, next, is); err != nil {
 			return Planned{}, err
 		}

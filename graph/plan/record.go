@@ -54,6 +54,8 @@ type Run struct {
 	Scope       Scope `json:",omitempty"`
 	// Muted is set if the run does not count because of its scope and that of an earlier one.
 	Muted bool `json:",omitempty"`
+	// Since, unless 0, hides the run from views of earlier times (see revised.go).
+	Since int64 `json:",omitempty"`
 }
 
 // A Part is a content that events of the run reported, identified by its hash, with the times of the first and the last
@@ -113,7 +115,7 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	i := slices.IndexFunc(r.Runs, is)
 	if i < 0 {
 		i = len(r.Runs)
-		r.Runs = append(r.Runs, Run{ID: d.Run, Start: d.Time, End: d.Time, Deletes: deletes, Scope: scopeOf(d)})
+		r.Runs = append(r.Runs, Run{ID: d.Run, Start: d.Time, End: d.Time, Deletes: deletes, Scope: scopeOf(d), Since: d.Since})
 	}
 	run := &r.Runs[i]
 	run.Start, run.End = min(run.Start, d.Time), max(run.End, d.Time)
@@ -204,7 +206,7 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 		}
 	}
 	r.eachSibling(parents, func(i int) { begins[i] = true })
-	if c := Current(segs); c != nil && c.Deletes && c.From <= horizon {
+	if c := Current(segs); c != nil && c.Deletes && c.From <= horizon && !r.isRevised(horizon) {
 		r.Runs = nil
 		return
 	}
@@ -215,6 +217,7 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 		kept[i] = begins[i] || i >= floor && !expired
 	}
 	r.keepMuting(kept)
+	r.keepRevised(kept, horizon)
 	runs := r.Runs[:0:0]
 	for i := range r.Runs {
 		if kept[i] {
@@ -240,7 +243,7 @@ func (r *Record) equal(o *Record) bool {
 	return slices.EqualFunc(r.Runs, o.Runs, func(a, b Run) bool {
 		return a.ID == b.ID && a.Start == b.Start && a.End == b.End && a.Complete == b.Complete && a.Failed == b.Failed &&
 			a.FailState == b.FailState && a.Streaming == b.Streaming && a.Parent == b.Parent && a.Deletes == b.Deletes && a.ContentHash == b.ContentHash &&
-			a.Scope == b.Scope && a.Muted == b.Muted && slices.Equal(a.Parts, b.Parts)
+			a.Scope == b.Scope && a.Muted == b.Muted && a.Since == b.Since && slices.Equal(a.Parts, b.Parts)
 	})
 }
 
@@ -275,7 +278,7 @@ func (r *Record) position(d *graph.Delta) (at int, plain bool) {
 func (r *Record) repeats(d *graph.Delta, part uint64) (drop int, ok bool) {
 	n := len(r.Runs)
 	at, ok := r.position(d)
-	if !ok {
+	if !ok || r.isRevised(max(d.Time, d.Since)) {
 		return 0, false
 	}
 	before := r.effectiveBefore(at)

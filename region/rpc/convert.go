@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -118,7 +119,13 @@ func parseFlow(m *pb.Flow) view.Flow {
 
 func contributionMessage(v *plan.Version) *pb.Contribution {
 	record := v.Record
-	record.Bindings, record.Removals = nil, nil // they are applied already, and earlier versions can't decode them
+	record.Bindings, record.Removals = nil, nil                                          // they are applied already, and earlier versions can't decode them
+	if slices.ContainsFunc(record.Runs, func(r plan.Run) bool { return r.Since != 0 }) { // and so is this
+		record.Runs = slices.Clone(record.Runs)
+		for i := range record.Runs {
+			record.Runs[i].Since = 0
+		}
+	}
 	m := &pb.Contribution{Record: plan.AppendRecord(nil, &record), Provisional: v.Provisional, From: v.From}
 	if !v.Reported.IsZero() {
 		m.Reported, m.Evidence = nameMessage(v.Reported), v.Evidence

@@ -1,0 +1,173 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+)
+
+// Derived lineage has a history like all else. These invariants hold:
+//
+//  1. A view of a time shows what follows from the SQL of that time, and from the schemas of that time.
+//  2. A report changes what is derived only from the time on from which it counts itself.
+//  3. What is derived counts as written when the SQL was, however often it is revised (see plan.Run.Since).
+
+// instant is more than the nanoseconds that are added to a time to order what follows from one report. Times that are so close are
+// one to the history of derived lineage.
+const instant = int64(time.Microsecond)
+
+// A moment is a time for which lineage is derived.
+type moment struct {
+	// from is the first time of the derivation that this is a step of.
+	from, at int64
+	// until is when the SQL or one of the schemas that have been read changes next.
+	until int64
+}
+
+// seenAt returns the time of a view that shows all that was reported at the moment.
+func (m *moment) seenAt() int64 { return m.at + instant }
+
+// changedSince returns the time from which a delta, which has been planned, changes the graph, and whether a later report
+// supersedes it. The time is 0 for what is about no time: the tasks of the region, and the aliases of its rules.
+func changedSince(s *plan.State, d *graph.Delta) (from int64, late bool) {
+	switch {
+	case d.Task == graph.Rederive:
+		return d.Time, false
+	case d.Task != graph.Report || d.Time == ruleTime:
+		return 0, false
+	}
+	return s.Contribution(d.Key()).Record.Begins(d)
+}
+
+// deriveFrom plans the lineage derived from what d's subject reports, from the time on that d is about. If that is none, it
+// only replaces what is derived now.
+func (n *Node) deriveFrom(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
+	from, late := changedSince(s, d)
+	if late {
+		if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+			return err
+		}
+	}
+	if from == 0 {
+		var err error
+		if from, err = n.lastChange(ctx, s, d); err != nil {
+			return err
+		}
+	}
+	source := s.Contribution(d.Key())
+	periods := 0 // of the source, that have been derived
+	for m := (moment{from: from, at: from}); m.at != plan.Forever; m.at = m.until {
+		reported, err := source.PeriodAt(m.seenAt())
+		if err != nil {
+			return err
+		}
+		m.until = reported.To
+		if err := n.deriveMoment(ctx, s, d, &reported, &m, planned); err != nil {
+			return err
+		}
+
+		// A late report begins one period, and may make the next one begin again. Those after it are as they were.
+		if m.until == reported.To {
+			periods++
+		}
+		if d.Task == graph.Report && periods == 2 && m.until != plan.Forever {
+			last, err := n.lastChange(ctx, s, d)
+			if err != nil {
+				return err
+			}
+			m.until = max(m.until, last)
+		}
+	}
+	return nil
+}
+
+// lastChange returns since when both d's subject has reported what it does now, and the same has been derived from it.
+func (n *Node) lastChange(ctx context.Context, s *plan.State, d *graph.Delta) (int64, error) {
+	reported, err := s.Contribution(d.Key()).LastChange()
+	if err != nil || !n.derivations.active {
+		return reported, err
+	}
+	k := graph.Key{Subject: d.Subject.ID(), Origin: graph.DerivedOrigin(d.Origin)}
+	if err := plan.LoadContribution(ctx, n.store, s, k); err != nil {
+		return 0, err
+	}
+	derived, err := s.Contribution(k).LastChange()
+	return max(reported, derived), err
+}
+
+// deriveMoment plans what is derived from a period of d's subject at a moment, unless that is stored already. It lowers m.until
+// to the next time at which either may differ.
+func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment, planned func(plan.Planned)) error {
+	var derived *graph.Content
+	if reported.Content != nil {
+		var err error
+		if derived, err = n.deriveRuns(ctx, s, d, reported, m); err != nil {
+			return err
+		}
+	}
+	if derived == nil && !n.derivations.active {
+		return nil // nothing was derived before
+	}
+	next := graph.Delta{Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Time: reported.From}
+	if err := n.loadWhole(ctx, s, next.Subject, next.Origin); err != nil {
+		return err
+	}
+	stored := s.Contribution(next.Key())
+	before, err := stored.PeriodAt(m.seenAt())
+	if err != nil {
+		return err
+	}
+	m.until = min(m.until, stored.NextRun(m.seenAt()))
+
+	switch {
+	case derived == nil && before.Content == nil:
+		return nil
+	case derived == nil:
+		next.State, next.Time = graph.Deleting, cmp.Or(reported.From, m.at)
+	case before.Content != nil && before.Provisional == reported.Provisional && graph.Fold(derived).Equal(before.Content):
+		return nil
+	case reported.Provisional:
+		next.Content, next.Run, next.State = *derived, reported.RunID, graph.Started
+	case reported.RunID != "":
+		next.Content, next.Run, next.State = *derived, reported.RunID, graph.Completed
+	default:
+		next.Content = *derived
+	}
+	place(&next, stored, m)
+	p, err := n.plan(ctx, s, &next)
+	if err != nil {
+		return err
+	}
+	planned(p)
+	if p.Change == nil {
+		return nil
+	}
+	if err := n.ruleNewNames(p.Change); err != nil {
+		return err
+	}
+	return n.trackSchemas(ctx, s, &next, p.Change)
+}
+
+// place moves a delta after all that was derived for the time up to a moment, so that it replaces that from the moment on.
+func place(d *graph.Delta, stored *plan.Contribution, m *moment) {
+	var runs []plan.Run
+	if stored != nil {
+		runs = stored.Record.Runs
+	}
+	for i := range runs {
+		if runs[i].Start <= m.seenAt() {
+			d.Time = max(d.Time, runs[i].Start+1)
+		}
+	}
+	if m.at > d.Time {
+		d.Since = m.at
+	}
+	if d.Run != "" && slices.ContainsFunc(runs, func(r plan.Run) bool { return r.ID == d.Run }) {
+		d.Run += "@" + strconv.FormatInt(d.Time, 36)
+	}
+}

@@ -1,0 +1,159 @@
+package region
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// A pastSchema has the columns of a data store from some time on, or none if they were not known.
+type pastSchema struct {
+	from    int64
+	columns []string
+}
+
+// schemaClock knows a time after which the schema of a data store has not changed. Most SQL is newer than the schemas that it
+// needs, so their history is not read.
+type schemaClock struct {
+	changed map[graph.ID]int64
+	// others applies to all data stores. It covers the changes that changed does not have, such as those before the node started.
+	others int64
+}
+
+// maxClockedSchemas is how many data stores a schemaClock tells apart.
+const maxClockedSchemas = 100_000
+
+func (c *schemaClock) note(id graph.ID, at int64) {
+	if c.changed == nil {
+		c.changed = map[graph.ID]int64{}
+	}
+	if len(c.changed) >= maxClockedSchemas {
+		c.others = max(c.others, slices.Max(slices.Collect(maps.Values(c.changed))))
+		clear(c.changed)
+	}
+	c.changed[id] = max(c.changed[id], at)
+}
+
+func (c *schemaClock) mayHaveChanged(id graph.ID, after int64) bool {
+	return max(c.others, c.changed[id]) > after
+}
+
+// columnsAt returns the columns that a data store had at a time, and until when. If none were known then, they are the first that
+// became known. id is what its name resolves to.
+func (n *Node) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
+	x := &n.derivations
+	if x.clock.mayHaveChanged(id, at) || x.clock.mayHaveChanged(name.ID(), at) {
+		history, ok := x.histories[id]
+		if !ok {
+			if history, err = n.schemaHistory(ctx, id); err != nil {
+				return nil, 0, err
+			}
+			x.histories[id] = history
+		}
+		for i := 1; i < len(history); i++ {
+			if history[i].from > at {
+				return history[i-1].columns, history[i].from, nil
+			}
+		}
+	}
+	columns, ok := x.columns[id]
+	if !ok {
+		columns, _, err = view.ColumnPaths(ctx, x.view, name)
+		x.columns[id] = columns
+	}
+	return columns, plan.Forever, err
+}
+
+// maxSchemaWriters is how many contributions may have written a data store whose past schemas are read.
+const maxSchemaWriters = 64
+
+// schemaHistory returns the schemas that a data store itself and its writers have reported, oldest first. A view of the past
+// would read all its readers too, which are thousands for some.
+func (n *Node) schemaHistory(ctx context.Context, id graph.ID) (history []pastSchema, err error) {
+	x := &n.derivations
+	names := []graph.ID{id}
+	if _, err := x.view.Nodes(ctx, []graph.ID{id}, 0, func(node view.Node) error {
+		for _, alias := range node.Aliases {
+			names = append(names, alias.ID())
+		}
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+	if x.written == nil {
+		x.written = plan.NewState()
+	}
+	if err := n.store.Load(ctx, plan.Need{Writers: names}, x.written); err != nil {
+		return nil, err
+	}
+	var writers []graph.Key
+	for _, name := range names {
+		writers = slices.AppendSeq(writers, x.written.Writers(name))
+	}
+	if len(writers) > maxSchemaWriters {
+		return nil, nil
+	}
+	for _, k := range writers {
+		if err := plan.LoadContribution(ctx, n.store, x.written, k); err != nil {
+			return nil, err
+		}
+	}
+
+	// Go from one change of any writer to the next.
+	for at := int64(0); at != plan.Forever; {
+		columns, until, err := x.writtenColumns(names, writers, at)
+		if err != nil {
+			return nil, err
+		}
+		if last := len(history) - 1; last < 0 && columns != nil || last >= 0 && !slices.Equal(history[last].columns, columns) {
+			history = append(history, pastSchema{at, columns})
+		}
+		at = until
+	}
+	return history, nil
+}
+
+// writtenColumns merges the columns that writers reported for some names at a time. until is when one of them next changes.
+func (x *derivations) writtenColumns(names []graph.ID, writers []graph.Key, at int64) (columns []string, until int64, err error) {
+	until = plan.Forever
+	var pieces []view.ReportedFacts
+	for _, k := range writers {
+		c := x.written.Contribution(k)
+		if c == nil {
+			continue
+		}
+		period, err := c.PeriodAt(at)
+		if err != nil {
+			return nil, 0, err
+		}
+		version, err := c.At(at)
+		if err != nil {
+			return nil, 0, err
+		}
+		until = min(until, period.To)
+		if version.Content == nil {
+			continue
+		}
+		for i := range version.Content.Writes {
+			w := &version.Content.Writes[i]
+			id := x.ids.ID(w.Name)
+			if w.Lifecycle == graph.LifecycleDrop || !slices.Contains(names, id) {
+				continue
+			}
+			piece := view.ReportedFacts{Rank: plan.RankWriter, From: c.Record.FactsFrom(id, version.From, at), Contribution: k, Facts: w.Facts}
+			if id == k.Subject {
+				piece.Rank = plan.RankSelf
+			}
+			pieces = append(pieces, piece)
+		}
+	}
+	facts, _ := view.MergeFacts(pieces)
+	for _, f := range facts.Columns {
+		columns = append(columns, f.Path)
+	}
+	return columns, until, nil
+}
