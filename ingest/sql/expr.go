@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -179,6 +180,11 @@ func (r *resolver) walkField(x *syntax.Field, s *scope, role Kind, in selectClau
 			r.walkExpr(i.At, s, transformedRole(role), in, to)
 		}
 		e, indexed = i.X, true
+	}
+	if call, ok := e.(*syntax.Call); ok && len(call.Name.Parts) == 1 && r.isVariable(call.Name.Parts[0].Text) { // rows(i).f
+		slices.Reverse(path)
+		r.walkVariable(&syntax.Variable{Span: x.Span, Name: strings.Join(append([]string{call.Name.Parts[0].Text}, path...), ".")}, role, to)
+		return
 	}
 	if ref, ok := e.(*syntax.Ref); ok && !r.rules.runtimePaths {
 		if m := r.resolveRef(ref, s, in); m.ok && m.col >= 0 {

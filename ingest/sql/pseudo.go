@@ -1,8 +1,10 @@
 package sql
 
+import "slices"
+
 // pseudoColumns are words that have a value of their own unless a column has the name.
 // barePseudoColumns are words that have one only in dialects where these functions need no
-// parentheses. Of them, commonColumnNames are more likely columns if the dialect is not known.
+// parentheses. dialectPseudoColumns are ordinary names of columns in all dialects but those listed.
 var (
 	pseudoColumns = wordSet(`
 CURRENT_DATE CURRENT_TIMESTAMP CURRENT_TIME CURRENT_USER LOCALTIME LOCALTIMESTAMP CURRENT_ROLE CURRENT_CATALOG
@@ -10,11 +12,16 @@ CURRENT_SCHEMA CURRENT_DATABASE DEFAULT TRUE FALSE NULL UTC_DATE UTC_TIME UTC_TI
 METADATA$ACTION METADATA$ISUPDATE METADATA$ROW_ID METADATA$FILENAME METADATA$FILE_ROW_NUMBER
 _CHANGE_TYPE _COMMIT_VERSION _COMMIT_TIMESTAMP
 `)
-	commonColumnNames = wordSet(`USER LEVEL TODAY NOW UID ROWID`)
-	barePseudoColumns = wordSet(`
-SYSDATE SYSTIMESTAMP USER ROWNUM LEVEL SESSION_USER SYSTEM_USER GETDATE TODAY NOW ROWID SQLCODE SQLERRM UID CURRVAL
-NEXTVAL
-`)
+	barePseudoColumns    = wordSet(`SYSDATE SYSTIMESTAMP SESSION_USER SYSTEM_USER GETDATE SQLCODE SQLERRM CURRVAL NEXTVAL`)
+	dialectPseudoColumns = map[string][]string{
+		"USER":   {"oracle", "db2", "teradata", "tsql", "postgres", "redshift", "vertica", "exasol", "h2"},
+		"LEVEL":  {"oracle", "db2", "exasol"},
+		"ROWNUM": {"oracle", "db2", "exasol", "h2", "ansi"},
+		"ROWID":  {"oracle", "db2", "teradata", "exasol"},
+		"UID":    {"oracle"},
+		"TODAY":  {"h2"},
+		"NOW":    {"exasol"},
+	}
 )
 
 // isPseudoColumn reports whether a name is a pseudo-column in the dialect. It does not allocate.
@@ -34,6 +41,8 @@ func (r *resolver) isPseudoColumn(name string) bool {
 	if pseudoColumns[string(word)] {
 		return true
 	}
-	return r.rules.barePseudoColumns && barePseudoColumns[string(word)] &&
-		(r.rules.name != "ansi" || !commonColumnNames[string(word)])
+	if dialects, ok := dialectPseudoColumns[string(word)]; ok {
+		return slices.Contains(dialects, r.rules.name)
+	}
+	return r.rules.barePseudoColumns && barePseudoColumns[string(word)]
 }

@@ -61,6 +61,9 @@ func (p *parser) create(start int32) Body {
 	if p.is("OUTLINE") && p.identAhead(1) {
 		return p.createOutline(start)
 	}
+	if p.is("DICTIONARY") && p.d.Name != "doris" {
+		return p.createDictionary(start, c)
+	}
 	if p.is("STAGE") {
 		return p.createStage(start)
 	}

@@ -24,7 +24,7 @@ func (p *parser) tail(q *Query) {
 			p.next()
 			q.Offset = p.expr()
 			p.takeOne("ROW", "ROWS")
-		case p.is("FETCH") && (p.isAhead(1, "FIRST") || p.isAhead(1, "NEXT")):
+		case p.is("FETCH") && (p.isAhead(1, "FIRST") || p.isAhead(1, "NEXT")) && !p.isAhead(2, "FROM"): // that reads a cursor
 			p.step(2)
 			if !p.is("ROW") && !p.is("ROWS") {
 				q.Limit = p.climb(precOther)

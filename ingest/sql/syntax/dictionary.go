@@ -1,0 +1,86 @@
+package syntax
+
+import "strings"
+
+// createDictionary parses ClickHouse's CREATE DICTIONARY d (…) SOURCE(CLICKHOUSE(TABLE 't')), which is read like a materialized
+// view of the attributes in t. A source in another system is reported as not followed.
+func (p *parser) createDictionary(start int32, h createModifiers) Body {
+	p.next()
+	v := &CreateView{Materialized: true, Replace: h.replace, IfNotExists: p.ifNotExists(), Name: p.tableName()}
+	s, body := &Select{}, p.pos()
+	for !p.atEnd() && !p.failed {
+		switch {
+		case p.at('(') && s.Items == nil:
+			p.inParens(func() { p.list(func() { s.Items = append(s.Items, p.dictionaryAttribute()) }) })
+		case p.is("SOURCE") && p.atAhead(1, '('):
+			p.next()
+			p.inParens(func() { s.From = p.dictionarySource() })
+		default:
+			p.skip()
+		}
+	}
+	v.Span = p.spanFrom(start)
+	s.Span = p.spanFrom(body)
+	if s.From != nil && s.Items != nil {
+		v.Query = &Query{Span: s.Span, Body: s}
+	}
+	return v
+}
+
+// dictionaryAttribute parses name type [EXPRESSION e] … as the item of a query.
+func (p *parser) dictionaryAttribute() SelectItem {
+	name := p.ident()
+	item := SelectItem{Span: name.Span, Expr: &Ref{Name{Span: name.Span, Parts: []Ident{name}}}}
+	for !p.atEnd() && !p.atCloser() && !p.at(',') && !p.failed {
+		if p.take("EXPRESSION") {
+			item.Expr, item.Alias = p.expr(), name
+		} else {
+			p.skip()
+		}
+	}
+	item.Span = p.spanFrom(name.Start)
+	return item
+}
+
+// dictionarySource parses CLICKHOUSE(DB 'd' TABLE 't') and the like. It returns nil unless that is a table or a query of this server.
+func (p *parser) dictionarySource() (from []TableRef) {
+	start, kind := p.pos(), strings.ToUpper(p.textOf(p.tok()))
+	p.next()
+	options := map[string]Ident{}
+	var statements []*Statement
+	p.inParens(func() {
+		for !p.atEnd() && !p.atCloser() && !p.failed {
+			key := strings.ToUpper(p.textOf(p.tok()))
+			p.skip()
+			switch t := p.tok(); {
+			case t.kind == tString && key == "QUERY" && kind == "CLICKHOUSE":
+				statements = p.embeddedStatements(t)
+				p.next()
+			case t.kind == tString:
+				options[key] = Ident{Span: Span{t.start + 1, max(t.start+1, t.end-1)}, Text: p.value()}
+			case (key == "TABLE" || key == "DB" || key == "NAME") && p.identAhead(0):
+				options[key] = p.ident()
+			}
+		}
+	})
+	at := p.spanFrom(start)
+	host := options["HOST"].Text
+	if local := kind == "CLICKHOUSE" && options["NAME"].Text == "" && (host == "" || host == "localhost" || host == "127.0.0.1"); local {
+		if table, ok := options["TABLE"]; ok {
+			name := Name{Span: at, Parts: []Ident{table}}
+			if database := options["DB"]; database.Text != "" {
+				name.Parts = []Ident{database, table}
+			}
+			return []TableRef{&Table{Span: at, Name: name}}
+		}
+		if len(statements) == 1 {
+			if q, ok := statements[0].Body.(*QueryStatement); ok {
+				return []TableRef{&Derived{Span: q.Span, Query: q.Query}}
+			}
+		}
+	}
+	if kind != "NULL" {
+		p.warn(at, "the source of the dictionary is in another system, and is not followed")
+	}
+	return nil
+}
