@@ -20,10 +20,7 @@ func Namespace(s string) (namespace, database string) {
 }
 
 func parse(namespace string) address {
-	s := strings.TrimPrefix(namespace, "jdbc:")
-	if strings.HasPrefix(s, "oracle:thin:") {
-		s = oracleURL(s)
-	}
+	s := plainURL(strings.TrimPrefix(namespace, "jdbc:"))
 	scheme, rest, isURL := strings.Cut(s, "://")
 	p := lookUp(scheme)
 	switch {
@@ -45,7 +42,10 @@ func parse(namespace string) address {
 	a := address{platform: p, namespace: namespace}
 	switch {
 	case p.hasTables() && tail != "":
-		if instance := option(tail, "instanceName"); instance != "" && !strings.ContainsAny(hosts, `:,\`) {
+		if hosts == "" {
+			hosts = option(tail, "serverName", "server", "host")
+		}
+		if instance := option(tail, "instanceName", "instance"); instance != "" && !strings.ContainsAny(hosts, `:,\`) {
 			hosts += `\` + instance
 		}
 		if port := option(tail, "portNumber", "port"); port != "" && !strings.ContainsAny(hosts, ":,") {
@@ -66,19 +66,10 @@ func parse(namespace string) address {
 		return address{namespace: namespace}
 	}
 	hosts = p.hosts(hosts)
-	if scheme != p.Scheme || hosts != namespace[len(scheme)+len("://"):] || tail != "" {
+	if scheme != p.Scheme || hosts != namespace[len(scheme)+len("://"):] || !strings.HasPrefix(namespace, scheme) || tail != "" {
 		a.namespace = p.Scheme + "://" + hosts + tail
 	}
 	return a
-}
-
-// oracleURL converts oracle:thin:@//host:port/service and oracle:thin:@host:port:sid.
-func oracleURL(s string) string {
-	s = strings.TrimPrefix(s[strings.LastIndexByte(s, '@')+1:], "//")
-	if parts := strings.Split(s, ":"); len(parts) == 3 {
-		s = parts[0] + ":" + parts[1] + "/" + parts[2]
-	}
-	return "oracle://" + s
 }
 
 // withoutProtocols removes PLAINTEXT:// and the like from a list of brokers.
