@@ -138,11 +138,12 @@ const (
 // The parts of names that differ from run to run. Short hashes are not among them: dbt's tests have one that stays.
 var (
 	ids = regexp.MustCompile(runIDs +
-		`|[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}` + // a UUID, or a query of Snowflake
+		`|[0-9a-f]{8}([-_][0-9a-f]{4}){3}[-_][0-9a-f]{12}` + // a UUID, or a query of Snowflake; Spark writes _ for -
 		`|[0-9a-f]{32,}`) // a hash
 	dates = regexp.MustCompile(`(19|20)\d\d[-_/.]?(0[1-9]|1[0-2])[-_/.]?(0[1-9]|[12]\d|3[01])` +
-		`([T_ -]?([01]\d|2[0-3])[:_-]?[0-5]\d([:_-]?[0-5]\d([.,]\d+)?)?(Z|[+-]\d\d:?\d\d)?` + // a time of the day
-		`|[T_-]?([01]\d|2[0-3]))?` + // an hour
+		`([Tt_ -]?([01]\d|2[0-3])[:_-]?[0-5]\d([:_-]?[0-5]\d([.,]\d+)?)?(Z|[+-]\d\d:?\d\d)?` + // a time of the day
+		`|[T_-]?([01]\d|2[0-3])` + // an hour
+		`|([t ./]|[_ ./-](h|hr|hour)[_=-]?)([01]\d|2[0-3])\b)?` + // an hour that no number can continue
 		`|1\d{9}(\d{3}){0,3}`) // seconds since 1970, or fractions of them
 )
 

@@ -30,6 +30,12 @@ func TestFold(t *testing.T) {
 		{"etl.9e107d9d372bb6826bd81d3542a419d6", "etl.{id}"},
 		{"hourly_2026122103.load", "hourly_{date}.load"},
 		{"hourly_2026-12-21T03", "hourly_{date}"},
+		{"hourly 2026-12-21 03", "hourly {date}"},
+		{"hourly/2026/12/21/03", "hourly/{date}"},
+		{"hourly_2026_12_21t03", "hourly_{date}"},
+		{"load dt=2026-12-21/hour=03", "load dt={date}"},
+		{"load 2026-12-21 035", "load {date} 035"},
+		{"sync_0b5f4b1e_9c7e_4a49_8f0e_0d9c3b1f7a55.write", "sync_{id}.write"},
 		{"daily_2026-12-21_123", "daily_{date}_123"},
 		{"load_7739201107_2026-12-21", "load_7739201107_{date}"},
 		{"account-4711-202612219999", ""}, // a longer number is no date

@@ -152,7 +152,7 @@ var runID = regexp.MustCompile(runIDs)
 func isRunID(d *graph.Delta, folded string) bool {
 	const minID = 32
 	reported := d.Subject.Name
-	return runID.MatchString(reported) || len(d.Run) >= minID && strings.Contains(reported, d.Run) ||
+	return runID.MatchString(reported) || len(d.Run) >= minID && strings.Contains(strings.ReplaceAll(reported, "_", "-"), strings.ReplaceAll(d.Run, "_", "-")) ||
 		folded == idPlaceholder && d.Content.SQL != "" // a query
 }
 

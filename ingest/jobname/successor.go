@@ -12,7 +12,7 @@ import (
 
 // foldingVersion must be increased with each change of the names that jobs get without rules. Regions then look for
 // stored jobs whose names are outdated.
-const foldingVersion = 2
+const foldingVersion = 3
 
 // reportedFacet is the facet of a renamed job that has the name which its producer reported.
 const reportedFacet = "headwater.reportedName"
