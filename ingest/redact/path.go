@@ -55,7 +55,7 @@ func isPrivateSegment(s, previous string) bool {
 		return len(s) >= minSlackID && isDigit(s[1]) && slackID.MatchString(s)
 	case strings.ContainsAny(s, "{<"): // the placeholder of a route
 		return false
-	case isToken(s), slackID.MatchString(previous):
+	case isToken(s), slackID.MatchString(previous), areRandomLetters(s, beforeToken.MatchString(previous)):
 		return true
 	case !strings.ContainsFunc(s, func(r rune) bool { return '0' <= r && r <= 'Z' }): // words in lower case
 		return false
@@ -88,4 +88,32 @@ func looksRandom(s string) bool {
 		}
 	}
 	return false
+}
+
+// areRandomLetters reports whether a text consists of letters that do not read as words. Less is enough if a token is expected.
+func areRandomLetters(s string, expected bool) bool {
+	// Over a quarter of random letters are rare ones, and under a quarter are vowels. Words have a thirtieth and two fifths.
+	rare, vowels, run, longest := 0, 0, 0, 0
+	for i := range len(s) {
+		c := s[i] | lowerCase
+		switch {
+		case c < 'a' || c > 'z' || s[i]&lowerCase != s[0]&lowerCase: // looksRandom judges mixed case
+			return false
+		case strings.IndexByte("aeiouy", c) >= 0:
+			vowels, run = vowels+1, 0
+		case strings.IndexByte("jkqvwxz", c) >= 0:
+			rare++
+			fallthrough
+		default:
+			run++
+		}
+		longest = max(longest, run)
+	}
+	signs := 0
+	for _, sign := range [...]bool{rare*6 >= len(s), vowels*4 <= len(s), longest >= 6} {
+		if sign {
+			signs++
+		}
+	}
+	return signs >= 2 || expected && signs == 1
 }

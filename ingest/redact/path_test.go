@@ -46,3 +46,28 @@ func TestPathFindsRandomTokens(t *testing.T) {
 		t.Errorf("%d of %d tokens were missed", missed, tokens)
 	}
 }
+
+func TestPathFindsTokensOfLetters(t *testing.T) {
+	const tokens = 1000
+	random := rand.New(rand.NewPCG(3, 4))
+	for before, allowed := range map[string]int{"/reset/": tokens / 20, "/share/": tokens / 4} {
+		missed := 0
+		for i := range tokens {
+			token := make([]byte, 20+random.IntN(20))
+			for j := range token {
+				token[j] = "aA"[i%2] + byte(random.IntN(26))
+			}
+			if Path(before+string(token), "*") != before+"*" {
+				missed++
+			}
+		}
+		if missed > allowed {
+			t.Errorf("%s: %d of %d tokens were missed", before, missed, tokens)
+		}
+	}
+	for _, path := range []string{"/reset/confirmationrequired", "/internationalization", "/zahlungsverkehrskonto", "/token/refreshaccesstoken"} {
+		if got := Path(path, "*"); got != path {
+			t.Errorf("Path(%q) = %q, want it unchanged", path, got)
+		}
+	}
+}
