@@ -127,7 +127,12 @@ func commandKeys(verb string, args []string) (keys []string) {
 	case "BLPOP", "BRPOP":
 		keys = slices.DeleteFunc(args, isNumber) // the timeout
 	case "MSET", "MSETNX":
-		for i := 0; i < len(args) && (i == 0 || args[i-1] == "?"); i += 2 {
+		// A value in clear text may have spaces. What follows it counts as a key only if all pairs look like that.
+		paired := len(args)%2 == 0
+		for i := 2; i < len(args); i += 2 {
+			paired = paired && (isNumber(args[i-1]) || strings.Contains(args[i], ":") && !strings.ContainsAny(args[i-1]+args[i], `"'[`))
+		}
+		for i := 0; i < len(args) && (i == 0 || paired || args[i-1] == "?"); i += 2 {
 			keys = append(keys, args[i])
 		}
 	case "EVAL", "EVALSHA", "FCALL":
@@ -152,10 +157,17 @@ func isNumber(s string) bool {
 	return err == nil
 }
 
+// hashTag matches the parts of a key that decide its slot in a cluster, if they are several: {user:42}:cart.
+var hashTag = regexp.MustCompile(`\{([^{}:]+:[^{}]+)\}`)
+
 // keyPattern returns a key with * for the parts that are values, or "" if nothing else is left. By convention names and
 // values alternate after a prefix: shop:user:42:cart.
 func keyPattern(key string, of *service) string {
-	parts := strings.Split(strings.Trim(key, `"'`), ":")
+	key = strings.Trim(key, `"'`)
+	if tag := hashTag.FindStringSubmatch(key); tag != nil { // braces around a single part mark a value
+		key = strings.Replace(key, tag[0], tag[1], 1)
+	}
+	parts := strings.Split(key, ":")
 	parts = parts[:min(len(parts), maxKeyParts)]
 	isName, names := true, 0
 	for i, part := range parts {

@@ -1,6 +1,9 @@
 package trace
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestKeyPattern(t *testing.T) {
 	for key, want := range map[string]string{
@@ -16,10 +19,26 @@ func TestKeyPattern(t *testing.T) {
 		"opening_hours":        "opening_hours",
 		"bestSellers":          "bestSellers",
 		"9f86d081884c7d65":     "",
+		"{book:17}:title":      "book:*:title",
+		"user:{ann}:loans":     "user:*:loans",
+		"{ann}:loans":          "*:loans",
 		"?":                    "",
 	} {
 		if got := keyPattern(key, &service{}); got != want {
 			t.Errorf("keyPattern(%q) = %q, want %q", key, got, want)
+		}
+	}
+}
+
+func TestKeysOfMSET(t *testing.T) {
+	for args, want := range map[string]string{
+		"fee:1 5 due:2 7":          "fee:1 due:2",
+		"fee:1 low due:2 soon":     "fee:1 due:2",
+		"fee ? due ?":              "fee due",
+		"note:1 call ann tomorrow": "note:1",
+	} {
+		if got := strings.Join(commandKeys("MSET", strings.Fields(args)), " "); got != want {
+			t.Errorf("%s: got %q, want %q", args, got, want)
 		}
 	}
 }
