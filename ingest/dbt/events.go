@@ -256,6 +256,9 @@ func tagsOf(n *Node) (tags []object) {
 func (c *converter) addJob(id string, n *Node) {
 	kind := strings.ToUpper(n.ResourceType)
 	j := job{Namespace: c.jobs, Name: join(n.Database, n.Schema, n.PackageName, n.Name)}
+	if version, ok := strings.CutPrefix(id, "model."+n.PackageName+"."+n.Name+"."); ok { // as in model.shop.orders.v2
+		j.Name += "." + version
+	}
 	if n.ResourceType != "model" {
 		j.Name += "." + n.ResourceType
 	}

@@ -71,3 +71,16 @@ func TestCompilingIsNoRun(t *testing.T) {
 		}
 	}
 }
+
+func TestVersionsOfAModelAreJobsOfTheirOwn(t *testing.T) {
+	const model = `{"resource_type": "model", "package_name": "p", "name": "m"}`
+	files := fstest.MapFS{"manifest.json": {Data: []byte(`{"nodes": {"model.p.m.v1": ` + model + `, "model.p.m.v2": ` + model + `}}`)}}
+	a, err := ReadFrom("", files.ReadFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	events, err := a.Events("postgres://db:5432", "dbt")
+	if text := string(events); err != nil || !strings.Contains(text, `"p.m.v1"`) || !strings.Contains(text, `"p.m.v2"`) {
+		t.Errorf("%v: %s", err, events)
+	}
+}
