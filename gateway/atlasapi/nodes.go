@@ -127,9 +127,9 @@ type header struct {
 }
 
 type classification struct {
-	TypeName   string            `json:"typeName"`
-	EntityGUID string            `json:"entityGuid"`
-	Attributes map[string]string `json:"attributes,omitempty"`
+	TypeName   string         `json:"typeName"`
+	EntityGUID string         `json:"entityGuid"`
+	Attributes map[string]any `json:"attributes,omitempty"`
 }
 
 // headerAttributes are the attributes of headers.
@@ -178,7 +178,7 @@ func (r *request) header(k key, nodes nodeSet) *header {
 	for _, t := range ownTags(n) {
 		c := classification{TypeName: t.Name, EntityGUID: h.GUID}
 		if t.Value != "" {
-			c.Attributes = map[string]string{"value": t.Value}
+			c.Attributes = attributesOf(t.Value)
 		}
 		h.ClassificationNames, h.Classifications = append(h.ClassificationNames, t.Name), append(h.Classifications, c)
 	}
