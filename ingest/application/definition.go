@@ -54,6 +54,8 @@ type description struct {
 	Tags        list             `json:"tags"` // name or name=value
 	Fields      []field          `json:"fields"`
 	Reads       []jsontext.Value `json:"reads"` // each a source
+	// Writes are sources too. Their fields are those of the target, each with the own fields that fill it.
+	Writes []jsontext.Value `json:"writes"`
 	// Deleted is set for what no longer exists.
 	Deleted bool `json:"deleted"`
 }
@@ -141,6 +143,7 @@ func (d *decoder) decodePage() {
 		c.Writes[0].Facts.URL = p.Page
 	}
 	d.addSources(&c, &p.description, p.Application, name.Namespace)
+	d.addTargets(&c, &p.description, p.Application, name.Namespace)
 	d.report(name, originPage, c)
 }
 
@@ -199,6 +202,7 @@ func (d *decoder) decodeAPI() {
 	switch {
 	case a.SQL == "":
 		d.addSources(&c, &a.description, a.Application, "")
+		d.addTargets(&c, &a.description, a.Application, "")
 	case a.Database == "":
 		d.reject("$.database", "is missing: name the database that runs the SQL, such as postgres://db:5432")
 	default:
@@ -206,6 +210,9 @@ func (d *decoder) decodeAPI() {
 		c.Writes = append(c.Writes, writtenTables(service.Process(), name, &c)...)
 		if len(a.Reads) > 0 {
 			d.reject("$.reads", "is ignored, since the SQL shows what the API reads")
+		}
+		if len(a.Writes) > 0 {
+			d.reject("$.writes", "is ignored, since the SQL shows what the API writes")
 		}
 	}
 	d.report(service.Process(), origin, c)

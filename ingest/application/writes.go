@@ -1,7 +1,9 @@
 package application
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/ingest/derive"
@@ -39,4 +41,38 @@ func writtenTables(service, api graph.Name, c *graph.Content) (tables []graph.Da
 		}
 	}
 	return tables
+}
+
+// addTargets adds what a description writes to c, with the first output of c as the source. application and origin are those of
+// addSources.
+func (d *decoder) addTargets(c *graph.Content, from *description, application, origin string) {
+	self := c.Writes[0].Name
+	for i, value := range from.Writes {
+		path := fmt.Sprintf("$.writes[%d]", i)
+		s := source{Application: application}
+		if !d.object(path, value, &s) {
+			continue
+		}
+		if strings.HasPrefix(s.URL, "/") {
+			s.URL = origin + s.URL
+		}
+		out, ok := d.source(path, &s)
+		if !ok {
+			continue
+		}
+		at := slices.IndexFunc(c.Writes, func(w graph.Dataset) bool { return w.Name == out.Name })
+		if at < 0 {
+			at, out.Lineage = len(c.Writes), &graph.Lineage{Complete: true}
+			c.Writes = append(c.Writes, out)
+		}
+		lineage := c.Writes[at].Lineage
+		if s.Fields == nil {
+			lineage.Inputs = append(lineage.Inputs, graph.Source{Name: self})
+		}
+		for _, f := range s.Fields {
+			if column, ok := d.column(path+".fields", self, f); ok {
+				lineage.Columns = append(lineage.Columns, column)
+			}
+		}
+	}
 }
