@@ -22,13 +22,24 @@ func init() {
 }
 
 var (
-	seatunnelStart  = regexp.MustCompile(`^(\s|(#|//).*\n)*"?(env|source|transform|sink)"?\s*[=:]?\s*\{`)
+	seatunnelStart  = regexp.MustCompile(`^"?(env|source|transform|sink)"?\s*[=:]?\s*\{`)
 	seatunnelBlocks = regexp.MustCompile(`(?ms)^\s*source\s*=?\s*\{.*^\s*sink\s*=?\s*\{`)
 )
 
 func isSeaTunnel(_, text string) bool {
 	return isJSON(text, `"plugin_name"`, `"source"`, `"sink"`) ||
-		seatunnelStart.MatchString(text[:min(len(text), 4096)]) && seatunnelBlocks.MatchString(text)
+		seatunnelStart.MatchString(afterComments(text)) && seatunnelBlocks.MatchString(text)
+}
+
+// afterComments returns a configuration from its first line on that is no comment, however long its licence is.
+func afterComments(text string) string {
+	for {
+		text = strings.TrimSpace(text)
+		if !strings.HasPrefix(text, "#") && !strings.HasPrefix(text, "//") {
+			return text
+		}
+		_, text, _ = strings.Cut(text, "\n")
+	}
 }
 
 func runSeaTunnel(r *reader, c command) {

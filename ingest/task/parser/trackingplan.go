@@ -16,6 +16,7 @@ import (
 
 func init() {
 	register(taskType{name: "tracking-plan", parse: parseTrackingPlan, recognize: func(_, text string) bool {
+		text = afterComments(text)
 		return trackingPlanKey.MatchString(text[:min(len(text), 4096)])
 	}})
 }
@@ -62,6 +63,7 @@ func parseTrackingPlan(r *reader, text string) {
 	}
 	plan := &file.Plan
 	var step task.Step
+	shared := plan.sharedProperties()
 	for _, e := range plan.Events {
 		event := task.Dataset{Ref: task.Ref{Namespace: "events://" + cmp.Or(plan.Name, r.task.Namespace), Name: e.Name},
 			Kind: task.EventKind, Description: e.Description}
@@ -78,14 +80,32 @@ func parseTrackingPlan(r *reader, text string) {
 			continue
 		}
 		step.Inputs = append(step.Inputs, event)
+		// inTopic is the event as its tables get it. A property that it shares with an event for other tables has a further column.
+		inTopic, mixed := event, shared[topic]
+		own := func(name string) string {
+			if mixed[name] {
+				return e.Name + "." + name
+			}
+			return ""
+		}
 		if topic.Name != "" {
+			inTopic.Columns = slices.Clone(event.Columns)
+			for i := range inTopic.Columns {
+				inTopic.Columns[i].Name = cmp.Or(own(event.Columns[i].Name), event.Columns[i].Name)
+			}
 			topic.Namespace = cmp.Or(topic.Namespace, r.server("kafka"))
 			copyProperties(&step, &event, from, task.Dataset{Ref: topic, Kind: "TOPIC"}, func(name string) string { return name })
+			if slices.ContainsFunc(event.Columns, func(c task.Column) bool { return mixed[c.Name] }) {
+				copyProperties(&step, &event, from, task.Dataset{Ref: topic}, own)
+			}
 			from = topic
 		}
 		for _, t := range tables {
 			known := r.Columns(t.Ref)
-			copyProperties(&step, &event, from, task.Dataset{Ref: t.Ref}, func(name string) string {
+			copyProperties(&step, &inTopic, from, task.Dataset{Ref: t.Ref}, func(name string) string {
+				if property := strings.TrimPrefix(name, e.Name+"."); mixed[property] {
+					name = property
+				}
 				if column, ok := t.Columns[name]; ok || known != nil && !slices.Contains(known, name) {
 					return column
 				}
@@ -94,6 +114,44 @@ func parseTrackingPlan(r *reader, text string) {
 		}
 	}
 	r.add(step)
+}
+
+// sharedProperties returns, by topic, the properties that several events have which do not all go to the same tables and columns.
+func (plan *trackingPlan) sharedProperties() map[metadata.Ref]map[string]bool {
+	type property struct {
+		topic metadata.Ref
+		name  string
+	}
+	shared, destinations := map[metadata.Ref]map[string]bool{}, map[property]string{}
+	for _, e := range plan.Events {
+		topic, tables := cmp.Or(e.Topic, plan.Topic), e.Tables
+		if topic.Name == "" {
+			continue
+		}
+		if tables == nil {
+			tables = plan.Tables
+		}
+		if shared[topic] == nil {
+			shared[topic] = map[string]bool{}
+		}
+		for _, p := range slices.Concat(plan.Common, e.Properties) {
+			var columns []string
+			for _, t := range tables {
+				column, renamed := t.Columns[p.Name]
+				if !renamed {
+					column = p.Name
+				}
+				columns = append(columns, t.Namespace+" "+t.Name+"#"+column)
+			}
+			slices.Sort(columns)
+			key, to := property{topic, p.Name}, strings.Join(columns, "\n")
+			if before, ok := destinations[key]; ok && before != to {
+				shared[topic][p.Name] = true
+			}
+			destinations[key] = to
+		}
+	}
+	return shared
 }
 
 // copyProperties adds flows for the properties of an event from one data store to another. column returns the column for a
