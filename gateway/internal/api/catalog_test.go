@@ -75,7 +75,7 @@ func (s *testServer) mustChange(mutation string) float64 {
 // queryOfEveryCatalogField selects all fields of Catalog.
 const queryOfEveryCatalogField = `{ catalog { version leader ageSeconds regions { name addresses note } gateways { name raft url leads }
 	namespaceRules { namespace region apart why } suspects { namespace regions }
-	probableDuplicates { pairs { from { id } to { id } reason } complete certain doubts { ...doubt } }
+	probableDuplicates { pairs { from { id } to { id } reason } complete certain doubts { kind } }
 	aliases(first: 2) { nodes { from { id region namespace name } to { region namespace name } why } edges { cursor node { why } } pageInfo { hasNextPage endCursor } }
 	namingRules { region namespace prefix toRegion toNamespace toPrefix why }
 	globalTables(first: 2) { nodes { name kind declared memberCount members(first: 2) { nodes { id region namespace name sources } edges { cursor node { id } } pageInfo { hasNextPage endCursor } } } edges { cursor node { name } } pageInfo { hasNextPage endCursor } }

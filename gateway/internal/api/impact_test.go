@@ -6,12 +6,12 @@ import "testing"
 const everyImpactField = `
 query impact($of: NodeRef!) {
   impact(of: $of) {
-    root { name } complete certain doubts { ...doubt } truncated { reason } gaps { region } excluded { from { name } to { name } reason }
+    root { name } complete certain doubts { kind } truncated { reason } gaps { region } excluded { from { name } to { name } reason }
     owners { owner breaks changes nodes }
     affected { node { name } effect cause reason doubt process { name } columns { path } path distance inputs owners priority usage { reads users } }
   }
   backfill(of: [$of]) {
-    complete certain doubts { ...doubt } truncated { reason } gaps { region } skipped { wave }
+    complete certain doubts { kind } truncated { reason } gaps { region } skipped { wave }
     steps { task { name } wave runs { from to } sequential outputs { name } partitions { from } path reason unknownWindow doubt }
   }
 }`

@@ -14,7 +14,7 @@ query notifications {
 	notificationRules { name of { id } match { tag } owner upstream events receiver who since }
 	notificationReceivers { name kind pending lastSuccess lastFailure lastError }
 	notifications { state queuedAt attempts error message { key incident status event node { id } time title lines link receiver rules } }
-	notificationDryRun(name: "a") { from messages { key } totalCount complete certain doubts { ...doubt } gaps { region } }
+	notificationDryRun(name: "a") { from messages { key } totalCount complete certain doubts { kind } gaps { region } }
 	announcements { of { id } text due who at }
 }
 mutation notify {
