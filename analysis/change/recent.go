@@ -137,20 +137,34 @@ func sameLineage(a, b *graph.Content) bool {
 const minTogether, togetherPause = 10, int64(time.Minute)
 
 // Together keeps the first of the nodes that were added together, as by a first scan. others counts the rest, for each change that is
-// kept. changes are sorted, the latest first.
+// kept. changes are sorted, the latest first. Other kinds of changes stay, and split no group: regions write at the same time.
 func Together(changes []view.Change) (kept []view.Change, others []int) {
-	for i := 0; i < len(changes); {
-		end := i + 1
-		for changes[i].Kind == view.ChangeAdded && end < len(changes) && changes[end].Kind == view.ChangeAdded &&
-			changes[end-1].Time-changes[end].Time <= togetherPause {
-			end++
+	// Collect the positions of the additions, by group.
+	var groups [][]int
+	previous := -1
+	for i, c := range changes {
+		if c.Kind != view.ChangeAdded {
+			continue
 		}
-		if end-i < minTogether {
-			kept, others = append(kept, changes[i:end]...), append(others, make([]int, end-i)...)
-		} else {
-			kept, others = append(kept, changes[i]), append(others, end-i-1)
+		if previous < 0 || changes[previous].Time-c.Time > togetherPause {
+			groups = append(groups, nil)
 		}
-		i = end
+		groups[len(groups)-1], previous = append(groups[len(groups)-1], i), i
+	}
+
+	counts, folded := make([]int, len(changes)), make([]bool, len(changes))
+	for _, group := range groups {
+		if len(group) >= minTogether {
+			counts[group[0]] = len(group) - 1
+			for _, i := range group[1:] {
+				folded[i] = true
+			}
+		}
+	}
+	for i, c := range changes {
+		if !folded[i] {
+			kept, others = append(kept, c), append(others, counts[i])
+		}
 	}
 	return kept, others
 }

@@ -15,8 +15,8 @@ type Labelled = Change & {label: ChangeLabel}
 export function Changes() {
   const result = useApi(RecentChangesDocument, {}, {keep: true, refresh: 15_000})
   const missing = missingFrom(result)
-  // A directory lists the services of all applications.
-  const listed = result.data?.recentChanges.changes.filter(c => kindOf(c.node) !== 'DIRECTORY') ?? []
+  // A directory lists the services of all applications. It stays if it heads nodes that were added together.
+  const listed = result.data?.recentChanges.changes.filter(c => kindOf(c.node) !== 'DIRECTORY' || c.others > 0) ?? []
   const labels = labelChanges(listed.map(c => c.node))
   const days = new Map<string, Labelled[]>()
   for (const [i, c] of listed.entries()) {
