@@ -152,8 +152,10 @@ func (r *Report) summary() (first, rest string) {
 	if below != "" {
 		rest = strings.TrimPrefix(rest+"; downstream: "+below, "; ")
 	}
-	if unknown != "" {
-		rest = strings.TrimPrefix(rest+"; "+unknown, "; ")
+	for _, lack := range []string{unknown, counts(len(r.Gaps), "doubt", "doubts")} {
+		if lack != "" {
+			rest = strings.TrimPrefix(rest+"; "+lack, "; ")
+		}
 	}
 	return first, rest
 }

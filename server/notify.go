@@ -155,7 +155,7 @@ func (s *Region) openNotifier(c api.Catalog) (*notify.Notifier, error) {
 	if !ok {
 		return nil, nil
 	}
-	d := &notify.Detector{Reader: s.Node.Background(), Runs: s.Runs, Tags: s.tags}
+	d := &notify.Detector{Reader: s.Node.Background(), Runs: s.Runs, Tags: s.tags, Doubts: s.doubts}
 	detect := func(ctx context.Context, q notify.Query) (notify.Findings, error) {
 		if !s.readiness.caughtUp.Load() {
 			return notify.Findings{}, fmt.Errorf("%w: the server is still applying its log after a restart", graph.ErrUnavailable)
@@ -172,7 +172,7 @@ func (s *Region) openNotifier(c api.Catalog) (*notify.Notifier, error) {
 
 // openNotifier prepares the notifier, which works while this gateway leads.
 func (s *Gateway) openNotifier() (err error) {
-	d := &notify.Detector{Reader: s.Gateway.Reader(), Runs: s.Gateway.Runs, Tags: s.tags}
+	d := &notify.Detector{Reader: s.Gateway.Reader(), Runs: s.Gateway.Runs, Tags: s.tags, Doubts: s.Gateway.Doubts}
 	s.notifier, err = s.Config.newNotifier(notify.Options{Catalog: s.Gateway.Catalog, Detect: d.Detect}, d, s.URL, s.metrics, s.Logger)
 	return err
 }

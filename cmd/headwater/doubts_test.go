@@ -41,7 +41,12 @@ func TestAllSurfacesHaveTheSameDoubt(t *testing.T) {
 	command(0, "affected", "--drop", "--fail-on-doubt", "hr.staff.born")
 	wantParts(t, command(0, "lineage", "--down", "hr.staff"), "doubt: "+doubt)
 	wantParts(t, command(0, "backfill", "hr.staff"), "doubt: "+doubt)
-	wantParts(t, command(0, "export", filepath.Join(t.TempDir(), "export")), "doubt: export.py:3 may have flows that are missing")
+	exported := filepath.Join(t.TempDir(), "export")
+	wantParts(t, command(0, "export", exported), "doubt: export.py:3 may have flows that are missing")
+	manifest, _ := os.ReadFile(filepath.Join(exported, "manifest.json"))
+	wantParts(t, string(manifest), `"complete": true`, `"certain": false`, `"message": "export.py:3 may have flows that are missing`)
+	command(0, "notify", "announce", "hr.staff", "pay becomes a decimal")
+	wantParts(t, command(0, "notify", "dry-run", "--events", "planned-change", "--name", "hr.staff"), "doubt: "+doubt)
 	wantParts(t, command(3, "affected", "mart.pay"), "export.py:3")
 
 	call, _ := json.Marshal(map[string]any{"jsonrpc": "2.0", "id": 1, "method": "tools/call",

@@ -10,6 +10,7 @@ import (
 
 	"headwater/gateway/export"
 	"headwater/internal/apiclient"
+	"headwater/internal/doubt"
 )
 
 func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
@@ -30,16 +31,17 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			if c.tokenErr != nil {
 				return c.tokenErr
 			}
-			m, err := export.Write(args[0], since, func() (io.ReadCloser, error) { return export.Request(ctx, c.server, c.token, since) })
+			var doubts []apiclient.Doubt
+			open := func() (io.ReadCloser, error) { return export.Request(ctx, c.server, c.token, since) }
+			m, err := export.WriteWithDoubts(args[0], since, open, func() []export.Doubt {
+				doubts = doubtsOfGraph(ctx, c)
+				return exportedDoubts(doubts)
+			})
 			if err != nil {
 				return err
 			}
 			fmt.Fprintf(out, "wrote %d nodes, %d columns and %d flows to %s\n", m.Rows["nodes"], m.Rows["columns"], m.Rows["flows"], args[0])
-			if r, err := apiclient.GraphDoubts(ctx, c.api()); err != nil {
-				fmt.Fprintln(out, escapeControls("doubt: what the graph lacks is not known: "+err.Error()))
-			} else {
-				printDoubts(out, m.Complete, r.Overview.Doubts)
-			}
+			printDoubts(out, m.Complete, doubts)
 			if m.Complete {
 				return nil
 			}
@@ -50,4 +52,24 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			return fmt.Errorf("the export is incomplete: %s", strings.Join(gaps, "; "))
 		}
 	}
+}
+
+// doubtsOfGraph returns the doubts of the whole graph. If the server does not tell them, that is one.
+func doubtsOfGraph(ctx context.Context, c client) []apiclient.Doubt {
+	r, err := apiclient.GraphDoubts(ctx, c.api())
+	if err != nil {
+		return []apiclient.Doubt{{Kind: "PENDING", Message: "what the graph lacks is not known: " + err.Error(), Remedy: "Export again."}}
+	}
+	return r.Overview.Doubts
+}
+
+func exportedDoubts(doubts []apiclient.Doubt) (list []export.Doubt) {
+	for _, d := range doubts {
+		exported := export.Doubt{Kind: d.Kind, Message: d.Message, Remedy: d.Remedy}
+		for _, f := range d.Files {
+			exported.Files = append(exported.Files, doubt.File(f).String())
+		}
+		list = append(list, exported)
+	}
+	return list
 }

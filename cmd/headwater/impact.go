@@ -107,6 +107,9 @@ func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*
 	if len(only) > 0 {
 		r.Keep(only)
 	}
+	if err := after.AddDoubts(ctx, r, options); err != nil {
+		return nil, err
+	}
 	if !parted {
 		r.Gaps = append(r.Gaps, "this clone lacks the commit at which the branch left "+o.base+", so that later changes there count, too, in reverse; fetch the whole history")
 	}

@@ -73,7 +73,7 @@ var layout = map[string][]string{
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax"},
-	"impact/repository": {"impact", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
+	"impact/repository": {"impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.
 	"ingest/runs":       {"graph", "graph/codec", "ingest"},
@@ -154,7 +154,7 @@ var layout = map[string][]string{
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern"},
 	"gateway/export":       {"gateway/feed", "graph"},
-	"gateway/notify":       {"analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/notify":       {"internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},

@@ -33,6 +33,9 @@ type Manifest struct {
 	Cursor   string `json:"cursor,omitempty"`
 	Complete bool   `json:"complete"`
 	Gaps     []Gap  `json:"gaps"`
+	// Doubts say what the graph itself may lack. Certain is set if the export is complete, and it is known that there are none.
+	Certain bool    `json:"certain"`
+	Doubts  []Doubt `json:"doubts"`
 	// Rows has the number of rows by the name of the table.
 	Rows map[string]int64 `json:"rows"`
 }
@@ -43,9 +46,23 @@ type Gap struct {
 	Reason string `json:"reason"`
 }
 
+// A Doubt is as in GraphQL. Files are paths, with a colon and the line if that is known.
+type Doubt struct {
+	Kind    string   `json:"kind"`
+	Message string   `json:"message"`
+	Remedy  string   `json:"remedy"`
+	Files   []string `json:"files,omitempty"`
+}
+
 // Write writes the response of feed.ExportPath, which open returns, to a directory that is empty or does not exist. since is
 // the cursor of the request. If Write returns an error, it has removed its files.
 func Write(dir, since string, open func() (io.ReadCloser, error)) (m *Manifest, err error) {
+	return WriteWithDoubts(dir, since, open, nil)
+}
+
+// WriteWithDoubts is like Write, and puts what doubts returns after the export into the manifest. If doubts is nil, the export is
+// not certain.
+func WriteWithDoubts(dir, since string, open func() (io.ReadCloser, error), doubts func() []Doubt) (m *Manifest, err error) {
 	entries, err := os.ReadDir(dir)
 	created := errors.Is(err, fs.ErrNotExist)
 	if len(entries) > 0 {
@@ -69,7 +86,7 @@ func Write(dir, since string, open func() (io.ReadCloser, error)) (m *Manifest, 
 	if err := t.create(); err != nil {
 		return nil, err
 	}
-	m = &Manifest{Format: 1, Time: time.Now().UTC().Truncate(time.Second), Since: since, Gaps: []Gap{}}
+	m = &Manifest{Format: 1, Time: time.Now().UTC().Truncate(time.Second), Since: since, Gaps: []Gap{}, Doubts: []Doubt{}}
 	body, err := open()
 	if err != nil {
 		return nil, err
@@ -82,6 +99,10 @@ func Write(dir, since string, open func() (io.ReadCloser, error)) (m *Manifest, 
 		return nil, err
 	}
 	m.Complete = len(m.Gaps) == 0
+	if doubts != nil {
+		m.Doubts = append(m.Doubts, doubts()...)
+		m.Certain = m.Complete && len(m.Doubts) == 0
+	}
 	return m, m.write(t)
 }
 

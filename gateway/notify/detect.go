@@ -14,6 +14,7 @@ import (
 	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // A Detector finds what rules ask for in a graph and its history of runs. Only one live query may run at a time, beside any
@@ -25,6 +26,8 @@ type Detector struct {
 	Tags *tagging.Tracker
 	// SearchEvery is how long live queries reuse the nodes that a pattern has matched, since a search reads all names.
 	SearchEvery time.Duration
+	// Doubts returns what the graph is known to lack. It may be nil.
+	Doubts func(context.Context) *doubt.Knowledge
 
 	// cached has what the last live query has used.
 	cached cache
@@ -89,6 +92,9 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	e.From = q.From
 	if err := deadlines.find(ctx); err != nil {
 		return Findings{}, fmt.Errorf("predict deadlines: %w", err)
+	}
+	if err := e.addDoubts(ctx); err != nil {
+		return Findings{}, fmt.Errorf("doubts: %w", err)
 	}
 	return e.found, nil
 }

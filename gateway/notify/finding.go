@@ -52,6 +52,8 @@ type Finding struct {
 	// Watched is a node of the rule that the cause reaches, and Hops the number of tasks on the way.
 	Watched graph.Name
 	Hops    int
+	// Doubts are sentences about what the lineage around the cause may lack.
+	Doubts []string
 }
 
 // A Fact is an event of a node.

@@ -61,6 +61,7 @@ const (
 	maxListed                  = 5    // consequences
 	maxShownHops               = 10
 	maxRules                   = 20
+	maxDoubts, maxDoubt        = 3, 300
 )
 
 // describe returns the first message of an incident.
@@ -103,6 +104,13 @@ func describe(g *group, receiver, incident string, at time.Time) Message {
 			break
 		}
 		m.Lines = append(m.Lines, line)
+	}
+	for i, d := range g.Doubts {
+		if i == maxDoubts {
+			m.Lines = append(m.Lines, fmt.Sprintf("doubt: and %d more", len(g.Doubts)-i))
+			break
+		}
+		m.Lines = append(m.Lines, "doubt: "+oneLine(d, maxDoubt))
 	}
 	return m
 }

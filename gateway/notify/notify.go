@@ -4,6 +4,7 @@
 //
 //	detect.go, scope.go       what the rules find in a window of time; the dry run asks for a longer one
 //	changes.go, deadlines.go  two of its parts
+//	doubts.go                 what the lineage around a finding may lack
 //	incident.go               findings + the incidents already reported → new messages, without I/O
 //	message.go                their text
 //	ledger.go                 incidents and messages are committed to the catalog's ledger

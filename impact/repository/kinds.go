@@ -9,10 +9,16 @@ import (
 	"headwater/ingest/scan"
 )
 
-// wanted reports whether a file may matter: what a scan reads, programs with SQL, and seeds, whose first line has their columns.
+// otherExtensions are those of files that may name tables, and of seeds, whose first line has their columns.
+var otherExtensions = []string{
+	"", ".csv", ".env", ".ini", ".cfg", ".toml", ".xml", ".tf", ".lkml", ".twb", ".dtsx", ".ktr", ".ipynb", ".java", ".kt", ".groovy",
+	".go", ".rs", ".cs", ".js", ".ts", ".rb", ".php", ".pl", ".ps1", ".r", ".rmd", ".sas",
+}
+
+// wanted reports whether a file may matter.
 func wanted(file string) bool {
 	extension := strings.ToLower(path.Ext(file))
-	return (scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains([]string{"", ".csv", ".env", ".ini", ".cfg"}, extension)) &&
+	return (scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains(otherExtensions, extension)) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }
 

@@ -37,6 +37,10 @@ type Revision struct {
 	impact.Revision
 	// Stored are the names that tables of dbt projects have in the database, as far as they are known.
 	Stored map[string]string
+
+	// texts has the files by their paths, and projects the folders of dbt, each with a slash at the end.
+	texts    map[string]string
+	projects []string
 }
 
 // Read reads two revisions. An empty revision is the working tree.
@@ -76,6 +80,7 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 			projects = append(projects, strings.TrimSuffix(file, dbt.ProjectFile))
 		}
 	}
+	r.texts, r.projects = files, projects
 	for _, root := range projects {
 		own, err := g.packageMacros(root)
 		if err != nil {

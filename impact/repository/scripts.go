@@ -21,13 +21,17 @@ func scanned(files map[string]string) scan.Files {
 	}}
 }
 
-// addScripts adds the files outside of dbt projects. other are those of the other revision.
-func (r *Revision) addScripts(ctx context.Context, files, other map[string]string, o Options) error {
+func (o Options) ofScan() scan.Options {
 	options := scan.Options{Name: "repository", Variables: o.Variables}
 	if o.SQL.Dialect != "auto" {
 		options.Dialect = o.SQL.Dialect
 	}
-	scripts, err := scan.Scripts(ctx, scanned(files), options)
+	return options
+}
+
+// addScripts adds the files outside of dbt projects. other are those of the other revision.
+func (r *Revision) addScripts(ctx context.Context, files, other map[string]string, o Options) error {
+	scripts, err := scan.Scripts(ctx, scanned(files), o.ofScan())
 	for _, s := range scripts {
 		r.Files = append(r.Files, impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem,
 			Copies: s.Copies, Same: files[s.Path] == other[s.Path]})

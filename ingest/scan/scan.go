@@ -90,6 +90,12 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 		s.owners, s.prefix = ownersIn(&Files{Read: (&folder{root: c.root}).read}), c.prefix
 	}
 	s.listing.Problems = slices.DeleteFunc(f.problems, func(p ingest.Problem) bool { return s.settings.excludes(p.Where) })
+	s.read()
+	return s.listing, ctx.Err()
+}
+
+// read fills the listing.
+func (s *scanner) read() {
 	projects := s.findProjects()
 	s.recognizeFiles(projects)
 	s.readMetadata()
@@ -98,7 +104,6 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 	s.readJobs(s.readProjects(projects))
 	s.analyze()
 	s.list(projects)
-	return s.listing, ctx.Err()
 }
 
 func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {

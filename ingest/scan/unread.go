@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"path"
 	"slices"
@@ -23,6 +24,17 @@ const (
 	unreadString = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
 	unreadTarget = "it is not known where the rows of the query go"
 )
+
+// Unread returns the parts of some files that may use tables in ways that [Scripts] does not show.
+func Unread(ctx context.Context, files Files, o Options) ([]ingest.Unread, error) {
+	s, err := newScanner(ctx, files, o)
+	if err != nil {
+		return nil, err
+	}
+	s.read()
+	isKnown := func(u ingest.Unread) bool { return u.Extent == ingest.UnreadNames || u.Reason == unreadTarget }
+	return slices.DeleteFunc(s.listing.Unread, isKnown), ctx.Err()
+}
 
 // maxConfig is the size of the largest configuration whose names count. Larger ones are data.
 const maxConfig = 2 << 20
