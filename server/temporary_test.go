@@ -81,6 +81,13 @@ func TestTemporaryTables(t *testing.T) {
 			s.wantOnlyPermanent()
 		}
 	})
+	t.Run("backfill_fills_them_first", func(t *testing.T) {
+		s := serveWithTemporary(t, rule)
+		s.send(stepOf("fill", 0, "tmp.a", []string{"ods.a"}, "x=ods.a#x"), stepOf("sift", 1, "tmp.b", []string{"tmp.a"}, "x=tmp.a#x"),
+			stepOf("use", 2, "dw.out", []string{"tmp.b"}, "x=tmp.b#x"))
+		s.want(`{ backfill(of: [`+refTo(warehouse+" ods.a")+`]) { steps { wave task { name } } } }`,
+			`[{"wave":1,"task":{"name":"fill"}},{"wave":2,"task":{"name":"sift"}},{"wave":3,"task":{"name":"use"}}]`)
+	})
 	t.Run("missing_write_is_marked", func(t *testing.T) {
 		s := serveWithTemporary(t, rule)
 		s.send(pipeline(1)[1:]...)

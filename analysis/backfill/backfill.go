@@ -107,6 +107,9 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	if err := p.addWriters(ctx); err != nil {
 		return nil, err
 	}
+	if err := p.addSuppliers(ctx); err != nil {
+		return nil, err
+	}
 	plan := &Plan{Cut: result.Cut}
 	if err := p.order(ctx, plan); err != nil {
 		return nil, err

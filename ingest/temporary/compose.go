@@ -19,6 +19,8 @@ type composer struct {
 	resolved map[graph.ID]*graph.Lineage
 	// unknown are the tables without a known write.
 	unknown []graph.Name
+	// writers are the stored processes that have filled the tables which have been looked up.
+	writers []graph.Name
 }
 
 // lineageOf returns the lineage of a temporary table, or nil if no write of it is known.
@@ -38,6 +40,9 @@ func (c *composer) lineageOf(name graph.Name) *graph.Lineage {
 	for _, d := range writes {
 		for _, unknown := range d.Content.Reads { // it was not known when this was written
 			c.tables[unknown.Name.ID()] = temporaryTable{treatment: pass, name: unknown.Name}
+		}
+		for _, p := range d.Content.Processes {
+			c.writers = append(c.writers, p.From)
 		}
 		l := d.Content.Writes[0].Lineage
 		all.Columns, all.Inputs = append(all.Columns, l.Columns...), append(all.Inputs, l.Inputs...)

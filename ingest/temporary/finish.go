@@ -100,6 +100,9 @@ func (x *splicing) remember(d *graph.Delta, w graph.Dataset, c *composer) {
 	write.Content.Writes = []graph.Dataset{{Name: own.name, Lifecycle: w.Lifecycle}}
 	if w.Lifecycle != graph.LifecycleDrop {
 		write.Content.Writes[0].Facts.Columns, write.Content.Writes[0].Lineage = w.Facts.Columns, w.Lineage
+		if d.Subject.Kind == graph.ProcessKind && !c.tables.names(d.Subject, c.tables.varying(&d.Content)) { // it is stored under this name
+			write.Content.Processes = []graph.ProcessFlow{{From: d.Subject}}
+		}
 		for _, name := range c.unknown {
 			write.Content.Reads = append(write.Content.Reads, graph.Dataset{Name: name})
 		}

@@ -214,6 +214,12 @@ func (x *splicing) splice(d graph.Delta, again bool) {
 			next.Content.Reads = withDatasets(next.Content.Reads, c.permanentSources(r.Name))
 		}
 	}
+	for _, writer := range c.writers { // to run the process again, these must run before it
+		flow := graph.ProcessFlow{From: writer, To: d.Subject, Kinds: graph.Identity}
+		if writer != d.Subject && d.Subject.Kind == graph.ProcessKind && !slices.Contains(next.Content.Processes, flow) {
+			next.Content.Processes = append(slices.Clip(next.Content.Processes), flow)
+		}
+	}
 	x.finish(d, next, tables, &c, again)
 	if again {
 		return // its writes were recorded the first time
