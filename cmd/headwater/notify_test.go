@@ -109,6 +109,14 @@ func TestNotifyOfDeadline(t *testing.T) {
 
 	past := mustNotify(t, base, "dry-run", "db", "revenue", "--events", "deadline-at-risk")
 	wantParts(t, past, due.AddDate(0, 0, -2).Add(20*time.Minute).Format("2006-01-02 15:04 MST")+"  Over: revenue ")
+
+	// The table has no owner, but the job that writes it has.
+	last := chainJobs[len(chainJobs)-1][0]
+	post(t, base, fmt.Sprintf(`{"eventTime":%q,"job":{"namespace":"night","name":%q,"facets":{"ownership":{"owners":[{"name":"finance"}]}}}}`,
+		time.Now().Format(time.RFC3339Nano), last))
+	eventually(t, "the owner's messages", func() bool {
+		return strings.Contains(mustNotify(t, base, "dry-run", "--owner", "finance", "--events", "deadline-at-risk"), "Over: revenue ")
+	})
 }
 
 func TestNotifyOfChanges(t *testing.T) {

@@ -51,8 +51,12 @@ func (w *deadlineWatch) add(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
+	written, err := s.outputsOfOwner(ctx)
+	if err != nil {
+		return err
+	}
 	for _, c := range w.all.Cores {
-		if _, ok := g.Index(c.Node); ok && !slices.Contains(w.rules[c.Node], s.Name) {
+		if _, ok := g.Index(c.Node); (ok || written[c.Node]) && !slices.Contains(w.rules[c.Node], s.Name) {
 			w.rules[c.Node] = append(w.rules[c.Node], s.Name)
 		}
 	}

@@ -63,6 +63,24 @@ func (e *detection) scopeOf(ctx context.Context, rule catalog.NotificationRule) 
 	return s, nil
 }
 
+// outputsOfOwner returns the data stores that the tasks of a rule write, if it selects them by their owner: who owns a task
+// answers for the deadlines of its tables.
+func (s *scope) outputsOfOwner(ctx context.Context) (map[graph.ID]bool, error) {
+	if s.Owner == "" {
+		return nil, nil
+	}
+	tasks := slices.DeleteFunc(slices.Clone(s.roots), func(id graph.ID) bool { return id.Kind() != graph.ProcessKind })
+	uses, gaps, err := view.Uses(ctx, s.detection.sources.View, tasks, graph.Downstream)
+	s.detection.note(s.Name, false, gaps)
+	written := map[graph.ID]bool{}
+	for _, stores := range uses {
+		for _, id := range stores {
+			written[id] = true
+		}
+	}
+	return written, err
+}
+
 // searchPage is the number of nodes that one search returns.
 const searchPage = 5000
 
