@@ -39,26 +39,31 @@ func newModel(t *testing.T, scripts ...string) *model {
 	}
 	for i, text := range scripts {
 		name := graph.Name{Kind: graph.ProcessKind, Namespace: "jobs", Name: fmt.Sprint(i)}
-		content := &graph.Content{SQL: text, Dialect: "duckdb"}
-		derived, _ := m.deriver.Content(name, content, func(n graph.Name) ([]string, bool) {
-			columns, _, _ := view.ColumnPaths(t.Context(), m, n)
-			return columns, len(columns) > 0
-		}, nil)
-		record := plan.Record{Subject: name, Origin: graph.DerivedOrigin("task")}
 		m.nodes[name.ID()] = view.Node{ID: name.ID(), Name: name}
-		m.versions[name.ID()] = []plan.Version{{Record: plan.Record{Subject: name, Origin: "task"}, Content: content}, {Record: record, Content: derived}}
-		for _, d := range slices.Concat(derived.Reads, derived.Writes) {
-			if len(m.nodes[d.Name.ID()].Facts.Columns) == 0 {
-				m.nodes[d.Name.ID()] = view.Node{ID: d.Name.ID(), Name: d.Name, Facts: d.Facts}
-			}
-		}
-		for row, targets := range record.Derive(derived, 0).Flows {
-			for _, to := range targets {
-				m.flows[row] = append(m.flows[row], view.Flow{From: row.Node, To: to.ID, Kinds: to.Kinds, Coarse: to.Coarse, Contribution: record.Key()})
-			}
-		}
+		m.add(t, name, "task", &graph.Content{SQL: text, Dialect: "duckdb"})
 	}
 	return m
+}
+
+// add adds what an origin reports about a process, and what is derived from that.
+func (m *model) add(t *testing.T, name graph.Name, origin string, content *graph.Content) {
+	derived, _ := m.deriver.Content(name, content, func(n graph.Name) ([]string, bool) {
+		columns, _, _ := view.ColumnPaths(t.Context(), m, n)
+		return columns, len(columns) > 0
+	}, nil)
+	record := plan.Record{Subject: name, Origin: graph.DerivedOrigin(origin)}
+	m.versions[name.ID()] = append(m.versions[name.ID()],
+		plan.Version{Record: plan.Record{Subject: name, Origin: origin}, Content: content}, plan.Version{Record: record, Content: derived})
+	for _, d := range slices.Concat(derived.Reads, derived.Writes) {
+		if len(m.nodes[d.Name.ID()].Facts.Columns) == 0 {
+			m.nodes[d.Name.ID()] = view.Node{ID: d.Name.ID(), Name: d.Name, Facts: d.Facts}
+		}
+	}
+	for row, targets := range record.Derive(derived, 0).Flows {
+		for _, to := range targets {
+			m.flows[row] = append(m.flows[row], view.Flow{From: row.Node, To: to.ID, Kinds: to.Kinds, Coarse: to.Coarse, Contribution: record.Key()})
+		}
+	}
 }
 
 func (m *model) Resolve(_ context.Context, id graph.ID) (graph.ID, error) { return id, nil }
@@ -187,6 +192,40 @@ func TestAnalyze(t *testing.T) {
 		m := newModel(t, append([]string{tables}, strings.Split(c.scripts, "|")...)...)
 		if got := causes(m.analyze(t.Context(), t, c.root, c.options)); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestColumnsNamedLikePseudoColumnsOfOtherDialects(t *testing.T) {
+	for _, column := range []string{"level", "uid", "today", "now", "rowid", "rownum"} {
+		m := newModel(t, "CREATE TABLE m (id int, "+column+" int)", "CREATE VIEW v AS SELECT id FROM m WHERE "+column+" > 0")
+		for _, versions := range m.versions {
+			versions[0].Content.Dialect = "postgres"
+		}
+		if got := causes(m.analyze(t.Context(), t, "m#"+column, Options{Change: Drop})); got != "v NAMES_COLUMN" {
+			t.Errorf("%s: got %q", column, got)
+		}
+	}
+}
+
+func TestEachAPIOfAServiceIsChecked(t *testing.T) {
+	m := newModel(t, tables)
+	service := graph.Name{Kind: graph.ProcessKind, Namespace: "service", Name: "club"}
+	m.nodes[service.ID()] = view.Node{ID: service.ID(), Name: service, Facts: graph.Facts{Kind: "SERVICE"}}
+	for api, text := range map[string]string{
+		"set_c": "UPDATE t SET c = 1", "set_country": "UPDATE t SET country = 'a'", "by_c": "DELETE FROM t WHERE c = 1",
+		"get_c": "SELECT c FROM t", "get_id": "SELECT id FROM t", "get_o": "SELECT c FROM o",
+	} {
+		name := tableName(api)
+		m.add(t, service, "api/"+api, &graph.Content{SQL: text, Dialect: "duckdb", Facts: graph.Facts{Kind: "SERVICE"}, Writes: []graph.Dataset{{Name: name}}})
+		m.nodes[name.ID()] = view.Node{ID: name.ID(), Name: name, Facts: graph.Facts{Kind: "API"}}
+	}
+	for root, want := range map[string]string{
+		"t#c":       "by_c NAMES_COLUMN, get_c NAMES_COLUMN, set_c NAMES_COLUMN",
+		"t#country": "set_country NAMES_COLUMN",
+	} {
+		if got := causes(m.analyze(t.Context(), t, root, Options{Change: Drop})); got != want {
+			t.Errorf("%s: got %q, want %q", root, got, want)
 		}
 	}
 }

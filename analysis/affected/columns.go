@@ -41,7 +41,9 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 	altered := map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}}
 	inputs := map[graph.ID][]reader{} // by task
 	uses := map[graph.ID][]link{}     // by task
-	findings := map[graph.ID]finding{}
+	findings := map[graph.ID][]finding{}
+	inspected := map[graph.ID][]reader{} // by task: the inputs that its own finding is about
+	apiFailures := map[graph.ID][]failure{}
 	for frontier := []graph.ID{at.node.ID}; len(frontier) > 0; {
 		readers, err := s.readers(ctx, frontier)
 		if err != nil {
@@ -65,50 +67,80 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 		frontier = nil
 		for _, task := range slices.Compact(tasks) {
 			uses[task] = append(uses[task], stored[task]...)
-			f, err := s.inspect(ctx, root, inputs[task], altered, stored[task])
+			if s.isRoute(root, task, stored[task]) {
+				if err := s.breakRoute(ctx, task, root.ID, at); err != nil {
+					return err
+				}
+				continue
+			}
+			broken, found, rest, err := s.inspectAPIs(ctx, root, inputs[task], altered)
 			if err != nil {
 				return err
 			}
-			if f.step.prev == nil {
-				continue
+			apiFailures[task] = broken
+			if len(rest) > 0 {
+				f, err := s.inspect(ctx, root, rest, altered, stored[task])
+				if err != nil {
+					return err
+				}
+				if f.step.prev != nil {
+					found, inspected[task] = append(found, f), rest
+				}
 			}
-			findings[task] = f
-			for _, c := range f.passed {
-				if slices.ContainsFunc(altered[c.store], func(a alteration) bool { return strings.EqualFold(a.column, c.name) }) {
-					continue
-				}
-				next := step{prev: f.step.prev, task: task, cause: Schema, reason: s.passedReason(c.name)}
-				if reached := s.reach(c.store, Changes, next); reached != nil {
-					reached.node.Columns = append(reached.node.Columns, c.store.Column(c.name))
-					altered[c.store], frontier = append(altered[c.store], alteration{c.name, reached}), append(frontier, c.store)
-				}
+			if len(found)+len(broken) > 0 {
+				findings[task] = found
+			}
+			for _, f := range found {
+				frontier = append(frontier, s.passOn(task, &f, altered)...)
 			}
 		}
 		frontier = graph.SortedSet(frontier)
 	}
 	var failures []failure
 	for _, task := range slices.SortedFunc(maps.Keys(findings), graph.ID.Compare) {
-		f := findings[task]
-		if f.fails {
-			r := inputs[task][slices.IndexFunc(inputs[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
+		failures = append(failures, apiFailures[task]...)
+		for _, f := range findings[task] {
+			if !f.fails {
+				s.markChanged(task, &f)
+				continue
+			}
+			r := inspected[task][slices.IndexFunc(inspected[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
 			failed := failure{reader: r, step: f.step}
 			if err := s.narrowToViews(ctx, &failed, inputs[task], altered, uses[task]); err != nil {
 				return err
 			}
 			failures = append(failures, failed)
-			continue
-		}
-		for _, id := range f.changed {
-			next := f.step
-			if next.task, next.cause = task, Rows; id.IsColumn() {
-				next.cause = Values
-			}
-			if reached := s.reach(id.Base(), Changes, next); reached != nil {
-				s.mark(id, changed, reached)
-			}
 		}
 	}
 	return cmp.Or(s.fail(ctx, failures), s.breakWriters(ctx, root, altered))
+}
+
+// passOn adds the columns to altered that the outputs of a task take over, and returns the data stores that have gained one.
+func (s *search) passOn(task graph.ID, f *finding, altered map[graph.ID][]alteration) (stores []graph.ID) {
+	for _, c := range f.passed {
+		if slices.ContainsFunc(altered[c.store], func(a alteration) bool { return strings.EqualFold(a.column, c.name) }) {
+			continue
+		}
+		next := step{prev: f.step.prev, task: task, cause: Schema, reason: s.passedReason(c.name)}
+		if reached := s.reach(c.store, Changes, next); reached != nil {
+			reached.node.Columns = append(reached.node.Columns, c.store.Column(c.name))
+			altered[c.store], stores = append(altered[c.store], alteration{c.name, reached}), append(stores, c.store)
+		}
+	}
+	return stores
+}
+
+// markChanged marks the columns and data stores whose data a task changes.
+func (s *search) markChanged(task graph.ID, f *finding) {
+	for _, id := range f.changed {
+		next := f.step
+		if next.task, next.cause = task, Rows; id.IsColumn() {
+			next.cause = Values
+		}
+		if reached := s.reach(id.Base(), Changes, next); reached != nil {
+			s.mark(id, changed, reached)
+		}
+	}
 }
 
 func (s *search) passedReason(column string) string {
@@ -157,7 +189,7 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		own = append(own, altered[r.store]...)
 	}
 	// Most readers of a wide table have nothing to do with one of its columns, and need no analysis.
-	if text := s.scripts.Text(task); text != "" && len(stored) == 0 && !mayName(text, own) {
+	if text := s.scripts.Text(task); text != "" && !s.scripts.IsService(task) && len(stored) == 0 && !mayName(text, own) {
 		return finding{}, nil
 	}
 	code, err := s.scripts.Script(ctx, task)
@@ -165,7 +197,12 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return finding{}, err
 	}
 	switch {
-	case code == nil || slices.ContainsFunc(inputs, func(r reader) bool { return !code.Reads(r.store) }):
+	case code == nil || s.scripts.IsService(task) || slices.ContainsFunc(inputs, func(r reader) bool { return !code.Reads(r.store) }):
+		if s.scripts.IsService(task) { // the flows into its APIs with SQL have been inspected
+			stored = slices.DeleteFunc(slices.Clone(stored), func(l link) bool {
+				return !slices.ContainsFunc(inputs, func(r reader) bool { return slices.Contains(r.outputs, l.to.Base()) })
+			})
+		}
 		return s.inspectFlows(inputs, own, stored), nil
 	case s.Change == Retype:
 		return inspectTypes(code, own, root.Column, s.To), nil

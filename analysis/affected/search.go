@@ -75,6 +75,7 @@ type link struct {
 	from, to, task graph.ID
 	kinds          graph.Kinds
 	bySQL          bool // it is derived from SQL
+	stated         bool // it is from the definition of a page or an API
 }
 
 func (s *search) run(ctx context.Context) error {
@@ -229,7 +230,8 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 		for i := range flows {
 			if f := &flows[i]; !f.To.IsHub() {
 				_, bySQL := graph.SourceOrigin(f.Contribution.Origin)
-				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds, bySQL})
+				system := graph.System(f.Contribution.Origin)
+				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds, bySQL, !bySQL && (system == "page" || system == "api")})
 			} else if intoHubs == nil {
 				intoHubs = map[graph.ID][]graph.ID{f.To: {f.From}}
 			} else {

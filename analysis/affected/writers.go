@@ -18,6 +18,8 @@ import (
 type writer struct {
 	task, store graph.ID
 	code        *script.Script
+	// endpoint is set if the task is a service, and code is that of one of its APIs.
+	endpoint graph.ID
 }
 
 // writers returns the tasks that write data stores, sorted. If there are keywords, it analyzes and returns only those whose SQL
@@ -35,8 +37,20 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 	}
 	var list []writer
 	for _, l := range links {
+		if !l.bySQL {
+			continue
+		}
+		apis, err := s.scripts.APIs(ctx, l.to, l.from)
+		if err != nil {
+			return nil, err
+		}
+		for _, api := range apis {
+			if api.Script != nil {
+				list = append(list, writer{l.to, l.from, api.Script, api.Endpoint})
+			}
+		}
 		text := strings.ToLower(s.scripts.Text(l.to))
-		if !l.bySQL || len(keywords) > 0 && !slices.ContainsFunc(keywords, func(k string) bool { return strings.Contains(text, k) }) {
+		if s.scripts.IsService(l.to) || len(keywords) > 0 && !slices.ContainsFunc(keywords, func(k string) bool { return strings.Contains(text, k) }) {
 			continue
 		}
 		code, err := s.scripts.Script(ctx, l.to)
@@ -44,7 +58,7 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 			return nil, err
 		}
 		if code != nil {
-			list = append(list, writer{l.to, l.from, code})
+			list = append(list, writer{task: l.to, store: l.from, code: code})
 		}
 	}
 	return slices.Compact(list), nil
@@ -57,7 +71,7 @@ func (s *search) breakTableWriters(ctx context.Context, at *step) error {
 	for _, w := range writers {
 		fills := len(w.code.Writes(w.store)) > 0 || w.code.Has("TRUNCATE", w.store)
 		if fills && !w.code.Rebuilds(w.store) && !w.code.Has("CREATE", w.store) {
-			s.failed = append(s.failed, &step{prev: at, task: w.task, cause: InputGone, reason: "writes %t, which is gone"})
+			s.failWriter(w, step{prev: at, cause: InputGone, reason: "writes %t, which is gone"})
 		}
 	}
 	return err
@@ -71,11 +85,55 @@ func (s *search) breakWriters(ctx context.Context, root *view.Node, altered map[
 			continue
 		}
 		if f := s.inspectWriter(ctx, root, w, altered[w.store]); f.fails {
-			f.step.task = w.task
-			s.failed = append(s.failed, &f.step)
+			s.failWriter(w, f.step)
 		}
 	}
-	return cmp.Or(err, ctx.Err())
+	return cmp.Or(err, s.breakForms(ctx, altered), ctx.Err())
+}
+
+// breakForms adds the pages and APIs that state, without SQL, that they fill an altered column.
+func (s *search) breakForms(ctx context.Context, altered map[graph.ID][]alteration) error {
+	if s.Change == Retype {
+		return nil
+	}
+	var columns []graph.ID
+	byColumn := map[graph.ID]alteration{}
+	for store, list := range altered {
+		for _, a := range list {
+			columns, byColumn[store.Column(a.column)] = append(columns, store.Column(a.column)), a
+		}
+	}
+	links, err := s.links(ctx, graph.SortedSet(columns), view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Upstream})
+	links = slices.DeleteFunc(links, func(l link) bool { return !l.stated || !l.to.IsColumn() || l.task == l.from.Base() })
+	if err != nil || len(links) == 0 {
+		return err
+	}
+	var sources []graph.ID
+	for _, l := range links {
+		sources = append(sources, l.to.Base())
+	}
+	isForm := map[graph.ID]bool{}
+	gaps, err := s.view.Nodes(ctx, graph.SortedSet(sources), view.WantBrief, func(n view.Node) error {
+		isForm[n.ID] = n.Facts.Kind == "API" || n.Facts.Kind == "PAGE"
+		return nil
+	})
+	s.result.Gaps = append(s.result.Gaps, gaps...)
+	for _, l := range links {
+		if a, ok := byColumn[l.from]; ok && isForm[l.to.Base()] && (l.task == l.to.Base() || !script.IsVirtual(s.Roots[0].Facts.Kind)) {
+			s.failWriter(writer{task: l.task, endpoint: l.to.Base()}, step{prev: a.step, cause: NamesColumn, reason: "writes %t#" + a.column})
+		}
+	}
+	return err
+}
+
+// failWriter records that a writer breaks. Of a service only the API does, and with it all that calls it.
+func (s *search) failWriter(w writer, at step) {
+	at.task = w.task
+	if w.endpoint.IsZero() {
+		s.failed = append(s.failed, &at)
+	} else if reached := s.reach(w.endpoint, Breaks, at); reached != nil {
+		s.mark(w.endpoint, missing, reached)
+	}
 }
 
 func (s *search) inspectWriter(ctx context.Context, root *view.Node, w writer, altered []alteration) finding {

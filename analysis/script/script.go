@@ -34,7 +34,14 @@ type report struct {
 	plan.Version
 	derived map[string]*graph.Content
 	script  *Script
+	// timedOut is set if the analysis has exceeded its time limit.
+	timedOut bool
+	// apis has a report for each API with SQL, if the subject is a service.
+	apis []*report
 }
+
+// isAPI reports whether a version is what a service does to answer one of its APIs.
+func isAPI(v *plan.Version) bool { return strings.HasPrefix(v.Record.Origin, "api/") }
 
 // NewLoader returns a loader over a view. If deriver is nil, no task has a script.
 func NewLoader(v view.View, deriver *derive.Deriver) *Loader {
@@ -53,6 +60,7 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		return nil
 	}
 	derived := map[graph.ID]map[string]*graph.Content{}
+	apis := map[graph.ID][]*report{}
 	gaps, err := l.view.Contributions(ctx, missing, func(v plan.Version) error {
 		origin, isDerived := graph.SourceOrigin(v.Record.Origin)
 		if v.Content == nil || !isDerived && (v.Content.SQL == "" || v.Content.SQL == graph.Withheld) {
@@ -62,6 +70,9 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		if derived[id] == nil {
 			derived[id] = map[string]*graph.Content{}
 		}
+		if !isDerived && isAPI(&v) {
+			apis[id] = append(apis[id], &report{Version: v, derived: derived[id]})
+		}
 		if have := l.reports[id]; isDerived {
 			derived[id][origin] = v.Content
 		} else if have == nil || plan.CompareTexts(&v, &have.Version) < 0 {
@@ -69,8 +80,56 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		}
 		return nil
 	})
+	for id, list := range apis {
+		slices.SortFunc(list, func(a, b *report) int { return cmp.Compare(a.Record.Origin, b.Record.Origin) })
+		l.reports[id].apis = list
+	}
 	l.Gaps = append(l.Gaps, gaps...)
 	return err
+}
+
+// An API is the SQL by which a service answers one of its endpoints.
+type API struct {
+	Endpoint graph.ID
+	// Script is nil if the analysis exceeds its time limit.
+	Script *Script
+}
+
+// APIs returns those APIs of a service that has been loaded whose SQL reads or writes one of some data stores. Unlike the
+// statements of a job, each runs on its own.
+func (l *Loader) APIs(ctx context.Context, service graph.ID, stores ...graph.ID) (apis []API, err error) {
+	all := l.reports[service]
+	if all == nil {
+		return nil, nil
+	}
+	for _, r := range all.apis {
+		code, err := l.analyze(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		uses := func(id graph.ID) bool {
+			return code == nil || code.Reads(id) || len(code.Writes(id)) > 0 || code.Has("TRUNCATE", id)
+		}
+		// The tables that an API writes have it as their source, and it is the only output without one.
+		at := slices.IndexFunc(r.Content.Writes, func(w graph.Dataset) bool {
+			return w.Lineage == nil || len(w.Lineage.Columns)+len(w.Lineage.Inputs) == 0
+		})
+		if at < 0 || !slices.ContainsFunc(stores, uses) {
+			continue
+		}
+		endpoint, err := l.view.Resolve(ctx, r.Content.Writes[at].Name.ID())
+		if err != nil {
+			return nil, err
+		}
+		apis = append(apis, API{endpoint, code})
+	}
+	return apis, nil
+}
+
+// IsService reports whether a subject that has been loaded has APIs with SQL.
+func (l *Loader) IsService(subject graph.ID) bool {
+	r := l.reports[subject]
+	return r != nil && len(r.apis) > 0
 }
 
 // Text returns the SQL of a subject that has been loaded, or "".
@@ -99,7 +158,16 @@ func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) 
 	if r == nil {
 		return nil, nil
 	}
-	if r.script != nil {
+	s, err := l.analyze(ctx, r)
+	if s == nil && err == nil && len(r.apis) == 0 {
+		l.reports[subject] = nil
+	}
+	return s, err
+}
+
+// analyze returns the analysis of a report, or nil if that exceeds its time limit.
+func (l *Loader) analyze(ctx context.Context, r *report) (*Script, error) {
+	if r.script != nil || r.timedOut {
 		return r.script, nil
 	}
 	var failed error
@@ -128,7 +196,7 @@ func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) 
 		return nil, err
 	}
 	if s.TimedOut {
-		l.reports[subject] = nil
+		r.timedOut = true
 		return nil, nil
 	}
 	r.script = s
