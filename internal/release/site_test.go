@@ -14,10 +14,20 @@ import (
 type correction struct {
 	result
 	Why string
+	// NewDataOnly is set if the release has not stored what the right result needs. Its own data still give the recorded one.
+	NewDataOnly bool
 }
 
+// The version that has written the data of a site.
+type writer bool
+
+const (
+	byRelease writer = false
+	byCurrent writer = true
+)
+
 // eachSite runs a subtest for each recorded site, with a site of the current version whose folder is the recorded one.
-func eachSite(t *testing.T, test func(t *testing.T, s *site, want siteRecord)) {
+func eachSite(t *testing.T, data writer, test func(t *testing.T, s *site, want siteRecord)) {
 	t.Parallel()
 	files, err := filepath.Glob("testdata/releases/*/serve.zip")
 	if len(files) == 0 {
@@ -38,7 +48,7 @@ func eachSite(t *testing.T, test func(t *testing.T, s *site, want siteRecord)) {
 				check(t, saved.Close())
 				want := readJSON[siteRecord](t, release, string(kind)+".json")
 				if _, err := os.Stat(filepath.Join(release, "corrected.json")); err == nil {
-					want.correct(readJSON[[]correction](t, release, "corrected.json"))
+					want.correct(readJSON[[]correction](t, release, "corrected.json"), data)
 				}
 				test(t, s, want)
 			})
@@ -46,8 +56,11 @@ func eachSite(t *testing.T, test func(t *testing.T, s *site, want siteRecord)) {
 	}
 }
 
-func (r siteRecord) correct(corrections []correction) {
+func (r siteRecord) correct(corrections []correction, data writer) {
 	for _, c := range corrections {
+		if c.NewDataOnly && data == byRelease {
+			continue
+		}
 		for _, results := range [][]result{r.Setup, r.Calls} {
 			for i := range results {
 				if results[i].Call == c.Call && c.Why != "" {
@@ -81,14 +94,14 @@ func replay(t *testing.T, s *site, results []result) {
 }
 
 func TestSiteOpensWhole(t *testing.T) {
-	eachSite(t, func(t *testing.T, s *site, want siteRecord) {
+	eachSite(t, byRelease, func(t *testing.T, s *site, want siteRecord) {
 		check(t, s.open())
 		replay(t, s, want.Calls)
 	})
 }
 
 func TestArchiveRestores(t *testing.T) {
-	eachSite(t, func(t *testing.T, s *site, want siteRecord) {
+	eachSite(t, byRelease, func(t *testing.T, s *site, want siteRecord) {
 		if s.kind != onNebula { // it has no archive
 			check(t, s.restore())
 			check(t, s.open())
@@ -99,7 +112,7 @@ func TestArchiveRestores(t *testing.T) {
 
 // TestCallsReturnTheSame starts with no data, and makes all calls that the release was given.
 func TestCallsReturnTheSame(t *testing.T) {
-	eachSite(t, func(t *testing.T, s *site, want siteRecord) {
+	eachSite(t, byCurrent, func(t *testing.T, s *site, want siteRecord) {
 		for _, stored := range []string{"region", "gateway", "space.json", "tokens.json"} {
 			check(t, os.RemoveAll(s.path(stored)))
 		}
@@ -145,7 +158,7 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	var corrections []correction
 	check(t, json.Unmarshal([]byte(`[{"Call": "a", "Code": 3, "Why": "it was not found"}, {"Call": "b", "Code": 3}]`), &corrections))
 	r := siteRecord{Calls: []result{{Call: "a"}, {Call: "b"}}}
-	r.correct(corrections)
+	r.correct(corrections, byRelease)
 	if r.Calls[0].Code != 3 || r.Calls[1].Code != 0 {
 		t.Errorf("got %v", r.Calls)
 	}
