@@ -1,6 +1,9 @@
 package sql
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // pseudoColumns are words that have a value of their own unless a column has the name.
 // barePseudoColumns are words that have one only in dialects where these functions need no
@@ -14,13 +17,13 @@ _CHANGE_TYPE _COMMIT_VERSION _COMMIT_TIMESTAMP
 `)
 	barePseudoColumns    = wordSet(`SYSDATE SYSTIMESTAMP SESSION_USER SYSTEM_USER GETDATE SQLCODE SQLERRM CURRVAL NEXTVAL`)
 	dialectPseudoColumns = map[string][]string{
-		"USER":   {"oracle", "db2", "teradata", "tsql", "postgres", "redshift", "vertica", "exasol", "h2"},
-		"LEVEL":  {"oracle", "db2", "exasol"},
-		"ROWNUM": {"oracle", "db2", "exasol", "h2", "ansi"},
-		"ROWID":  {"oracle", "db2", "teradata", "exasol"},
-		"UID":    {"oracle"},
-		"TODAY":  {"h2"},
-		"NOW":    {"exasol"},
+		"USER":       {"oracle", "db2", "teradata", "tsql", "postgres", "redshift", "vertica", "exasol", "h2"},
+		"LEVEL":      {"oracle", "exasol"}, // reserved there; see also isHierarchyColumn
+		"ROWNUM":     {"oracle", "db2", "exasol", "h2", "ansi"},
+		"ROWID":      {"oracle", "db2", "teradata", "exasol", "sqlite", "duckdb"},
+		"ORA_ROWSCN": {"oracle"},
+		"UID":        {"oracle"},
+		"TODAY":      {"h2"},
 	}
 )
 
@@ -45,4 +48,18 @@ func (r *resolver) isPseudoColumn(name string) bool {
 		return slices.Contains(dialects, r.rules.name)
 	}
 	return r.rules.barePseudoColumns && barePseudoColumns[string(word)]
+}
+
+// isPseudoColumnOfTable is isPseudoColumn for a name that follows that of a table. Functions without parentheses can't: t.user is a column.
+func (r *resolver) isPseudoColumnOfTable(name string) bool {
+	word := strings.ToUpper(name)
+	return r.isPseudoColumn(name) && (dialectPseudoColumns[word] == nil || word == "ROWID" || word == "ORA_ROWSCN")
+}
+
+// isHierarchyColumn reports whether a name is one of the pseudo-columns that CONNECT BY gives to the query of a scope.
+func (s *scope) isHierarchyColumn(name string) bool {
+	if s.sel == nil || s.sel.tree.ConnectBy == nil {
+		return false
+	}
+	return slices.Contains([]string{"LEVEL", "CONNECT_BY_ISLEAF", "CONNECT_BY_ISCYCLE"}, strings.ToUpper(name))
 }

@@ -101,7 +101,7 @@ func (r *resolver) unknownQualifier(ref *syntax.Ref, s *scope) resolution {
 
 // missingColumn resolves a name that is not in the known schema of its table.
 func (r *resolver) missingColumn(ref *syntax.Ref, b *binding, k int) resolution {
-	if r.isPseudoColumn(ref.Parts[k].Text) {
+	if r.isPseudoColumnOfTable(ref.Parts[k].Text) {
 		return resolution{-1, len(ref.Parts), true}
 	}
 	u := Unresolved{Span: ref.Span, Name: ref.Span.In(r.text)}
@@ -126,7 +126,7 @@ func (r *resolver) missingField(row *relation, name string, at syntax.Node) int3
 		r.addUnresolved(u)
 		return r.newColumn(column{deps: r.identityDep(r.internColumn(unknownTable, name)), item: at, node: -1})
 	}
-	if r.isPseudoColumn(name) {
+	if r.isPseudoColumnOfTable(name) {
 		return r.newColumn(column{item: at, node: -1})
 	}
 	u.Table, u.Reason = r.tables[row.table], noColumnInTable

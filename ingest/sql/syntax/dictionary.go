@@ -1,6 +1,9 @@
 package syntax
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // createDictionary parses ClickHouse's CREATE DICTIONARY d (…) SOURCE(CLICKHOUSE(TABLE 't')), which is read like a materialized
 // view of the attributes in t. A source in another system is reported as not followed.
@@ -14,7 +17,7 @@ func (p *parser) createDictionary(start int32, h createModifiers) Body {
 			p.inParens(func() { p.list(func() { s.Items = append(s.Items, p.dictionaryAttribute()) }) })
 		case p.is("SOURCE") && p.atAhead(1, '('):
 			p.next()
-			p.inParens(func() { s.From = p.dictionarySource() })
+			p.inParens(func() { s.From, s.Where = p.dictionarySource(v.Name.Name) })
 		default:
 			p.skip()
 		}
@@ -43,7 +46,8 @@ func (p *parser) dictionaryAttribute() SelectItem {
 }
 
 // dictionarySource parses CLICKHOUSE(DB 'd' TABLE 't') and the like. It returns nil unless that is a table or a query of this server.
-func (p *parser) dictionarySource() (from []TableRef) {
+// Without DB, the table is in the database of the dictionary.
+func (p *parser) dictionarySource(dictionary Name) (from []TableRef, where Expr) {
 	start, kind := p.pos(), strings.ToUpper(p.textOf(p.tok()))
 	p.next()
 	options := map[string]Ident{}
@@ -56,6 +60,9 @@ func (p *parser) dictionarySource() (from []TableRef) {
 			case t.kind == tString && key == "QUERY" && kind == "CLICKHOUSE":
 				statements = p.embeddedStatements(t)
 				p.next()
+			case t.kind == tString && key == "WHERE":
+				where = p.embeddedExpr(t)
+				p.next()
 			case t.kind == tString:
 				options[key] = Ident{Span: Span{t.start + 1, max(t.start+1, t.end-1)}, Text: p.value()}
 			case (key == "TABLE" || key == "DB" || key == "NAME") && p.identAhead(0):
@@ -65,22 +72,27 @@ func (p *parser) dictionarySource() (from []TableRef) {
 	})
 	at := p.spanFrom(start)
 	host := options["HOST"].Text
-	if local := kind == "CLICKHOUSE" && options["NAME"].Text == "" && (host == "" || host == "localhost" || host == "127.0.0.1"); local {
+	if local := kind == "CLICKHOUSE" && options["NAME"].Text == "" && slices.Contains([]string{"", "localhost", "127.0.0.1", "::1"}, host); local {
 		if table, ok := options["TABLE"]; ok {
 			name := Name{Span: at, Parts: []Ident{table}}
 			if database := options["DB"]; database.Text != "" {
 				name.Parts = []Ident{database, table}
+			} else if len(dictionary.Parts) == 2 {
+				// It has no text here, so that what rewrites names leaves that of the dictionary alone.
+				database = dictionary.Parts[0]
+				database.Span = Span{table.Start, table.Start}
+				name.Parts = []Ident{database, table}
 			}
-			return []TableRef{&Table{Span: at, Name: name}}
+			return []TableRef{&Table{Span: at, Name: name}}, where
 		}
 		if len(statements) == 1 {
 			if q, ok := statements[0].Body.(*QueryStatement); ok {
-				return []TableRef{&Derived{Span: q.Span, Query: q.Query}}
+				return []TableRef{&Derived{Span: q.Span, Query: q.Query}}, nil
 			}
 		}
 	}
 	if kind != "NULL" {
 		p.warn(at, "the source of the dictionary is in another system, and is not followed")
 	}
-	return nil
+	return nil, nil
 }

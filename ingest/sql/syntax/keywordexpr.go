@@ -217,13 +217,16 @@ func (p *parser) mapOrArray(start int32, w string) Expr {
 // typedConstructor parses STRUCT<a INT>(…), ARRAY<INT>[…].
 func (p *parser) typedConstructor(w string) Expr {
 	i, start := p.i, p.pos()
-	t := p.dataType()
+	// This is not dataType, which would take the [] or [1] that follows for a part of the type.
+	t := &Type{Name: w}
+	p.next()
+	p.typeArgs(t)
 	switch {
 	case p.at('['):
 		x := p.bracketArray("ARRAY")
 		x.(*List).Span = p.spanFrom(start)
 		return x
-	case p.at('(') && t != nil:
+	case p.at('('):
 		x := p.row(start, w)
 		if l, ok := x.(*List); ok && w == "STRUCT" {
 			for k := range l.Items {

@@ -29,6 +29,12 @@ func (p *parser) primary() Expr {
 		if c&notExprWord != 0 && !(p.atAhead(1, '.') && p.ahead(2).start == p.ahead(1).end) && !p.callable() {
 			break
 		}
+		// Any type can have literals in these dialects, where a string is never an alias.
+		if n := p.ahead(1); n.kind == tString && (p.d.Name == "trino" || p.d.PostgresSyntax) {
+			if x := p.typedLiteral(strings.ToUpper(p.textOf(t)), n); x != nil {
+				return x
+			}
+		}
 		return p.nameExpr()
 	case tSymbol:
 		if x := p.primarySymbol(t); x != nil {
