@@ -32,7 +32,34 @@ func usesOwnVariable(text string) bool {
 	})
 }
 
+// identifierClause matches Databricks' IDENTIFIER(:catalog || '.mart.fees'), and identifierPart its parameters and strings.
+var (
+	identifierPart   = regexp.MustCompile(`:(\w+)|'([\w.]*)'`)
+	identifierClause = regexp.MustCompile(`(?i)\bIDENTIFIER\s*\(\s*(:\w+|'[\w.]*')(\s*\|\|\s*(:\w+|'[\w.]*'))*\s*\)`)
+)
+
+// withParametersAsVariables spells the names that IDENTIFIER computes from parameters as ${catalog}.mart.fees, so that the
+// values of variables apply. It keeps the lines of the text.
+func withParametersAsVariables(text string) string {
+	return identifierClause.ReplaceAllStringFunc(text, func(clause string) string {
+		if !strings.Contains(clause, ":") {
+			return clause
+		}
+		name := ""
+		for _, m := range identifierPart.FindAllStringSubmatch(clause, -1) {
+			if m[1] != "" {
+				name += "${" + m[1] + "}"
+			}
+			name += m[2]
+		}
+		return name + strings.Repeat("\n", strings.Count(clause, "\n"))
+	})
+}
+
 func parseSQL(r *reader, text string) {
+	if d := syntax.Lookup(r.task.Dialect); d != nil && (d.Name == "spark" || d.Name == "ansi") {
+		text = withParametersAsVariables(text)
+	}
 	if clientCommand.MatchString(text) || usesOwnVariable(text) {
 		newSession(r, r.task.Dialect, r.task.Database).run(r, text)
 		return
