@@ -10,6 +10,7 @@ import (
 
 // Compare returns the changes from one revision to another.
 func Compare(before, after *Revision) *Report {
+	before = followMoves(before, after)
 	e := editsBetween(before, after)
 	c := comparison{changes: []Change{}, old: analyze(before, e), new: analyze(after, e), renamed: make(map[string]string), tableWas: make(map[string]*table)}
 	c.readers = c.new.readers()
