@@ -12,7 +12,7 @@ import (
 )
 
 // The command files sets up a repository, with a line "== path" before each file. edit reports what replacing some of them
-// does. Rewrite the answers with -rewrite, and review the diff.
+// does, and replace what replacing all does. Rewrite the answers with -rewrite, and review the diff.
 func TestEdits(t *testing.T) {
 	var before map[string]string
 	var dialect string

@@ -27,8 +27,12 @@ func rendererOf(engine *exec.Renderer) *renderer {
 	return r.(*renderer)
 }
 
-// standIn returns the SQL for a call of a macro that is not available.
+// standIn returns the SQL for a call of a macro that is not available. Unless its package is known, nothing says that the
+// arguments are columns, or that the result is an expression, so the template counts as not fully expanded.
 func (r *renderer) standIn(pkg, name string, args []string) string {
+	if pkg != "" && !r.packages[pkg] {
+		r.unknown("the package "+pkg+", which is not installed; run dbt deps", nil)
+	}
 	call := name + "(" + strings.Join(args, ", ") + ")"
 	if r.current.standIns == nil {
 		r.current.standIns = map[string]string{}

@@ -106,6 +106,7 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 		vars[name] = value
 	}
 	p.renderer = newRenderer(vars, env, p.columns)
+	p.renderer.packages[p.Name] = true
 	paths := slices.Sorted(maps.Keys(files))
 	for _, file := range paths {
 		if below(file, p.MacroPaths, "macros") && extension(file) == ".sql" {
@@ -116,6 +117,7 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 	}
 	for _, file := range paths {
 		if folders := strings.Split(file, "/"); folders[0] == PackageFolder && len(folders) > 3 && folders[2] == "macros" {
+			p.renderer.packages[folders[1]] = true
 			_ = p.renderer.addMacros(folders[1], files[file]) // what is missing is rendered as a function
 		}
 	}

@@ -28,6 +28,8 @@ type renderer struct {
 	// macros are those of the project, of packages.sql and of packages. They also have names with their package: dbt_utils__star, or
 	// __euros for one of the project.
 	macros map[string]exec.Macro
+	// packages has the project, its installed packages, and those whose macros are functions of their arguments or in packages.sql.
+	packages map[string]bool
 	// current is the result for the template that is being rendered.
 	current *rendered
 	// returned is what return() was called with, while its error ends the macro.
@@ -83,6 +85,7 @@ var (
 // newRenderer returns a renderer for templates of a project. env looks up environment variables, and columns those of tables.
 func newRenderer(vars map[string]any, env func(string) (string, bool), columns func(table string) []string) *renderer {
 	r := &renderer{vars: vars, columns: columns, macros: make(map[string]exec.Macro), current: &rendered{}}
+	r.packages = map[string]bool{"dbt": true, "dbt_utils": true}
 	r.budget = &budget.Budget{Limits: &budget.Template}
 	r.environment = &exec.Environment{
 		Context: exec.EmptyContext().Update(builtins.GlobalFunctions).Update(builtins.GlobalVariables),
