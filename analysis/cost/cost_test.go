@@ -254,3 +254,24 @@ func TestUnusedKnowsNamesakes(t *testing.T) {
 		t.Errorf("got %+v", rows)
 	}
 }
+
+func TestALogOfCallsDoesNotNeedWhatTheCallsRead(t *testing.T) {
+	var g snapshottest.Graph
+	g.Task("load", "tickets", "trips")
+	g.Task("show", "sessions", "calls")
+	g.Add(graph.UseLayer, g.Store("trips").ID, g.Process("show").ID, g.Process("show").ID, false) // it returns these rows
+	g.Task("copy", "tickets", "spare")
+	r, err := newModel(&g, nil).Unused(UnusedQuery{Demand: &report.Demand{}, UnreadColumns: func([]snapshot.Node) (map[snapshot.Node][]string, error) {
+		return nil, nil
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, row := range snapshottest.Rows(t, r) {
+		got = append(got, fmt.Sprint(row.Name, ": ", row.Cells[measures].Number, " data store, ", row.Cells[measures+1].Number, " task"))
+	}
+	if want := []string{"calls: 1 data store, 0 task", "spare: 1 data store, 1 task"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

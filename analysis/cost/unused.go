@@ -241,9 +241,11 @@ func (u *unused) addSavings(findings bool) (all saving) {
 			only[c], unneeded[c] = int32(i), row.kind != littleUsed
 		}
 	}
+	answering := u.answeringTasks()
+	hasOwnPurpose := func(n snapshot.Node) bool { return answering[n] || u.isWanted(n, findings) }
 	for c := range int32(u.dag.Len()) {
 		members, next := u.dag.Members(c), u.dag.Next(c)
-		if len(next) > 0 && !slices.ContainsFunc(members, func(n snapshot.Node) bool { return u.isWanted(n, findings) }) {
+		if len(next) > 0 && !slices.ContainsFunc(members, hasOwnPurpose) {
 			only[c], unneeded[c] = only[next[0]], true
 			for _, to := range next {
 				if unneeded[c] = unneeded[c] && unneeded[to]; only[to] != only[c] {
@@ -261,6 +263,28 @@ func (u *unused) addSavings(findings bool) (all saving) {
 		}
 	}
 	return all
+}
+
+// answeringTasks reports, by node, which tasks read a data store that flows into none of their outputs. Such a task has a result
+// that is not in the graph, as a procedure has that returns rows and only logs its call.
+func (u *unused) answeringTasks() []bool {
+	s := u.graph
+	answering := make([]bool, s.Len()+s.Hubs())
+	passedOn := slices.Repeat([]snapshot.Node{snapshot.None}, s.Len()) // by task, the last data store that it has a flow from
+	for store := range s.DataStores() {
+		for _, f := range s.Targets(store) {
+			if s.IsProcess(f.By) {
+				passedOn[f.By] = store
+			}
+		}
+		for _, task := range s.Writers(store) { // it may read its own output to see what is there
+			passedOn[task] = store
+		}
+		for _, task := range s.Readers(store) {
+			answering[task] = answering[task] || passedOn[task] != store
+		}
+	}
+	return answering
 }
 
 // save adds a node to a saving. A source is left out: what fills it is not known.
