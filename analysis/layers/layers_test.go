@@ -69,6 +69,33 @@ func TestCheck(t *testing.T) {
 	}
 }
 
+func TestPathsInLayers(t *testing.T) {
+	for _, c := range []struct {
+		name, chain string
+		scheme      Scheme
+		want        []int8
+	}{
+		{"named_after_tables", "/in/dwd_trips ods_trips dwd_trips /out/ods_trips", presets["ods"], []int8{noLayer, 0, 1, noLayer}},
+		{"without_tables", "/lake/ods_trips /lake/dwd_trips", presets["ods"], []int8{0, 1}},
+		{"by_their_own_pattern", "/in/trips a.csv dwd_trips", Scheme{{Patterns: []string{"in/*", "*.csv"}}, {Patterns: []string{"dwd_*"}}}, []int8{0, 0, 1}},
+	} {
+		var g snapshottest.Graph
+		names := strings.Fields(c.chain)
+		for _, name := range names {
+			if store := g.Store(name); strings.ContainsAny(name, "/.") {
+				store.Facts.Kind = "FILE"
+			}
+		}
+		s := g.Build()
+		layers := c.scheme.assign(s)
+		for i, name := range names {
+			if got := layers[s.Find(g.Store(name).ID)]; got != c.want[i] {
+				t.Errorf("%s: %s is in layer %d, want %d", c.name, name, got, c.want[i])
+			}
+		}
+	}
+}
+
 func TestWithoutLayersNothingIsCompliant(t *testing.T) {
 	var g snapshottest.Graph
 	g.Flow("orders", "dim_orders")

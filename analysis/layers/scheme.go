@@ -80,20 +80,44 @@ const noLayer = -1
 
 // assign returns the index of each node's layer, or noLayer.
 func (scheme Scheme) assign(s *snapshot.Snapshot) []int8 {
+	layers := slices.Repeat([]int8{noLayer}, s.Len())
+	if len(scheme) == 0 {
+		return layers
+	}
+	all, hasTables := scheme.folded(func(string) bool { return true }), false
+	var paths []snapshot.Node
+	for n := range s.DataStores() {
+		if s.Kind(n) == "FILE" {
+			paths = append(paths, n)
+		} else if report.IsStorage(s.Kind(n)) {
+			layers[n] = all.layerOf(strings.ToLower(s.Name(n).Name))
+			hasTables = hasTables || layers[n] != noLayer
+		}
+	}
+
+	// Where tables make up the layers, folders for landing and export are often named after one of them, without being in its layer.
+	forPaths := scheme.folded(func(pattern string) bool {
+		isPrefixOrSchema := !strings.Contains(pattern, "/") && (strings.HasSuffix(pattern, "_*") || strings.HasSuffix(pattern, ".*"))
+		return !hasTables || !isPrefixOrSchema
+	})
+	for _, n := range paths {
+		layers[n] = forPaths.layerOf(strings.ToLower(s.Name(n).Name))
+	}
+	return layers
+}
+
+// folded returns the scheme with some of its patterns, in lower case.
+func (scheme Scheme) folded(keep func(pattern string) bool) Scheme {
 	folded := slices.Clone(scheme)
 	for i, l := range scheme {
 		folded[i].Patterns = nil
 		for _, p := range l.Patterns {
-			folded[i].Patterns = append(folded[i].Patterns, strings.ToLower(p))
+			if keep(p) {
+				folded[i].Patterns = append(folded[i].Patterns, strings.ToLower(p))
+			}
 		}
 	}
-	layers := slices.Repeat([]int8{noLayer}, s.Len())
-	for n := range s.DataStores() {
-		if len(scheme) > 0 && report.IsStorage(s.Kind(n)) {
-			layers[n] = folded.layerOf(strings.ToLower(s.Name(n).Name))
-		}
-	}
-	return layers
+	return folded
 }
 
 // layerOf returns the layer of a name in lower case. The shortest rest that matches decides, so the prefix of a table outranks its
