@@ -54,8 +54,10 @@ func TestOnlyTheAPIsThatNameAColumnBreak(t *testing.T) {
 	} {
 		post(t, url, `{"api": "`+api+`", "service": "desk", "database": "postgres://db:5432/lib", "sql": "`+sql+`"}`)
 	}
-	eventually(t, "the two APIs", func() bool {
+	post(t, url, `{"page": "https://lib.example/best", "reads": [{"service": "desk", "api": "GET /gold"}]}`)
+	eventually(t, "the two APIs and the page", func() bool {
 		_, out, _ := runCommand("affected", "--server", url, "--drop", "postgres://db:5432", "lib.public.readers#level")
-		return strings.Contains(out, "breaks: 2, changes: 0") && strings.Contains(out, "GET /gold") && strings.Contains(out, "PUT /level")
+		return strings.Contains(out, "breaks: 3, changes: 0") && strings.Contains(out, "GET /gold") && strings.Contains(out, "PUT /level") &&
+			strings.Contains(out, "/best")
 	})
 }
