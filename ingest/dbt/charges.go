@@ -136,6 +136,10 @@ func (r *renderer) filters() *exec.FilterSet {
 			return in
 		}
 	}
+	// The filters of dbt for the types of settings do nothing in a model.
+	for _, name := range []string{"as_bool", "as_number", "as_text", "as_native"} {
+		all[name] = func(_ *exec.Evaluator, in *exec.Value, _ *exec.VarArgs) *exec.Value { return in }
+	}
 	all[timesFilter], all[powerFilter], all[percentFilter] = operator(r.times), operator(power), operator(r.percent)
 	return set
 }

@@ -286,6 +286,10 @@ func (p *project) addNode(file, name, text string) {
 		return
 	}
 	if enabled, ok := config["enabled"].(bool); ok && !enabled {
+		if name := p.renderer.unsetSwitch(text); name != "" {
+			reason := fmt.Sprintf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", name)
+			p.manifest.Problems = append(p.manifest.Problems, Problem{file, reason})
+		}
 		return
 	}
 	n.Alias = cmp.Or(stringOf(config["alias"]), n.Name)

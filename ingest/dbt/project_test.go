@@ -74,6 +74,10 @@ func TestCompile(t *testing.T) {
 		{"incremental", "select 1{% if is_incremental() %} where a > (select max(a) from {{ this }}){% endif %}", "select 1 where a > (select max(a) from m)", ""},
 		{"database", "{% set v = dbt_utils.get_column_values(ref('a'), 'b') %}select {% for x in v %}{{ x }}, {% endfor %}1", "select 1", "the template needs get_column_values, which queries the database"},
 		{"condition_in_config", "{{ config(materialized='a' if true else 'b') }}select 1", "select 1", ""},
+		{"filters_of_dbt", "{{ config(enabled=var('on', true) | as_bool) }}select {{ '1' | as_number }}", "select 1", ""},
+		{"unknown_filter", "select 1,\n{{ 'a' | shout }}", "", "the template could not be expanded: line 2: the filter shout is not known"},
+		{"unknown_method", "select 1,\n\n{{ (1).shout() }}", "", "the template could not be expanded: line 3: shout is no macro or function that is known"},
+		{"arithmetic", "\n{% set y = modules.datetime.date.today() - modules.datetime.timedelta(days=1) %}{{ y.strftime('%Y') }}", "", "the template could not be expanded: line 2: the method strftime is not known for that value"},
 		{"recursion", "select {{ endless() }}", "", "the template could not be expanded: "},
 		{"syntax", "select 1\n{% do x.append(1) y %}", "", "the template could not be expanded: line 2: "},
 	} {

@@ -185,6 +185,17 @@ func newRenderer(vars map[string]any, env func(string) (string, bool), columns f
 	return r
 }
 
+// enablingVariable matches the setting enabled up to its first variable.
+var enablingVariable = regexp.MustCompile(`\benabled\s*=[^,]*?\bvar\(\s*['"](\w+)`)
+
+// unsetSwitch returns the variable that enables a model, if it has no value. Runs of dbt may well give it one.
+func (r *renderer) unsetSwitch(template string) string {
+	if m := enablingVariable.FindStringSubmatch(template); m != nil && r.vars[m[1]] == nil {
+		return m[1]
+	}
+	return ""
+}
+
 // unknown records that a part of the template could not be known, and returns a value for it.
 func (r *renderer) unknown(what string, value any) any {
 	list, _ := value.(*exec.ValuesList)
@@ -269,19 +280,4 @@ func (r *renderer) execute(text string, mark bool) (out string, err error) {
 		return "", cause(err)
 	}
 	return out, nil
-}
-
-// parseError matches the end of an error about the syntax of a template.
-var parseError = regexp.MustCompile(`([^:\n]+) \(Line: (\d+) Col: \d+, near (.*)\)\s*$`)
-
-// cause returns the last part of an error of the template engine, whose other parts repeat the template.
-func cause(err error) error {
-	const longest = 4096 // an error may quote a whole value
-	text := err.Error()
-	text = withoutInstrumentation(lineMark.ReplaceAllString(strings.ToValidUTF8(text[max(0, len(text)-longest):], ""), ""))
-	if m := parseError.FindStringSubmatch(text); m != nil {
-		return fmt.Errorf("line %s: %s near %s", m[2], strings.TrimSpace(m[1]), m[3])
-	}
-	parts := strings.Split(text, ": ")
-	return errors.New(strings.Join(strings.Fields(strings.Join(parts[max(0, len(parts)-2):], ": ")), " "))
 }

@@ -13,6 +13,20 @@ import (
 type datasetNames struct {
 	names []graph.Name
 	parts [][]string
+	// bare has the indexes of those that only a name without a schema means.
+	bare map[int]bool
+}
+
+// addSQLName adds a dataset with a name of the process's own. One of a single part, as dbt's models have, is not the end of a longer
+// one: raw.orders is not the model orders.
+func (d *datasetNames) addSQLName(n graph.Name, inSQL string) {
+	d.add(n, inSQL)
+	if last := len(d.names) - 1; d.names[last] == n && len(d.parts[last]) == 1 {
+		if d.bare == nil {
+			d.bare = map[int]bool{}
+		}
+		d.bare[last] = true
+	}
 }
 
 func (d *datasetNames) add(n graph.Name, inSQL string) {
@@ -27,7 +41,7 @@ func (d *datasetNames) candidates(table []string) (found []int) {
 	most := 0
 	for i, parts := range d.parts {
 		switch n := commonSuffix(parts, table); {
-		case n < min(len(parts), len(table)) || n < most:
+		case n < min(len(parts), len(table)) || n < most || len(table) > 1 && d.bare[i]:
 		case n > most || len(found) == 1 && same(d.names[found[0]], d.names[i]):
 			found, most = append(found[:0], i), n
 		default:

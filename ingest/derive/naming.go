@@ -142,7 +142,7 @@ func (n Naming) names(subject graph.Name, c *graph.Content, find Find) *Names {
 				to = &x.dropped
 			}
 			if d.SQLName != "" {
-				to.add(d.Name, d.SQLName)
+				to.addSQLName(d.Name, d.SQLName)
 			}
 			for _, a := range d.Aliases {
 				if a.To == d.Name && a.From.Namespace == a.To.Namespace || naming.PlatformOf(a.From.Namespace).Scheme == "awsathena" {

@@ -271,7 +271,7 @@ func (f *fromBuilder) bindGenerator(
 	if !named {
 		rel.openSources = [][]openSource{{{generator: c + 1}}}
 	}
-	if ordinality && len(alias.Columns) == 0 {
+	if ordinality && len(alias.Columns) <= 1 { // a single name is that of the value
 		add("ordinality", r.newColumn(column{node: node, item: call}))
 	}
 	if offset.Text != "" {
