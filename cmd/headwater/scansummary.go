@@ -9,29 +9,16 @@ import (
 	"strings"
 
 	"headwater/ingest"
+	"headwater/internal/doubt"
 )
 
 // writeSummary prints what has been understood of a source, and at most perFile problems of each of its parts.
 func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 	line := func(format string, args ...any) { fmt.Fprintln(w, escapeControls(fmt.Sprintf(format, args...))) }
-	var parts []string
-	problems := map[string][]ingest.Problem{}
-	for _, p := range l.Problems {
-		if problems[p.Where] == nil {
-			parts = append(parts, p.Where)
-		}
-		problems[p.Where] = append(problems[p.Where], p)
-	}
-	if len(parts) > 0 && perFile > 0 {
+	if len(l.Problems) > 0 && perFile > 0 {
 		line("Not understood:")
-		for _, where := range parts {
-			list := problems[where]
-			for _, p := range list[:min(len(list), perFile)] {
-				line("  %s", p)
-			}
-			if len(list) > perFile {
-				line("  %s: and %d more (--problems)", where, len(list)-perFile)
-			}
+		for _, text := range problemLines(l.Problems, perFile) {
+			line("  %s", text)
 		}
 		line("")
 	}
@@ -72,7 +59,7 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 	if c.Opaque > 0 {
 		line("            the columns of %d written tables are not known", c.Opaque)
 	}
-	if len(parts) > 0 {
+	if len(l.Problems) > 0 {
 		line("  problems  %d", len(l.Problems))
 	}
 	line("")
@@ -83,6 +70,53 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 		}
 		line("")
 	}
+}
+
+// A reason is printed once if it is the only one of at least minAlike files. placesPerProblem times perFile of these are listed.
+const minAlike, placesPerProblem = 10, 100
+
+// problemLines returns at most perFile problems of each file, and then the reasons that many files share.
+func problemLines(all []ingest.Problem, perFile int) (lines []string) {
+	var files, reasons []string
+	byFile, alike := map[string][]ingest.Problem{}, map[string][]ingest.Problem{}
+	for _, p := range all {
+		if byFile[p.Where] == nil {
+			files = append(files, p.Where)
+		}
+		byFile[p.Where] = append(byFile[p.Where], p)
+	}
+	for _, file := range files {
+		if list := byFile[file]; len(list) == 1 {
+			if alike[list[0].Reason] = append(alike[list[0].Reason], list[0]); len(alike[list[0].Reason]) == minAlike {
+				reasons = append(reasons, list[0].Reason)
+			}
+		}
+	}
+
+	for _, file := range files {
+		list := byFile[file]
+		if len(list) == 1 && len(alike[list[0].Reason]) >= minAlike {
+			continue
+		}
+		for _, p := range list[:min(len(list), perFile)] {
+			lines = append(lines, p.String())
+		}
+		if len(list) > perFile {
+			lines = append(lines, fmt.Sprintf("%s: and %d more (--problems)", file, len(list)-perFile))
+		}
+	}
+	for _, reason := range reasons {
+		list := alike[reason]
+		lines = append(lines, fmt.Sprintf("in each of %d files, %s:", len(list), reason))
+		for i, p := range list {
+			if i/placesPerProblem >= perFile {
+				lines = append(lines, fmt.Sprintf("  and %d more (--problems)", len(list)-i))
+				break
+			}
+			lines = append(lines, "  "+doubt.File{Path: p.Where, Line: p.Line}.String())
+		}
+	}
+	return lines
 }
 
 // lackingTables says why written tables do not count as understood, or returns an empty string.

@@ -46,6 +46,8 @@ func (f *finder) announced(t *token) Use {
 		return 0
 	case f.language == SQL && (!key.quoted || isCall): // a condition such as source = 'web' is none
 		return 0
+	case key.schema == Hash("require") || key.schema == Hash("path") || key.schema == Hash("Promise"): // these resolve no tables
+		return 0
 	}
 
 	name := withoutSeparators.Replace(strings.ToLower(key.text))

@@ -159,14 +159,7 @@ func (f *finder) readKeyword(t *token) bool {
 			*q = query{verb: word, at: f.at}
 		}
 	case "from":
-		if q.verb == "delete" && !q.inFrom {
-			f.expectTable(1, Writes, true)
-		} else if q.verb != "" && !f.isImport() && (before != "distinct" || f.token(-2).keyword() == "select") {
-			f.expectTable(1, Reads, true)
-		} else {
-			break
-		}
-		q.inFrom = true
+		f.readFrom(q, before)
 	case "join":
 		if q.verb != "" {
 			f.expectTable(1, Reads, true)
@@ -203,6 +196,24 @@ func (f *finder) readKeyword(t *token) bool {
 	return true
 }
 
+// maxDeleted is how many tokens may be between DELETE and FROM, as in DELETE TOP (5) a, b FROM.
+const maxDeleted = 8
+
+// readFrom reads FROM, unless it belongs to no statement. before is the keyword that precedes it.
+func (f *finder) readFrom(q *query, before string) {
+	switch {
+	case q.verb == "" || f.isImport() || f.token(0).inString && !f.tokens[q.at].inString:
+	case q.verb == "delete" && !q.inFrom:
+		if f.at-q.at <= maxDeleted {
+			f.expectTable(1, Writes, true)
+			q.inFrom = true
+		}
+	case before != "distinct" || f.token(-2).keyword() == "select":
+		f.expectTable(1, Reads, true)
+		q.inFrom = true
+	}
+}
+
 // isImport reports whether FROM is that of Python or JavaScript.
 func (f *finder) isImport() bool {
 	for back := -1; f.token(back).line == f.token(0).line && f.at+back >= 0 && back > -maxPlaceholder; back-- {
@@ -224,7 +235,9 @@ func (f *finder) readWrite(q *query, verb string) {
 	switch {
 	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
 	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
-		f.expectTable(next, Reads, false)
+		if isSQL || strings.EqualFold(f.token(2).text, "to") {
+			f.expectTable(next, Reads, false)
+		}
 	default:
 		*q = query{verb: verb, at: f.at}
 		f.expectTable(next, Writes, true)
