@@ -60,7 +60,7 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 		return "Connect the query log or OpenLineage events, which show what programs and dynamic SQL do"
 	case u.Reason == unreadTarget:
 		return "Connect the query log, or declare with headwater declare which tables the queries fill"
-	case strings.HasPrefix(u.Reason, "the model is disabled"):
+	case strings.HasPrefix(u.Reason, disabledModel):
 		return "Set the variables that enable the models of dbt, with --var or in " + SettingsFile
 	case slices.ContainsFunc(projects, func(p *project) bool { return p.has(u.Where) }):
 		return "Run dbt deps and dbt compile, and scan again: the scan then takes the SQL that dbt has compiled"

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,6 +25,9 @@ const (
 	unreadString = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
 	unreadTarget = "it is not known where the rows of the query go"
 )
+
+// disabledModel begins the problem of a model of dbt that a variable would enable.
+const disabledModel = "the model is disabled"
 
 // Unread returns the parts of some files that may use tables in ways that [Scripts] does not show.
 func Unread(ctx context.Context, files Files, o Options) ([]ingest.Unread, error) {
@@ -101,6 +105,8 @@ type account struct {
 	isTask, isModel    bool
 	// hasTarget is set unless it is only queries.
 	hasTarget bool
+	// writesOnlyItself is set for a model of dbt, also one that has no job.
+	writesOnlyItself bool
 }
 
 // accounts returns one for each file that has a job or is unread.
@@ -185,6 +191,10 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 	}
 	paths := slices.Sorted(maps.Keys(accounts))
 	found := make([][]ingest.Unread, len(paths))
+	for file, a := range accounts {
+		a.writesOnlyItself = IsSQL(file) && !strings.Contains("/"+file, "/macros/") &&
+			slices.ContainsFunc(projects, func(p *project) bool { return p.has(file) })
+	}
 	s.each("", len(paths), func(i int) { found[i] = s.unreadOf(paths[i], texts[paths[i]], accounts[paths[i]]) })
 
 	// Files that have a problem already are not listed again.
@@ -216,7 +226,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	if p := a.problem; p.Reason != "" {
 		u := ingest.Unread{Where: name, Line: p.Line, Reason: p.Reason}
 		if !isArtifact(name) {
-			u.Mentions = mention.Find(text(), mention.BrokenSQL)
+			u.Mentions = a.mentionsOfBroken(text())
 		}
 		if u.Mentions.Add(a.flows...); a.isTask {
 			u.Extent = ingest.UnreadInPart
@@ -238,12 +248,33 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 		found.Unnamed, found.UnnamedLine = 0, 0 // the shell's variables have values
 		list = append(list, a.leftOver(name, found)...)
 	}
-	if !a.hasTarget && len(a.flows) > 0 {
+	if !a.hasTarget && len(a.flows) > 0 && !testFile.MatchString(name) {
 		u := ingest.Unread{Where: name, Reason: unreadTarget}
 		u.Mentions.Add(append(mention.OfPath(name), a.flows...)...)
 		list = append(list, u)
 	}
 	return list
+}
+
+// testFile matches the paths of queries whose rows are only looked at.
+var testFile = regexp.MustCompile(`(?i)(^|/)(tests?|checks?)[/_]`)
+
+// mentionsOfBroken returns what a file with a problem mentions.
+func (a *account) mentionsOfBroken(text string) mention.Set {
+	if !a.writesOnlyItself {
+		return mention.Find(text, mention.BrokenSQL)
+	}
+	language := mention.BrokenSQL
+	if strings.HasPrefix(a.problem.Reason, "the template needs") || strings.HasPrefix(a.problem.Reason, disabledModel) {
+		language = mention.Program // nothing is wrong with the text
+	}
+	found := mention.Find(text, language)
+	for i := range found.Tables {
+		if t := &found.Tables[i]; t.Use&mention.Reads != 0 { // hooks stay
+			t.Use = mention.Reads
+		}
+	}
+	return found
 }
 
 // leftOver returns the tables in the text of a file that was understood for which its lineage does not account, if there are any.

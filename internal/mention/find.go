@@ -277,7 +277,7 @@ func (f *finder) expectTable(distance int, use Use, mayBeComputed bool) {
 		distance++
 	}
 	t := f.token(distance)
-	if f.language == SQL && use != Writes && !f.token(0).inString && !t.inString {
+	if f.language == SQL && use != Writes && !f.token(0).inString {
 		return // the parser has read it
 	}
 	switch {

@@ -143,7 +143,10 @@ func (l *lexer) skipSQLComment() bool {
 	return false
 }
 
-// skipDescription skips the literal of COMMENT 'x', COMMENT ON … IS 'x' and description = 'x', which is prose.
+// beforeProse are the words after which a literal is for people: COMMENT 'x', COMMENT ON … IS 'x', PRINT 'x', RAISE NOTICE 'x'.
+var beforeProse = []string{"comment", "is", "description", "print", "notice", "warning", "exception"}
+
+// skipDescription skips a literal that is prose.
 func (l *lexer) skipDescription() bool {
 	if l.text[l.at] != '\'' || l.inQuotes {
 		return false
@@ -152,7 +155,7 @@ func (l *lexer) skipDescription() bool {
 	if before > 0 && l.tokens[before].mark == '=' {
 		before--
 	}
-	if before < 0 || !slices.Contains([]string{"comment", "is", "description"}, strings.ToLower(l.tokens[before].text)) {
+	if before < 0 || !slices.Contains(beforeProse, strings.ToLower(l.tokens[before].text)) {
 		return false
 	}
 	for i := l.at + 1; i < len(l.text); i++ {

@@ -1,0 +1,56 @@
+package scan
+
+import (
+	"io/fs"
+	"maps"
+	"slices"
+	"testing"
+
+	"headwater/internal/mention"
+)
+
+func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
+	texts := map[string]string{
+		"shop/dbt_project.yml":   "name: shop",
+		"shop/models/broken.sql": "{% if %} select id from {{ ref('trips') }} jion fares",
+		"shop/models/off.sql":    "{{ config(enabled=var('on', false)) }} select id as fares from {{ ref('trips') }}",
+		"report.sql":             "select id from raw.trips",
+		"tests/no_nulls.sql":     "select id from raw.trips where id is null",
+	}
+	read := func(file string) ([]byte, error) {
+		if text, ok := texts[file]; ok {
+			return []byte(text), nil
+		}
+		return nil, fs.ErrNotExist
+	}
+	s, err := newScanner(t.Context(), Files{Paths: slices.Sorted(maps.Keys(texts)), Read: read}, Options{Name: "ferry"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.read()
+	useOf := func(file, table string) (use mention.Use) {
+		for _, u := range s.listing.Unread {
+			for _, m := range u.Mentions.Tables {
+				if u.Where == file && m.Name == mention.Hash(table) {
+					use |= m.Use &^ mention.Defines
+				}
+			}
+		}
+		return use
+	}
+	for _, c := range []struct {
+		file, table string
+		want        mention.Use
+	}{
+		{"shop/models/broken.sql", "fares", mention.Reads},
+		{"shop/models/broken.sql", "broken", mention.Writes},
+		{"shop/models/off.sql", "trips", mention.Reads},
+		{"shop/models/off.sql", "fares", 0},
+		{"report.sql", "trips", mention.Reads},
+		{"tests/no_nulls.sql", "trips", 0},
+	} {
+		if got := useOf(c.file, c.table); got != c.want {
+			t.Errorf("%s has the use %d of %s, want %d", c.file, got, c.table, c.want)
+		}
+	}
+}
