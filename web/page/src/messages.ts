@@ -174,7 +174,7 @@ const messages = {
   priority: ['Priority', '優先度', '优先级'],
   version: ['Version', 'バージョン', '版本'],
   doubt: ['Not certain: {0}', '不確実: {0}', '不确定：{0}'],
-  moreDoubts: ['Further doubts: {0}', 'その他の疑義: {0} 件', '其他疑点：{0} 个'],
+  doubts: ['Not certain, for {0} reasons: {1}', '不確実（理由 {0} 件）: {1}', '不确定（{0} 个原因）：{1}'],
   incomplete: ['Its lineage may be incomplete', 'リネージが不完全な可能性があります', '血缘可能不完整'],
   addedWith: ['with {0} more', 'ほか {0} 件', '另有 {0} 个'],
   reportedBy: ['Reported by', '報告元', '上报来源'],

@@ -17,14 +17,16 @@ export const incompleteTag = 'lineage-incomplete'
 /** The kinds of doubts that the page shows in other ways. A picture has buttons where the lineage goes on. */
 const shownOtherwise = ['GAP', 'CUT', 'DEPTH']
 
-/** How many doubts get a note of their own. */
-const listedDoubts = 3
-
-/** Returns the notes for some doubts. The last one has those beyond the first few in its tooltip. */
+/** Returns one note with the first of some doubts, which unfolds to all of them and what to do. */
 function doubtNotes(doubts: Doubt[]): Note[] {
-  const notes = doubts.slice(0, listedDoubts).map((d): Note => ({kind: 'cut', text: t('doubt', d.message), title: d.remedy}))
-  const more = doubts.slice(listedDoubts)
-  return more.length === 0 ? notes : [...notes, {kind: 'cut', text: t('moreDoubts', more.length), title: more.map(d => d.message).join('\n')}]
+  const [first, ...more] = doubts
+  if (!first) return []
+  const details = doubts.flatMap((d, i) => [
+    ...(i > 0 ? [{text: d.message}] : []),
+    ...(d.remedy === doubts[i + 1]?.remedy ? [] : [{text: d.remedy, isRemedy: true}]),
+  ])
+  const text = more.length > 0 ? t('doubts', doubts.length, first.message) : t('doubt', first.message)
+  return [{kind: 'cut', text, details}]
 }
 
 /**

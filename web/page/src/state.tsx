@@ -46,7 +46,7 @@ export function Failure({error, retry}: {error: Error; retry: () => void}) {
   )
 }
 
-export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed'; text: string; title?: string; action?: () => void}
+export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed'; text: string; title?: string; action?: () => void; details?: {text: string; isRemedy?: boolean}[]}
 
 /** Lists what is missing from a picture, and what its lines mean. */
 export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
@@ -57,9 +57,20 @@ export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
       {notes.map(n => (
         <li key={n.text} className={n.kind} title={n.title}>
           {(n.kind === 'gap' || n.kind === 'cut') && <TriangleAlert size={13} aria-hidden="true" />}
-          {n.action ? <button onClick={n.action}>{n.text}</button> : n.text}
+          {n.action ? <button onClick={n.action}>{n.text}</button> : n.details ? <Unfolding note={n} /> : n.text}
         </li>
       ))}
     </ul>
+  )
+}
+
+function Unfolding({note}: {note: Note}) {
+  return (
+    <details>
+      <summary>{note.text}</summary>
+      <div tabIndex={0} role="group" aria-label={note.text}>
+        {note.details?.map((d, i) => <p key={i}>{d.isRemedy ? <em>{d.text}</em> : d.text}</p>)}
+      </div>
+    </details>
   )
 }
