@@ -2,6 +2,7 @@ package server
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -31,7 +32,8 @@ func (c *policyCluster) sendFolder(region string, files map[string]string) {
 	c.t.Helper()
 	dir := c.t.TempDir()
 	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+		file := filepath.Join(dir, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600)); err != nil {
 			c.t.Fatal(err)
 		}
 	}
@@ -216,4 +218,21 @@ func TestEveryAnswerHasDoubts(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestComputedNamesAreFoundByColumnsAndComments(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"tables.sql": "create table mart.trips (id int, fare int, miles int, tip int); create table mart.tolls (id int, fare int, gate int, lane int);\n" +
+				"create table mart.stops (id int);",
+			"trips.py":                 `db.run(f"insert into {target} select id, fare, miles, tip from raw.rides")`,
+			"stops.sql":                "-- run with -d target_table=mart.stops\ninsert into ${target_table} select id from raw.rides",
+			"dbt/dbt_project.yml":      "name: ferry",
+			"dbt/models/old_fares.sql": "{{ config(enabled=false) }} select id from mart.tolls",
+		})
+		c.wantDoubts("reader", lineageOf("mart.trips", "direction: UPSTREAM"), "UNREAD trips.py:1")
+		c.wantDoubts("reader", lineageOf("mart.stops", "direction: UPSTREAM"), "PARTLY_UNDERSTOOD stops.sql:2")
+		c.wantDoubts("reader", lineageOf("mart.tolls", "direction: BOTH"))
+	})
 }

@@ -49,8 +49,9 @@ type Manifest struct {
 	// not be read.
 	Latest   map[string]string `json:"-"`
 	Problems []Problem         `json:"-"`
-	// Checks are set by Compile, too.
-	Checks []Check `json:"-"`
+	// Checks are set by Compile, too, and Disabled to the files of the models that the project has switched off.
+	Checks   []Check  `json:"-"`
+	Disabled []string `json:"-"`
 	// GuessedSchema is set by Place, if it has made up the name of the target's schema.
 	GuessedSchema string `json:"-"`
 }

@@ -289,6 +289,8 @@ func (p *project) addNode(file, name, text string) {
 		if name := p.renderer.unsetSwitch(text); name != "" {
 			reason := fmt.Sprintf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", name)
 			p.manifest.Problems = append(p.manifest.Problems, Problem{file, reason})
+		} else {
+			p.manifest.Disabled = append(p.manifest.Disabled, file)
 		}
 		return
 	}

@@ -24,6 +24,7 @@ const (
 	unreadWords  = "the file has a string that may be its name, and files of this kind are not read"
 	unreadString = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
 	unreadTarget = "it is not known where the rows of the query go"
+	unreadOff    = "the settings of the project disable the model"
 )
 
 // disabledModel begins the problem of a model of dbt that a variable would enable.
@@ -320,11 +321,27 @@ func (s *scanner) loosenSchemas() {
 	}
 }
 
+// noteDisabled records the models that a project has switched off. They cast no doubt, but explain why their tables are not found.
+func (s *scanner) noteDisabled(p *project) {
+	files := p.manifest.Disabled
+	if len(files) > 0 {
+		s.guess("the dbt project %s runs without %s that its settings disable, such as %s (--var)",
+			p.manifest.Metadata.ProjectName, plural(len(files), "model"), p.root+files[0])
+	}
+	for _, file := range files {
+		table := mention.Table{Name: mention.Hash(strings.TrimSuffix(path.Base(file), path.Ext(file))), Use: mention.Defines}
+		s.unread = append(s.unread, ingest.Unread{Where: p.root + file, Reason: unreadOff, Mentions: mention.Set{Tables: []mention.Table{table}}})
+	}
+}
+
 // guessNames records that the names of some tables in a file rest on a guess.
 func (s *scanner) guessNames(file, reason string, names ...string) {
 	reason = redact.Text(reason)
 	if s.guessedNames[reason] == nil {
 		s.guessedNames[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
+	}
+	for u := s.guessedNames[reason]; u.Where != file && u.Where != "." && !strings.HasPrefix(file, u.Where+"/"); {
+		u.Where = path.Dir(u.Where) // the folder of all files with this guess
 	}
 	var tables []mention.Table
 	for _, name := range names {

@@ -83,7 +83,9 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	if job != nil {
 		nodes, subject = append([]graph.ID{job.ID}, nodes...), cmp.Or(subject, "the job "+job.Name.Name)
 	}
-	subject = cmp.Or(subject, "a job")
+	if subject = cmp.Or(subject, "a job"); subject == "." {
+		subject = file.Source
+	}
 	slices.Sort(h.names)
 	var message string
 	switch names := enumerate(slices.Compact(h.names)); {

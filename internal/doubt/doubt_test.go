@@ -2,6 +2,7 @@ package doubt
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"headwater/graph"
@@ -37,7 +38,7 @@ func TestKnownPartsAreNotSentAgain(t *testing.T) {
 		if err == nil {
 			copied, err = copied.Decode(encoded)
 		}
-		if err != nil || copied.Stamp() != k.Stamp() || !slices.Equal(copied.Mentioning("hr.staff"), []File{{"repository", "a.py", 1}}) {
+		if err != nil || copied.Stamp() != k.Stamp() || !strings.HasPrefix(copied.Hint("hr.staff", false), "a.py:1") {
 			t.Fatalf("the copy is %+v: %v", copied, err)
 		}
 		sizes = append(sizes, len(encoded))
@@ -63,5 +64,17 @@ func TestTally(t *testing.T) {
 	)}}}
 	if got, want := k.Tally(slices.Values(written)), (Tally{Written: 4, Whole: 1, Split: 1, Missed: 2}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestHintBeginsWithTheWriter(t *testing.T) {
+	k := Knowledge{Parts: []*Part{{Leads: []Lead{
+		program("word.py", `f("hr.staff")`), program("reads.py", `"select a from hr.staff"`), program("writes.py", `"insert into hr.staff select 1"`),
+	}}}}
+	if got := k.Hint("hr.staff", false); !strings.HasPrefix(got, "writes.py:1 [") || !strings.HasSuffix(got, "], reads.py:1, word.py:1") {
+		t.Errorf("got %q", got)
+	}
+	if got := k.Hint("hr.staff", true); strings.Contains(got, "word.py") {
+		t.Errorf("got %q for what is sure", got)
 	}
 }

@@ -175,14 +175,37 @@ func (f *finder) lookUp(n *view.Node) {
 	for _, alias := range n.Aliases {
 		f.lookUpName(n, alias.ID(), alias.Name, needs, use)
 	}
+	if f.Root.Base() == n.ID {
+		f.lookUpColumns(n, use)
+	}
+}
 
-	// SQL that reads a table whose name it computes counts for the column that was asked about, unless that is a common word.
-	if f.Root.IsColumn() && f.Root.Base() == n.ID && use&mention.Reads != 0 {
-		if path := pathOf(n, f.Root); strings.Contains(path, "_") && !strings.HasSuffix(strings.ToLower(path), "_id") {
-			for _, p := range f.parts {
-				for _, l := range p.byColumn[mention.Hash(path)] {
-					f.hit(l, f.Root, n.Name.Name+"#"+path, mention.Reads, int(l.Mentions.UnnamedLine))
+// A text that computes the name of a table may mean one of which it names half the columns, and at least minColumns.
+const minColumns = 4
+
+// lookUpColumns finds the leads that compute the names of their tables, and have the columns of the one that was asked about.
+func (f *finder) lookUpColumns(n *view.Node, use mention.Use) {
+	// For reading one column its name is enough, unless that is a common word.
+	path := pathOf(n, f.Root)
+	isRare := strings.Contains(path, "_") && !strings.HasSuffix(strings.ToLower(path), "_id")
+	for _, p := range f.parts {
+		var leads []*Lead
+		named := map[*Lead]int{}
+		for i := 0; i < len(n.Facts.Columns) && len(p.byColumn) > 0; i++ {
+			for _, l := range p.byColumn[mention.Hash(n.Facts.Columns[i].Path)] {
+				if named[l]++; named[l] == 1 {
+					leads = append(leads, l)
 				}
+			}
+		}
+		for _, l := range leads {
+			does, line := l.Mentions.Unnamed&use, int(l.Mentions.UnnamedLine)
+			switch {
+			case does == 0 || path != "" && !l.Mentions.MayUse(path):
+			case named[l] >= max(minColumns, len(n.Facts.Columns)/2):
+				f.hit(l, n.ID, n.Name.Name, does, line)
+			case isRare && does&mention.Reads != 0:
+				f.hit(l, f.Root, n.Name.Name+"#"+path, mention.Reads, line)
 			}
 		}
 	}
@@ -298,19 +321,4 @@ func (f *finder) hitEverything() {
 			}
 		}
 	}
-}
-
-// Mentioning returns the files that may use a table which is not in the graph.
-func (k *Knowledge) Mentioning(name string) (files []File) {
-	table := mention.Named(name, 0)
-	for i := 0; k != nil && i < len(k.Parts); i++ {
-		for _, m := range k.Parts[i].indexed().byName[table.Name] {
-			file := File{m.lead.File.Source, m.lead.File.Path, int(m.Line)}
-			isListed := slices.ContainsFunc(files, func(f File) bool { return f.Path == file.Path })
-			if m.Matches(table) && m.lead.File.Source != "" && m.lead.Kind != GuessedName && !isListed && len(files) < MaxNodes {
-				files = append(files, file)
-			}
-		}
-	}
-	return files
 }

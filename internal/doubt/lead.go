@@ -77,7 +77,7 @@ type Part struct {
 	Leads   []Lead
 
 	once sync.Once
-	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that read tables whose
+	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that use tables whose
 	// names are computed, by the words of their SQL.
 	byName   map[mention.Word][]posting
 	byNode   map[graph.ID][]*Lead
@@ -116,7 +116,7 @@ func (p *Part) indexed() *Part {
 				}
 			}
 			for _, word := range l.Mentions.Columns {
-				if l.Mentions.Unnamed&mention.Reads != 0 {
+				if l.Mentions.Unnamed != 0 {
 					p.byColumn[word] = append(p.byColumn[word], l)
 				}
 			}

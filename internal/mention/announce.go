@@ -55,15 +55,24 @@ func (f *finder) announced(t *token) Use {
 		return use
 	}
 	name = strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(name, "s"), "name"), "id")
+	switch {
+	case !strings.HasSuffix(name, "table") && !strings.HasSuffix(name, "topic") || isAdjective(name):
+		return 0
+	case isCall && name == "table" && (key.qualified || key.continued):
+		return Reads
+	}
+	return useOfKey(name)
+}
+
+// useOfKey returns what a name in lower case, such as target_table, says about its value.
+func useOfKey(name string) Use {
 	has := func(words []string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(name, w) })
 	}
 	switch {
-	case !strings.HasSuffix(name, "table") && !strings.HasSuffix(name, "topic") || isAdjective(name):
-		return 0
 	case has(writingWords):
 		return Writes
-	case has(readingWords) || isCall && name == "table" && (key.qualified || key.continued):
+	case has(readingWords):
 		return Reads
 	}
 	return Reads | Writes

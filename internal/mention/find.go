@@ -2,6 +2,7 @@ package mention
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -38,6 +39,9 @@ func Find(text string, language Language) Set {
 	if f.set.Unnamed != 0 {
 		f.tables = append(f.tables, f.plain...)
 	}
+	if f.set.Unnamed != 0 && (language == SQL || language == BrokenSQL) {
+		f.examples = examples(text)
+	}
 	sure := map[Word]bool{}
 	for _, t := range f.tables {
 		sure[t.Name] = sure[t.Name] || t.Sure
@@ -53,7 +57,24 @@ func Find(text string, language Language) Set {
 	if f.words = slices.Compact(f.words); f.hasSQL && inSQLOnly && !f.star && len(f.words) <= maxColumns {
 		f.set.Columns = slices.Clone(f.words)
 	}
+	f.set.Add(f.examples...)
 	return f.set
+}
+
+// assignment matches what may give a variable the name of a table, as in "-d target_table=mart.pay".
+var assignment = regexp.MustCompile(`(?i)\w*(table|source|target|dest)\w*\s*=\s*['"]?[\w.]+`)
+
+// examples returns the tables that the comments of a script have as values of its variables.
+func examples(text string) (tables []Table) {
+	const most = 50
+	for _, at := range assignment.FindAllStringIndex(text, most) {
+		key, value, _ := strings.Cut(strings.ToLower(text[at[0]:at[1]]), "=")
+		t := Named(strings.Trim(value, " \t\r\n'\""), useOfKey(key))
+		if t.Sure, t.Line = false, int32(1+strings.Count(text[:at[0]], "\n")); t.Name != 0 {
+			tables = append(tables, t)
+		}
+	}
+	return tables
 }
 
 func rank(t Table) int {
@@ -74,9 +95,9 @@ type finder struct {
 	taken map[int]bool
 	local map[Word]bool
 
-	set           Set
-	tables, plain []Table
-	words         []Word
+	set                     Set
+	tables, plain, examples []Table
+	words                   []Word
 	// star is set if a query may select columns that it does not name, and readsElsewhere if something else than SQL may read a table.
 	hasSQL, star, readsElsewhere bool
 }

@@ -77,7 +77,12 @@ func Named(name string, use Use) Table {
 
 // Matches reports whether two mentions may be of one table.
 func (t Table) Matches(o Table) bool {
-	return t.Name == o.Name && (t.Schema == o.Schema || t.Schema == 0 || o.Schema == 0)
+	return t.Name == o.Name && (t.Schema == o.Schema || (t.Schema == 0 || o.Schema == 0) && !extensions[t.Name])
+}
+
+// extensions are those of files of data. In out/fares.csv the word that tells the file from others is in the place of the schema.
+var extensions = map[Word]bool{
+	Hash("csv"): true, Hash("tsv"): true, Hash("txt"): true, Hash("json"): true, Hash("parquet"): true, Hash("gz"): true, Hash("xlsx"): true,
 }
 
 // A Set has what one text mentions.

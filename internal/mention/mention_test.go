@@ -66,6 +66,7 @@ func TestFind(t *testing.T) {
 		{"the body of a function", SQL, "create function f() as $body$ select a from staff $body$; select b from teams", "staff:r"},
 		{"connectors", SQL, "create table t (a int) with ('topic' = 'staff-events'); select 1 where table_name = 'x'", "staff-events:rw"},
 		{"descriptions", SQL, `create table t (a int comment 'it\'s to update x set by hand'); comment on table t is 'we copy rows, and select a from b'`, ""},
+		{"values in a comment", BrokenSQL, "-- -d target_table=mart.pay -d day=today\ninsert into ${target_table} select 1", "*:w mart.pay:w?"},
 		{"files and messages", SQL, "print 'truncate table pay'; bulk insert pay from 'pay.csv'", "pay:w"},
 		{"words in a literal", SQL, "select case when a then 'TAKEN FROM STOCK' end from teams", ""},
 		{"DELETE in prose", Program, "x = 'Will delete the oldest of the files that it gets at night from servers'\nfrom os import path", ""},
@@ -148,4 +149,11 @@ func FuzzFind(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestAFileIsNotKnownByItsExtension(t *testing.T) {
+	file := Named("out/fares.csv", Reads)
+	if file.Matches(Named("csv", Reads)) || !file.Matches(Named("fares.csv", Reads)) {
+		t.Error("out/fares.csv must match fares.csv, and not the word csv")
+	}
 }

@@ -179,18 +179,14 @@ func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) erro
 	}
 	// A short name may end in a column.
 	name, _, _ := strings.Cut(*ref.Name, "#")
-	files := s.knowledge(ctx).Mentioning(name)
-	if dot := strings.LastIndexByte(name, '.'); len(files) == 0 && dot > 0 && ref.Namespace == nil {
-		files = s.knowledge(ctx).Mentioning(name[:dot])
+	places := s.knowledge(ctx).Hint(name, false)
+	if dot := strings.LastIndexByte(name, '.'); places == "" && dot > 0 && ref.Namespace == nil {
+		places = s.knowledge(ctx).Hint(name[:dot], true)
 	}
-	var places []string
-	for _, f := range files {
-		places = append(places, f.String())
-	}
-	if len(places) == 0 {
+	if places == "" {
 		return e
 	}
-	hint := " (the table is mentioned in what was not understood: " + strings.Join(places, ", ") + ")"
+	hint := " (the table is mentioned in what was not understood: " + places + ")"
 	if problem, ok := e.extensions["problem"].(string); ok {
 		before, after, _ := strings.Cut(problem, ";")
 		e.extensions["problem"] = strings.TrimSuffix(before+hint+";"+after, ";")
