@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -131,25 +132,22 @@ func gatewayConfigForTest(t *testing.T) GatewayConfig {
 	return c
 }
 
-// freeAddresses has the addresses that freeAddress has returned.
-var freeAddresses sync.Map
+// portsTried counts the ports that freeAddress has tried.
+var portsTried atomic.Int32
 
-// freeAddress returns an address at which nothing listens yet, and no address twice.
+// freeAddress returns an address at which nothing listens yet, and no address twice. Its port is below those that the system gives
+// to other listeners and connections meanwhile.
 func freeAddress(t *testing.T) string {
 	t.Helper()
-	for {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		address := ln.Addr().String()
-		if err := ln.Close(); err != nil {
-			t.Fatal(err)
-		}
-		if _, again := freeAddresses.LoadOrStore(address, true); !again {
+	const first, count = 24_000, 8_000
+	for range count {
+		address := fmt.Sprintf("127.0.0.1:%d", first+(os.Getpid()*997+int(portsTried.Add(1)))%count)
+		if ln, err := net.Listen("tcp", address); err == nil && ln.Close() == nil {
 			return address
 		}
 	}
+	t.Fatal("no port is free")
+	return ""
 }
 
 func TestEndlessResponseEndsWithItsToken(t *testing.T) {
