@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"slices"
 )
 
 // maxResults is the number of results that GitHub shows for one upload.
@@ -117,6 +118,14 @@ func (r *Report) WriteSARIF(w io.Writer) error {
 			id := sha256.Sum256([]byte(p.Path + "\x00" + p.Text))
 			run.Results = append(run.Results, sarifResult{RuleID: rule.id, Level: rule.level, Message: sarifMessage{message},
 				Locations: []sarifLocation{location(p.Path, p.Line)}, PartialFingerprints: map[string]string{"headwaterChange/v1": fmt.Sprintf("%x", id[:16])}})
+		}
+	}
+	if at := slices.IndexFunc(r.Changes, func(c Change) bool { return c.Path != "" }); at >= 0 { // a result needs a place
+		for _, gap := range r.Gaps[:min(len(r.Gaps), maxResults-len(run.Results))] {
+			rule, id := rules[Changed], sha256.Sum256([]byte(gap))
+			run.Results = append(run.Results, sarifResult{RuleID: rule.id, Level: rule.level, Message: sarifMessage{"Not certain: " + gap},
+				Locations:           []sarifLocation{location(r.Changes[at].Path, r.Changes[at].Line)},
+				PartialFingerprints: map[string]string{"headwaterChange/v1": fmt.Sprintf("%x", id[:16])}})
 		}
 	}
 	e := json.NewEncoder(w)

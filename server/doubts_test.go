@@ -166,6 +166,36 @@ func TestDoubtsOfTasksAndTwins(t *testing.T) {
 	})
 }
 
+func TestServersWithUnlikeNamesMayBeOne(t *testing.T) {
+	t.Parallel()
+	for _, other := range []string{"mysql://10.0.0.7:3306", "mysql://night:3306", "sql://night"} {
+		forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+			for id, namespace := range map[string]string{"ages": "mysql://db:3306", "pay": other} {
+				body := fmt.Sprintf(`{"task": {"namespace": "night", "id": %q, "sql": "insert into mart.%[1]s select a from hr.staff", "database": {"namespace": %q}}}`, id, namespace)
+				if status, answer := c.as("admin").post(c.regions["eu"]+"/api/v1/lineage?wait=applied", body); status >= http.StatusBadRequest {
+					t.Fatal(status, answer)
+				}
+			}
+			c.wantDoubts("reader", lineageOf("hr.staff", "direction: DOWNSTREAM"), "TWIN")
+		})
+	}
+}
+
+func TestWhatIsOnlyNamedInPassingCastsDoubt(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"tables.sql":                  "create table hr.staff (id int); create table hr.teams (id int); create table hr.desks (id int);",
+			"reset.sql":                   "delete from hr.staff; delete from hr.desks;",
+			"dump.sh":                     "#!/bin/sh\nsome_dump -t hr.staff > /tmp/out\n",
+			".github/workflows/night.yml": "steps:\n  - run: client -e 'select id from hr.teams'\n",
+		})
+		c.wantDoubts("reader", lineageOf("hr.staff", "direction: DOWNSTREAM"), "UNREAD dump.sh:2")
+		c.wantDoubts("reader", lineageOf("hr.teams", "direction: DOWNSTREAM"), "UNREAD .github/workflows/night.yml:2")
+		c.wantDoubts("reader", `impact(change: DROP, of: `+payrollRef("hr.desks")+`)`)
+	})
+}
+
 func TestDoubtsObeyPolicies(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {

@@ -128,7 +128,7 @@ func (r *affectedReport) print(out io.Writer) error {
 	}
 	w.line("breaks: %d, changes: %d, in doubt: %d", breaks, len(r.Affected)-breaks, doubts)
 	if len(r.Affected) == 0 {
-		w.line("examined: all known readers of %s, and the names in what the scans have not understood", r.Root.Name)
+		w.line(examinedLine, "readers of "+r.Root.Name)
 	}
 	for _, o := range r.Owners {
 		w.line("")

@@ -89,6 +89,9 @@ func (r *backfillReport) print(out io.Writer) error {
 	default:
 		w.line("no task must run again")
 	}
+	if len(r.Steps)+len(r.Skipped) == 0 {
+		w.line(examinedLine, "readers")
+	}
 	for i, s := range r.Steps {
 		if i == 0 || r.Steps[i-1].Wave != s.Wave {
 			w.line("wave %d", s.Wave)

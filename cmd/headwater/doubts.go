@@ -17,6 +17,9 @@ func failOnDoubtFlag(f *flag.FlagSet) *bool {
 	return f.Bool("fail-on-doubt", false, "exit with 5 if the answer may be short or wrong, such as when a file that was not understood mentions the table")
 }
 
+// examinedLine follows an empty answer.
+const examinedLine = "examined: all known %s, and the names in what the scans have not understood"
+
 // printedOfKind is how many doubts of one kind a text has. JSON has more.
 const printedOfKind = 10
 

@@ -198,6 +198,9 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 	}
 	if t := a.Truncated; t.Reason != "" {
 		fmt.Fprintf(out, "truncated: %s\n", strings.ToLower(t.Reason))
+		fmt.Fprintln(out, "           The answer is not whole: raise --limit, or ask about less.")
+	} else if len(a.Edges) == 0 && len(a.Nodes) <= 1 && a.Doubts != nil {
+		fmt.Fprintf(out, examinedLine+"\n", "flows")
 	}
 	if a.Doubts == nil { // the server is of an earlier release
 		printIncomplete(out, a)

@@ -42,7 +42,11 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 	if all := c.Written + c.Missed; all == 0 {
 		line("  tables    %d", c.Tables)
 	} else {
-		line("  tables    %d; %d of the %d that are written have sources and no doubt (%d%%)", c.Tables, c.Whole, all, percent(int64(c.Whole), int64(all)))
+		are := "are"
+		if c.Missed > 0 {
+			are = "are or may be"
+		}
+		line("  tables    %d; %d of the %d that %s written have sources and no doubt (%d%%)", c.Tables, c.Whole, all, are, percent(int64(c.Whole), int64(all)))
 	}
 	if lacking := lackingTables(c); lacking != "" {
 		line("            %s", lacking)
@@ -63,9 +67,13 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 		line("  problems  %d", len(l.Problems))
 	}
 	line("")
-	if len(l.Advice) > 0 {
+	advice := l.Advice
+	if len(advice) == 0 && len(l.Problems) > 0 && c.Files == 0 { // only folders have advice of their own
+		advice = []string{"Look at what was not understood, and declare its flows with headwater declare"}
+	}
+	if len(advice) > 0 {
 		line("To gain most:")
-		for _, step := range l.Advice {
+		for _, step := range advice {
 			line("  %s", step)
 		}
 		line("")

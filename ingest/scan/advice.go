@@ -52,7 +52,7 @@ const (
 // stepFor returns what would make a file understood, or an empty string.
 func stepFor(u *ingest.Unread, projects []*project) string {
 	switch {
-	case u.Reason == unreadWords || u.Reason == unreadOff || u.Extent == ingest.UnreadNames:
+	case u.Reason == unreadWords || u.Reason == unreadOff || u.Reason == unreadArgument || u.Extent == ingest.UnreadNames:
 		return ""
 	case u.Extent == ingest.UnreadColumns:
 		return "Scan the database together with the folder, so that the columns of its tables are known"

@@ -153,7 +153,7 @@ func (s *scanner) countLineage() {
 
 // countDoubts counts what is not understood, as the report on quality does. written has whether each written table has a source.
 func (s *scanner) countDoubts(tables, written map[graph.Name]bool) {
-	leads := doubt.OfTwins(slices.Collect(maps.Keys(tables)))
+	leads := doubt.OfTwins(slices.Collect(maps.Keys(tables)), nil)
 	for i := range s.listing.Unread {
 		leads = append(leads, doubt.OfUnread(s.name, &s.listing.Unread[i]))
 	}

@@ -86,8 +86,9 @@ func walk(ctx context.Context, name string) (*folder, error) {
 			return err
 		case err != nil:
 			f.unread(file, "the folder can't be read: %v", errors.Unwrap(err))
-		case d.IsDir() && (IsForeign(file) || f.isBuild(full)):
+		case d.IsDir() && (IsForeign(file) && !isOfWorkflows(file) || f.isBuild(full)):
 			return filepath.SkipDir
+		case path.Dir(file) == ".github" && !d.IsDir():
 		case d.Type()&fs.ModeSymlink != 0:
 			f.links = append(f.links, file)
 		case d.Type().IsRegular():
@@ -110,6 +111,9 @@ func IsForeign(folder string) bool {
 		return len(name) > 1 && name[0] == '.' || name == "node_modules" || name == "site-packages" || name == "__pycache__"
 	})
 }
+
+// isOfWorkflows reports whether a folder has those of GitHub, or leads to them. They run SQL by a schedule, as cron does.
+func isOfWorkflows(folder string) bool { return folder == ".github" || folder == ".github/workflows" }
 
 // isBuild reports whether a folder has what Maven or dbt have built from the files beside it.
 func (f *folder) isBuild(full string) bool {

@@ -3,6 +3,7 @@ package scan
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -12,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/dbt"
+	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
@@ -19,12 +21,13 @@ import (
 
 // The reasons for what has lineage that is not derived, although no parser has failed.
 const (
-	unreadSQL    = "the file has SQL, but files of this kind are not read"
-	unreadNames  = "the file names tables, but files of this kind are not read"
-	unreadWords  = "the file has a string that may be its name, and files of this kind are not read"
-	unreadString = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
-	unreadTarget = "it is not known where the rows of the query go"
-	unreadOff    = "the settings of the project disable the model"
+	unreadSQL      = "the file has SQL, but files of this kind are not read"
+	unreadNames    = "the file names tables, but files of this kind are not read"
+	unreadWords    = "the file has a string that may be its name, and files of this kind are not read"
+	unreadString   = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
+	unreadTarget   = "it is not known where the rows of the query go"
+	unreadArgument = "the script has its name in a command that is not read"
+	unreadOff      = "the settings of the project disable the model"
 )
 
 // disabledModel begins the problem of a model of dbt that a variable would enable.
@@ -47,6 +50,8 @@ const maxConfig = 2 << 20
 // languageOf returns how the names in a file that is not read are found. It returns false for prose, data and images.
 func languageOf(file string) (mention.Language, bool) {
 	switch {
+	case hasExtension(file, ".sh", ".bash", ".ksh", ".sas", ".ps1", ".bat", ".cmd") || path.Base(file) == "Makefile":
+		return mention.Script, true
 	case hasExtension(file, ".yml", ".yaml", ".json", ".xml", ".toml", ".conf", ".properties", ".ini", ".cfg", ".lkml", ".tf", ".dtsx", ".ktr", ".twb"):
 		return mention.Config, !strings.Contains(path.Base(file), "lock.")
 	case hasExtension(file, ".java", ".go", ".rs", ".c", ".cpp", ".js", ".jsx", ".ts", ".tsx", ".ipynb"):
@@ -209,6 +214,7 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 		l.Unread = append(l.Unread, u)
 	}
 	s.loosenSchemas()
+	s.doubtDefaultSchemas()
 	for _, reason := range slices.Sorted(maps.Keys(s.guessedNames)) {
 		l.Unread = append(l.Unread, *s.guessedNames[reason])
 	}
@@ -227,7 +233,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	if p := a.problem; p.Reason != "" {
 		u := ingest.Unread{Where: name, Line: p.Line, Reason: p.Reason}
 		if !isArtifact(name) {
-			u.Mentions = a.mentionsOfBroken(text())
+			u.Mentions = a.mentionsOfBroken(name, text())
 		}
 		if u.Mentions.Add(a.flows...); a.isTask {
 			u.Extent = ingest.UnreadInPart
@@ -245,8 +251,9 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	case a.isModel && IsSQL(name) || f != nil && f.kind == sqlKind:
 		list = append(list, a.leftOver(name, mention.Find(text(), mention.SQL))...)
 	case f != nil && f.kind == shellKind:
-		found := mention.Find(f.text, mention.Program)
+		found := mention.Find(f.text, mention.Script)
 		found.Unnamed, found.UnnamedLine = 0, 0 // the shell's variables have values
+		list = append(list, a.arguments(name, found)...)
 		list = append(list, a.leftOver(name, found)...)
 	}
 	if !a.hasTarget && len(a.flows) > 0 && !testFile.MatchString(name) {
@@ -260,22 +267,34 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 // testFile matches the paths of queries whose rows are only looked at.
 var testFile = regexp.MustCompile(`(?i)(^|/)(tests?|checks?)[/_]`)
 
+// lacksValue matches the problems of a file with whose text nothing is wrong.
+var lacksValue = regexp.MustCompile(`^the template needs|^` + disabledModel + `|which was not found$|only known at run time$`)
+
 // mentionsOfBroken returns what a file with a problem mentions.
-func (a *account) mentionsOfBroken(text string) mention.Set {
-	if !a.writesOnlyItself {
-		return mention.Find(text, mention.BrokenSQL)
-	}
+func (a *account) mentionsOfBroken(file, text string) mention.Set {
 	language := mention.BrokenSQL
-	if strings.HasPrefix(a.problem.Reason, "the template needs") || strings.HasPrefix(a.problem.Reason, disabledModel) {
-		language = mention.Program // nothing is wrong with the text
+	switch own, _ := languageOf(file); {
+	case IsProgram(file), a.writesOnlyItself && lacksValue.MatchString(a.problem.Reason):
+		language = mention.Program
+	case own == mention.Script && lacksValue.MatchString(a.problem.Reason):
+		language = own
 	}
 	found := mention.Find(text, language)
 	for i := range found.Tables {
-		if t := &found.Tables[i]; t.Use&mention.Reads != 0 { // hooks stay
+		if t := &found.Tables[i]; a.writesOnlyItself && t.Use&mention.Reads != 0 { // hooks stay
 			t.Use = mention.Reads
 		}
 	}
 	return found
+}
+
+// arguments returns the names with a schema in a script for which its lineage does not account, as in pg_dump -t hr.staff.
+func (a *account) arguments(name string, found mention.Set) []ingest.Unread {
+	tables := slices.DeleteFunc(slices.Clone(found.Tables), func(t mention.Table) bool { return t.Sure || t.Schema == 0 || a.used[t.Name] != 0 })
+	if len(tables) == 0 {
+		return nil
+	}
+	return []ingest.Unread{{Where: name, Reason: unreadArgument, Mentions: mention.Set{Tables: tables}}}
 }
 
 // leftOver returns the tables in the text of a file that was understood for which its lineage does not account, if there are any.
@@ -316,6 +335,37 @@ func (s *scanner) loosenSchemas() {
 		for j, t := range tables {
 			if t.Sure && t.Use&mention.Defines == 0 && len(known[t.Name]) > 0 && !slices.ContainsFunc(known[t.Name], t.Matches) {
 				tables[j].Schema = 0
+			}
+		}
+	}
+}
+
+// doubtDefaultSchemas records a guess for each table that SQL reads without a schema, if the folder only has it in another one than
+// the default. The session may have a search path.
+func (s *scanner) doubtDefaultSchemas() {
+	made := map[mention.Word][]graph.Name{}
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			for _, n := range c.tables {
+				if word := mention.Named(n.Name, 0).Name; (c.defines(n) || slices.Contains(c.writes, n)) && !slices.Contains(made[word], n) {
+					made[word] = append(made[word], n)
+				}
+			}
+		}
+	}
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			for _, n := range c.reads {
+				t, schema := mention.Named(n.Name, 0), graph.DefaultSchema(naming.PlatformOf(n.Namespace).Scheme)
+				others := made[t.Name]
+				if len(others) != 1 || others[0] == n || others[0].Namespace != n.Namespace || schema == "" || t.Schema != mention.Hash(schema) ||
+					slices.Contains(c.writes, others[0]) || strings.Contains(strings.ToLower(c.SQL), schema) {
+					continue
+				}
+				guess := fmt.Sprintf("tables without a schema in %s are in %s, although other files have some of them elsewhere (schema in %s)",
+					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
+				s.guess("%s", guess)
+				s.guessNames(j.File, guess, n.Name, others[0].Name)
 			}
 		}
 	}

@@ -103,6 +103,12 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		message = fmt.Sprintf("%s may %s %s, and was only partly understood: %s", subject, verbOf(h.use), names, l.Reason)
 	}
 	d := New(l.Kind, nodes, "%s", message)
+	if !h.isSure {
+		d.remoteness++
+	}
+	if !slices.Contains(h.nodes, f.Root.Base()) {
+		d.remoteness += 2
+	}
 	if file.Path != "" {
 		d.Files = []File{file}
 	}

@@ -46,6 +46,9 @@ type Doubt struct {
 	// Nodes are the first of those that it concerns, and Files where to look.
 	Nodes []graph.ID
 	Files []File
+
+	// remoteness orders the doubts of a kind: 0 for a file that surely names what was asked about, and up to 3.
+	remoteness int
 }
 
 // A File is a place in a source. Line is 0 if it is not known.
@@ -76,7 +79,7 @@ var remedies = map[Kind]string{
 	FailingSource: "Mend the source or scan it again; headwater doctor shows its state.",
 	NoRuns:        "Have the scheduler send OpenLineage events, or load dbt's run results.",
 	NoLog:         "Connect the query log of the database.",
-	NoTags:        "Tag the columns with headwater tag add or by a rule; headwater tag starter has rules for personal data.",
+	NoTags:        "Tag the columns with headwater tag set or by a rule; headwater tag starter has rules for personal data.",
 	Pending:       "Ask again in a minute.",
 	Depth:         "Ask for a greater depth.",
 }
@@ -89,10 +92,10 @@ func New(kind Kind, nodes []graph.ID, format string, args ...any) Doubt {
 // OfGap returns the doubt for a region that is missing.
 func OfGap(g view.Gap) Doubt { return New(Gap, nil, "region %s is missing: %s", g.Region, g.Reason) }
 
-// Sorted returns doubts in the order of Kinds, each once. Those beyond MaxOfKind are replaced by one that counts them.
+// Sorted returns doubts in the order of Kinds, the nearest first and each once. Those beyond MaxOfKind are replaced by one that counts them.
 func Sorted(doubts []Doubt) (sorted []Doubt) {
 	compare := func(a, b Doubt) int {
-		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), cmp.Compare(a.Message, b.Message),
+		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), a.remoteness-b.remoteness, cmp.Compare(a.Message, b.Message),
 			slices.CompareFunc(a.Nodes, b.Nodes, graph.ID.Compare))
 	}
 	doubts = slices.CompactFunc(slices.SortedFunc(slices.Values(doubts), compare), func(a, b Doubt) bool { return compare(a, b) == 0 })

@@ -57,7 +57,7 @@ func TestTally(t *testing.T) {
 			written = append(written, Written{ID: n.ID(), Name: name, Sourced: true})
 		}
 	}
-	k := Knowledge{Parts: []*Part{{Leads: append(OfTwins(names),
+	k := Knowledge{Parts: []*Part{{Leads: append(OfTwins(names, nil),
 		program("a.py", `"insert into mart.doubted select a from mart.whole"`),
 		program("b.py", `"insert into mart.missed select 1"`), program("c.py", `"insert into mart.missed select 2"`),
 		program("reads.py", `"select a from mart.whole"`), program("words.py", `f("merely_a_word")`),

@@ -15,6 +15,8 @@ type Scope struct {
 	// Readers are the nodes of which it needs all readers, and Writers those of which it needs all writers. For a process, that is
 	// what it writes or reads, and their readers or writers.
 	Readers, Writers []graph.ID
+	// HasStores is set if these have all data stores that count, so that a process stands only for itself.
+	HasStores bool
 	// ByColumn is set if it needs the flows between columns.
 	ByColumn bool
 	// Root is the node that was asked about, or zero.
@@ -91,6 +93,8 @@ type hit struct {
 	// use is what it may do with them, and line where it first names one.
 	use  mention.Use
 	line int
+	// isSure is set if it is known to use one of them, rather than to have a word that may be its name.
+	isSure bool
 }
 
 // A hitKey is the job of a lead, or else the lead.
@@ -142,7 +146,7 @@ func (f *finder) addNeeds(ctx context.Context, ids []graph.ID, use mention.Use, 
 			processes = append(processes, id)
 		}
 	}
-	if len(processes) == 0 {
+	if len(processes) == 0 || f.HasStores {
 		return nil
 	}
 	used, gaps, err := view.Uses(ctx, f.view, graph.SortedSet(processes), dir)
@@ -221,7 +225,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need
 			if l.Kind == Twin {
 				f.twins = append(f.twins, twinHit{l, n.ID, l.Twins[1-slices.Index(l.Twins[:], id)], use})
 			} else if does := l.usesOf(id) & use; does != 0 {
-				f.hit(l, n.ID, n.Name.Name, does, 0)
+				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
 			}
 		}
 		for _, m := range p.byName[table.Name] {
@@ -233,7 +237,8 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need
 				does |= mention.Defines
 			}
 			if does != 0 && m.Matches(table) {
-				f.hit(m.lead, n.ID, n.Name.Name, does, int(m.Line))
+				h := f.hit(m.lead, n.ID, n.Name.Name, does, int(m.Line))
+				h.isSure = h.isSure || m.Sure
 			}
 		}
 	}
@@ -280,10 +285,10 @@ func pathOf(store *view.Node, id graph.ID) string {
 	return ""
 }
 
-// hit records that a lead concerns a node, which may be zero.
-func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) {
+// hit records that a lead concerns a node, which may be zero. It never returns nil.
+func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) *hit {
 	if !f.ByColumn && f.isAboutColumns(l) {
-		return
+		return &hit{}
 	}
 	key := hitKey{job: l.Job}
 	if l.Job.IsZero() {
@@ -303,6 +308,7 @@ func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line 
 	if h.use |= use; line > 0 && (h.line == 0 || line < h.line) {
 		h.line = line
 	}
+	return h
 }
 
 // isAboutColumns reports whether all tables of a lead, or of its job, are known.

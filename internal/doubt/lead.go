@@ -43,27 +43,6 @@ func OfUnread(source string, u *ingest.Unread) Lead {
 	return l
 }
 
-// maxTwins is how many pairs of twins a region keeps. With that many, whole servers are there twice.
-const maxTwins = 20_000
-
-// OfTwins returns the leads for the probable duplicates among the names of different data stores, which it sorts.
-func OfTwins(names []graph.Name) (leads []Lead) {
-	// Twins end in the same word. Most names are alone in that, and need no closer look.
-	counts := make(map[mention.Word]uint8, len(names))
-	for _, n := range names {
-		word := mention.Named(n.Name, 0).Name
-		counts[word] = min(counts[word]+1, 2)
-	}
-	names = slices.DeleteFunc(names, func(n graph.Name) bool { return counts[mention.Named(n.Name, 0).Name] < 2 })
-	slices.SortFunc(names, graph.Name.Compare)
-	for d := range naming.Duplicates(names) {
-		if leads = append(leads, Lead{Kind: Twin, Reason: d.Reason, Twins: [2]graph.ID{d.From.ID(), d.To.ID()}}); len(leads) == maxTwins {
-			break
-		}
-	}
-	return leads
-}
-
 // isSubstantial reports whether a lead has data flows for sure, rather than words that may be the names of tables.
 func (l *Lead) isSubstantial() bool {
 	return l.Kind != Unread || l.Mentions.Unnamed != 0 || len(l.Mentions.Tables) == 0 ||

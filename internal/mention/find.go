@@ -19,6 +19,8 @@ const (
 	SQL
 	// BrokenSQL is a script that could not be parsed. Every word counts, since the one before it may be damaged.
 	BrokenSQL
+	// Script is a Program in which names need no quotes, as in a shell. Every name with a schema counts.
+	Script
 )
 
 // Limits of a set. With more columns than that, any may be used.
@@ -160,7 +162,7 @@ func (f *finder) readMark(mark byte) {
 	case q.verb != "select" || q.inFrom:
 	case mark == '*' && (before.keyword() != "" || before.mark == ',' || before.mark == '.' || before.mark == '0' && f.token(1).keyword() == "from"):
 		f.star = true
-	case mark == '{' || mark == '$' || mark == '+' && f.language == Program && !f.token(1).opened:
+	case mark == '{' || mark == '$' || mark == '+' && f.isCode() && !f.token(1).opened:
 		f.star = true // the list of columns is computed
 	}
 }
@@ -176,7 +178,7 @@ func (f *finder) readKeyword(t *token) bool {
 	case "":
 		return false
 	case "select", "delete":
-		if f.token(1).mark != '(' || f.language != Program { // select(…) is a method
+		if f.token(1).mark != '(' || !f.isCode() { // select(…) is a method
 			*q = query{verb: word, at: f.at}
 		}
 	case "from":
@@ -258,7 +260,10 @@ func (f *finder) readWrite(q *query, verb string) {
 	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
 		if isSQL || strings.EqualFold(f.token(2).text, "to") {
 			f.expectTable(next, Reads, false)
+			f.star = true
 		}
+	case verb == "copy" && next == 1 && f.token(2).mark == '(': // FROM or TO follows the columns
+		f.expectTable(next, Reads|Writes, false)
 	default:
 		*q = query{verb: verb, at: f.at}
 		f.expectTable(next, Writes, true)
@@ -342,6 +347,9 @@ func (f *finder) readName(t *token) {
 	if f.isSecret() {
 		return
 	}
+	if f.token(1).mark == '(' && f.token(3).mark == ')' && slices.Contains(rowFunctions, strings.ToLower(t.text)) {
+		f.star = true
+	}
 	if f.words = append(f.words, t.name); t.qualified {
 		f.words = append(f.words, t.schema) // it may be a column with fields
 	}
@@ -352,18 +360,31 @@ func (f *finder) readName(t *token) {
 	isKey := f.token(1).mark == ':' || f.token(1).mark == '='
 	isSubscript := f.token(-1).mark == '[' && (f.token(-2).isName() && f.token(-2).text != "in" || f.token(-2).mark == ')' || f.token(-2).mark == ']')
 	switch use := f.announced(t); {
+	case isCodeFile(t) && f.language != BrokenSQL:
 	case use != 0 && !isKey:
 		table.Use, table.Sure, f.readsElsewhere = use, true, f.readsElsewhere || use&Reads != 0
 		f.tables = append(f.tables, table)
 	case f.language == BrokenSQL:
 		f.tables = append(f.tables, table)
-	case f.language != Program || !t.quoted || isSubscript:
+	case f.language == Script && t.qualified && !t.quoted && !isKey && f.token(1).mark != '(':
+		f.tables = append(f.tables, table)
+	case !f.isCode() || !t.quoted || isSubscript:
 	case !isKey && (t.qualified || strings.Contains(strings.Trim(t.text, "_"), "_")):
 		f.tables = append(f.tables, table)
 	default:
 		f.plain = append(f.plain, table)
 	}
 }
+
+func (f *finder) isCode() bool { return f.language == Program || f.language == Script }
+
+// isCodeFile reports whether a token is the name of a file with code.
+func isCodeFile(t *token) bool {
+	return t.qualified && slices.Contains([]string{"r", "py", "sh", "sql", "js", "yml", "yaml"}, strings.ToLower(t.text))
+}
+
+// rowFunctions take a whole row by the name of its table.
+var rowFunctions = []string{"row_to_json", "to_json", "to_jsonb", "json_agg", "jsonb_agg", "hstore", "to_json_string"}
 
 // isSecret reports whether the current token may be a password: the value of a key with such a name, or what precedes a host.
 func (f *finder) isSecret() bool {

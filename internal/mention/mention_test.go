@@ -67,6 +67,7 @@ func TestFind(t *testing.T) {
 		{"connectors", SQL, "create table t (a int) with ('topic' = 'staff-events'); select 1 where table_name = 'x'", "staff-events:rw"},
 		{"descriptions", SQL, `create table t (a int comment 'it\'s to update x set by hand'); comment on table t is 'we copy rows, and select a from b'`, ""},
 		{"values in a comment", BrokenSQL, "-- -d target_table=mart.pay -d day=today\ninsert into ${target_table} select 1", "*:w mart.pay:w?"},
+		{"names in a script", Script, "pg_dump -t hr.staff db > out; python run.py; source('tools.R')", "hr.staff:rw?"},
 		{"files and messages", SQL, "print 'truncate table pay'; bulk insert pay from 'pay.csv'", "pay:w"},
 		{"words in a literal", SQL, "select case when a then 'TAKEN FROM STOCK' end from teams", ""},
 		{"DELETE in prose", Program, "x = 'Will delete the oldest of the files that it gets at night from servers'\nfrom os import path", ""},
@@ -155,5 +156,15 @@ func TestAFileIsNotKnownByItsExtension(t *testing.T) {
 	file := Named("out/fares.csv", Reads)
 	if file.Matches(Named("csv", Reads)) || !file.Matches(Named("fares.csv", Reads)) {
 		t.Error("out/fares.csv must match fares.csv, and not the word csv")
+	}
+}
+
+func TestWholeRowsHaveEveryColumn(t *testing.T) {
+	for text, want := range map[string]bool{
+		`"copy hr.staff to stdout"`: true, `"select row_to_json(s) from hr.staff s"`: true, `"select upper(name) from hr.staff s"`: false,
+	} {
+		if found := Find(text, Program); found.MayUse("pay") != want {
+			t.Errorf("%s may use any column: %v, want %v", text, !want, want)
+		}
 	}
 }

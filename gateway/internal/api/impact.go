@@ -112,7 +112,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 
 // scopeOfImpact returns the nodes whose readers are affected: the root, and what changes or breaks because of it.
 func scopeOfImpact(root graph.ID, r *affected.Result) doubt.Scope {
-	scope := doubt.Scope{Root: root, ByColumn: root.IsColumn(), Readers: []graph.ID{root}}
+	scope := doubt.Scope{Root: root, ByColumn: root.IsColumn(), Readers: []graph.ID{root}, HasStores: true}
 	listed := make(map[graph.ID]bool, len(r.Entries))
 	for _, e := range r.Entries {
 		if listed[e.ID] = true; len(e.Columns) == 0 {

@@ -27,16 +27,8 @@ func (r *reader) serverURL(scheme string) string {
 	return StandIn(scheme, r.task.Namespace)
 }
 
-var notInHost = regexp.MustCompile(`[^\pL\d_-]+`)
-
 // StandIn returns the namespace of a platform whose host is not known, for the tasks of a namespace: hive://warehouse.
-func StandIn(scheme, tasks string) string {
-	if scheme == "bigquery" { // it has no hosts
-		return scheme
-	}
-	namespace, _ := naming.Namespace(scheme + "://" + strings.ToLower(notInHost.ReplaceAllString(tasks, "-")))
-	return namespace
-}
+func StandIn(scheme, tasks string) string { return naming.StandIn(scheme, tasks) }
 
 // runFolders matches the folders at the end of a path that differ from run to run: dates, and variables without a value.
 var runFolders = regexp.MustCompile(`(?i)(/+(\w+=[^/]*\$[^/]*|\$\{[^/]*\}|\$\w+|\$\[[^/]*\]|(19|20)\d\d-?\d\d-?\d\d|%Y[^/]*|\*[^/]*))+/*$`)

@@ -1,0 +1,81 @@
+package doubt
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/naming"
+	"headwater/internal/mention"
+)
+
+// maxTwins is how many pairs of twins a region keeps. With that many, whole servers are there twice.
+const maxTwins = 20_000
+
+// maxNamesakes is on how many servers a table may be for these to be compared. More are shards.
+const maxNamesakes = 4
+
+// OfTwins returns the leads for the probable duplicates among the names of different data stores, which it sorts. isStandIn reports
+// whether a scan has made up a namespace; it may be nil.
+func OfTwins(names []graph.Name, isStandIn func(namespace string) bool) (leads []Lead) {
+	// Twins end in the same word. Most names are alone in that, and need no closer look.
+	counts := make(map[mention.Word]uint8, len(names))
+	for _, n := range names {
+		word := mention.Named(n.Name, 0).Name
+		counts[word] = min(counts[word]+1, 2)
+	}
+	names = slices.DeleteFunc(names, func(n graph.Name) bool { return counts[mention.Named(n.Name, 0).Name] < 2 })
+	slices.SortFunc(names, graph.Name.Compare)
+
+	listed := map[[2]graph.ID]bool{}
+	add := func(a, b graph.Name, reason string) {
+		if pair := [2]graph.ID{a.ID(), b.ID()}; !listed[pair] && !listed[[2]graph.ID{pair[1], pair[0]}] && len(leads) < maxTwins {
+			listed[pair], leads = true, append(leads, Lead{Kind: Twin, Reason: reason, Twins: pair})
+		}
+	}
+	for d := range naming.Duplicates(names) {
+		if add(d.From, d.To, d.Reason); len(leads) == maxTwins {
+			return leads
+		}
+	}
+
+	// The same table may also be on two servers whose names have nothing in common.
+	earlier := map[mention.Table][]graph.Name{}
+	for _, n := range names {
+		table := mention.Named(n.Name, 0)
+		if naming.IsStorage(n.Namespace) || len(earlier[table]) == maxNamesakes {
+			continue
+		}
+		for _, other := range earlier[table] {
+			if reason := serverLikeness(other, n, isStandIn); reason != "" {
+				add(other, n, reason)
+			}
+		}
+		earlier[table] = append(earlier[table], n)
+	}
+	return leads
+}
+
+// anyDatabase is the scheme of a server of which a scan knows nothing.
+const anyDatabase = "sql"
+
+// serverLikeness returns why two tables with the same name and schema may be on one server, or an empty string.
+func serverLikeness(a, b graph.Name, isStandIn func(string) bool) string {
+	x, y := PlatformOf(a.Namespace), PlatformOf(b.Namespace)
+	switch {
+	case a.Namespace == b.Namespace || x != y && x != anyDatabase && y != anyDatabase:
+		return ""
+	case isStandIn != nil && (isStandIn(a.Namespace) || isStandIn(b.Namespace)):
+		return "a scan has made up the name of one server"
+	case strings.EqualFold(a.Name, b.Name) && isAddress(a.Namespace) != isAddress(b.Namespace):
+		return "one server has an address, and the other a name"
+	}
+	return ""
+}
+
+func isAddress(namespace string) bool {
+	_, server, _ := strings.Cut(namespace, "://")
+	_, err := netip.ParseAddrPort(server)
+	return err == nil || strings.HasPrefix(server, "localhost:")
+}
