@@ -212,19 +212,21 @@ func (r *Revision) addManifest(root string, m *dbt.Manifest, artifacts *dbt.Arti
 		}
 		r.Files = append(r.Files, f)
 	}
+	problems := slices.Clone(m.Problems)
 	for _, id := range slices.Sorted(maps.Keys(m.Exposures)) {
 		x := m.Exposures[id]
 		use := impact.Use{Kind: cmp.Or(x.Type, "exposure"), Name: cmp.Or(x.Label, x.Name), URL: x.URL, Owners: x.Owner.Names()}
 		for _, on := range x.DependsOn.Nodes {
-			// A model that is gone has no name, but its ID ends with it.
-			use.Tables = append(use.Tables, cmp.Or(names[on], on[strings.LastIndexByte(on, '.')+1:]))
+			// A model that is gone has no name, but its ID has it after the kind and the package.
+			parts := strings.SplitN(on, ".", 3)
+			use.Tables = append(use.Tables, cmp.Or(names[on], parts[len(parts)-1]))
 		}
-		r.Uses = append(r.Uses, use)
+		r.Uses, problems = append(r.Uses, use), append(problems, x.Problems...)
 	}
 	for _, c := range m.Checks {
 		r.Files = append(r.Files, impact.File{Path: root + c.Path, SQL: c.SQL, Lines: []int{c.Line}, Table: c.Name, Check: true})
 	}
-	for _, p := range m.Problems {
+	for _, p := range problems {
 		r.Files = append(r.Files, impact.File{Path: root + p.Path, Problem: p.Reason, Same: other[root+p.Path] == own[p.Path]})
 	}
 }

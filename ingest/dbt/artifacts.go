@@ -54,6 +54,10 @@ type Manifest struct {
 	Disabled []string `json:"-"`
 	// GuessedSchema is set by Place, if it has made up the name of the target's schema.
 	GuessedSchema string `json:"-"`
+	// GuessedNames is set by Place, too: the naming macros that could not be evaluated for a node, by its ID.
+	GuessedNames map[string][]Problem `json:"-"`
+
+	namer *namer // set by Compile
 }
 
 // A Problem is a file that could not be read.
@@ -135,6 +139,12 @@ type Exposure struct {
 	Owner       Owner     `json:"owner"`
 	Tags        []string  `json:"tags"`
 	DependsOn   DependsOn `json:"depends_on" yaml:"-"`
+	// Problems are set by Compile: the dependencies that could not be resolved.
+	Problems []Problem `json:"-" yaml:"-"`
+
+	// file is the one that Compile has read it from, and calls are its dependencies as they are written there.
+	file  string
+	calls []string
 }
 
 // An Owner is a person or a team.

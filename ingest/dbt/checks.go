@@ -99,8 +99,8 @@ func testCall(test any) (name string, args map[string]any) {
 
 // referred returns the model in ref('model'), or an empty string.
 func referred(call string) string {
-	if names := strings.FieldsFunc(call, func(c rune) bool { return !isNameRune(c) }); len(names) > 1 && names[0] == "ref" {
-		return names[len(names)-1]
+	if r := parseReference(call); r.function == "ref" {
+		return r.name
 	}
 	return ""
 }

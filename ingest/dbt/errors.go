@@ -1,10 +1,13 @@
 package dbt
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
 	"strings"
+
+	"go.yaml.in/yaml/v3"
 )
 
 var (
@@ -55,4 +58,33 @@ func plainReason(text string) string {
 		}
 	}
 	return "an expression can't be evaluated"
+}
+
+// wrongYAMLType matches the decoder's error for a value of the wrong kind, with that kind and the Go type that it wanted.
+var wrongYAMLType = regexp.MustCompile(`(?s)^(line \d+): cannot unmarshal !!(\w+)(?: \x60.*\x60)? into (.*)`)
+
+// plainYAMLError returns an error of the YAML decoder in one line, without the names of Go's types. It returns nil for nil.
+func plainYAMLError(err error) error {
+	if err == nil {
+		return nil
+	}
+	wrong, ok := errors.AsType[*yaml.TypeError](err)
+	if !ok || len(wrong.Errors) == 0 {
+		return errors.New("the YAML is broken: " + strings.TrimPrefix(err.Error(), "yaml: "))
+	}
+	reason := wrong.Errors[0]
+	if m := wrongYAMLType.FindStringSubmatch(reason); m != nil {
+		found, wanted := cmp.Or(map[string]string{"seq": "a list", "map": "a mapping"}[m[2]], "a single value"), "a mapping"
+		switch {
+		case strings.HasPrefix(m[3], "[]"):
+			wanted = "a list"
+		case !strings.ContainsAny(m[3], ".[{"):
+			wanted = "a single value"
+		}
+		reason = fmt.Sprintf("%s has %s where %s is expected", m[1], found, wanted)
+	}
+	if more := len(wrong.Errors) - 1; more > 0 {
+		reason += fmt.Sprintf(" (and %d more)", more)
+	}
+	return errors.New("the YAML is not what dbt expects: " + strings.Join(strings.Fields(reason), " "))
 }

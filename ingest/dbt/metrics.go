@@ -322,3 +322,7 @@ func (b *metricBuilder) dimension(model *config.Value, path []string) string {
 	}
 	return ""
 }
+
+func isNameRune(c rune) bool {
+	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
+}

@@ -87,3 +87,18 @@ select * from {{ relation }} qualify row_number() over (partition by {{ partitio
 {%- if c in 'abcdefghijklmnopqrstuvwxyz0123456789_' %}{{ c }}{% endif %}
 {%- endfor %}
 {%- endmacro %}
+
+{# dbt's own rules for names, on which the naming macros of projects fall back. #}
+{% macro default__generate_database_name(custom_database_name=none, node=none) %}{{ custom_database_name or target.database }}{% endmacro %}
+
+{% macro default__generate_schema_name(custom_schema_name, node) -%}
+{{ target.schema }}{% if custom_schema_name %}_{{ custom_schema_name | trim }}{% endif %}
+{%- endmacro %}
+
+{% macro generate_schema_name_for_env(custom_schema_name, node) -%}
+{% if target.name == 'prod' and custom_schema_name %}{{ custom_schema_name | trim }}{% else %}{{ target.schema }}{% endif %}
+{%- endmacro %}
+
+{% macro default__generate_alias_name(custom_alias_name=none, node=none) -%}
+{% if custom_alias_name %}{{ custom_alias_name | trim }}{% elif node.version %}{{ node.name }}_v{{ node.version }}{% else %}{{ node.name }}{% endif %}
+{%- endmacro %}

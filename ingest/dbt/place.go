@@ -15,8 +15,10 @@ type Target struct {
 	// Type is that of the adapter. Namespace is empty if the profile does not tell it.
 	Type, Namespace, Database, Schema string
 	// OwnNames is set if the project replaces generate_schema_name, which most do to use custom schemas as they are. A macro that
-	// falls back on dbt's own does not count.
+	// falls back on dbt's own does not count. It decides only where the macro can't be evaluated.
 	OwnNames bool
+
+	name string // in the profile
 }
 
 // TargetOf returns the target in the profiles.yml among the files of a project, which are those that Compile takes. It prefers
@@ -39,7 +41,7 @@ func TargetOf(files map[string]string, env func(string) (string, bool)) (t Targe
 		profile := all[settings.Profile]
 		for _, name := range []string{"prod", "production", profile.Target} {
 			if output := profile.output(name); output != nil && t.Type == "" {
-				t.Type, t.Schema = output["type"], cmp.Or(output["schema"], output["dataset"])
+				t.name, t.Type, t.Schema = name, output["type"], cmp.Or(output["schema"], output["dataset"])
 				t.Database = cmp.Or(output["database"], output["dbname"], output["project"], output["catalog"])
 				if namespace, _ := namespaceOf(output); namespace == "bigquery" || hasHost.MatchString(namespace) {
 					t.Namespace = literal(namespace)
@@ -61,7 +63,8 @@ func literal(setting string) string {
 }
 
 // Place gives the nodes that Compile has returned the database and the schema that they have in a target. compiled is a
-// manifest of dbt, or nil. Its nodes replace those that have not changed since, and it adds those of packages.
+// manifest of dbt, or nil. Its nodes replace those that have not changed since, and it adds those of packages. The nodes that it
+// lacks are named by the project's own macros, if it has any.
 func (m *Manifest) Place(t Target, compiled *Manifest) {
 	compiled = cmp.Or(compiled, &Manifest{})
 	m.Metadata.AdapterType = compiled.Metadata.AdapterType
@@ -71,7 +74,10 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 		}
 	}
 	database, schema := literal(t.Database), cmp.Or(literal(t.Schema), m.Metadata.ProjectName)
-	for id, n := range m.Nodes {
+	placed := Target{Type: t.Type, Database: database, Schema: schema, name: t.name}
+	m.GuessedNames = map[string][]Problem{}
+	for _, id := range slices.Sorted(maps.Keys(m.Nodes)) {
+		n := m.Nodes[id]
 		custom := literal(n.Schema)
 		n.Database, n.Schema, n.Rendered = cmp.Or(literal(n.Database), database), schema, true
 		c, ok := compiled.Nodes[id]
@@ -88,7 +94,12 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 		case custom != "":
 			n.Schema += "_" + custom
 		}
-		if !ok && literal(t.Schema) == "" && strings.HasPrefix(n.Schema, schema) {
+		if !ok {
+			if problems := m.namer.name(id, &n, placed); problems != nil {
+				m.GuessedNames[id] = problems
+			}
+		}
+		if !ok && literal(t.Schema) == "" && strings.Contains(n.Schema, schema) {
 			m.GuessedSchema = schema
 		}
 		m.Nodes[id] = n
@@ -109,6 +120,7 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 			m.Nodes[id] = n
 		}
 	}
+	m.resolveExposures()
 }
 
 // StoredColumns returns the columns of a node's table in order, with their documentation, or nil if they are not all known. t

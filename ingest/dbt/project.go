@@ -56,13 +56,27 @@ type properties struct {
 
 // A resource is a model, seed, snapshot, source or table in a YAML file.
 type resource struct {
-	Name          string         `yaml:"name"`
-	Identifier    string         `yaml:"identifier"`
-	Description   string         `yaml:"description"`
-	Group         string         `yaml:"group"`
-	Meta          map[string]any `yaml:"meta"`
-	Config        map[string]any `yaml:"config"`
-	LatestVersion any            `yaml:"latest_version"`
+	Name          string            `yaml:"name"`
+	Identifier    string            `yaml:"identifier"`
+	Description   string            `yaml:"description"`
+	Group         string            `yaml:"group"`
+	Meta          map[string]any    `yaml:"meta"`
+	Config        map[string]any    `yaml:"config"`
+	LatestVersion any               `yaml:"latest_version"`
+	Versions      []struct{ V any } `yaml:"versions"`
+}
+
+// latest returns the version of a model that a ref without one means, or an empty string.
+func (r *resource) latest() (version string) {
+	if r.LatestVersion != nil {
+		return fmt.Sprint(r.LatestVersion)
+	}
+	for _, each := range r.Versions {
+		if v := fmt.Sprint(each.V); cmp.Or(len(v)-len(version), strings.Compare(v, version)) > 0 { // 10 is after 9
+			version = v
+		}
+	}
+	return version
 }
 
 // A project is being compiled.
@@ -107,9 +121,13 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 	}
 	p.renderer = newRenderer(vars, env, p.columns)
 	p.renderer.packages[p.Name] = true
+	p.manifest.namer = &namer{renderer: p.renderer, files: map[string]string{}, nodes: map[string]map[string]any{}}
 	paths := slices.Sorted(maps.Keys(files))
 	for _, file := range paths {
 		if below(file, p.MacroPaths, "macros") && extension(file) == ".sql" {
+			for _, m := range macroBlock.FindAllStringSubmatch(jinjaComment.ReplaceAllString(files[file], ""), -1) {
+				p.manifest.namer.files[m[1]] = file
+			}
 			for _, err := range p.renderer.addMacros("", files[file]) {
 				p.manifest.Problems = append(p.manifest.Problems, Problem{file, err.Error()})
 			}
@@ -123,7 +141,7 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 	}
 	for _, file := range paths {
 		if ext := extension(file); (ext == ".yml" || ext == ".yaml") && p.kind(file) != "" {
-			if err := p.addProperties(files[file], env); err != nil {
+			if err := p.addProperties(file, env); err != nil {
 				p.manifest.Problems = append(p.manifest.Problems, Problem{file, err.Error()})
 			}
 			p.addDefinitions(file, files[file])
@@ -139,12 +157,20 @@ func CompileWith(files map[string]string, env func(string) (string, bool), varia
 			p.nodes[strings.TrimSuffix(path.Base(file), ext)] = file
 		}
 	}
+	for name, r := range p.resources {
+		if latest := name + "_v" + r.latest(); p.nodes[latest] != "" {
+			p.manifest.Latest[name] = latest
+		}
+	}
 	for _, file := range paths {
 		p.addFile(file)
 		p.addChecks(file, env)
 	}
+	p.manifest.resolveExposures()
 	return p.manifest, nil
 }
+
+var jinjaComment = regexp.MustCompile(`(?s)\{#.*?#\}`)
 
 // snapshotBlock matches a snapshot with its name and its template. A file may have several.
 var snapshotBlock = regexp.MustCompile(`(?s)\{%-?\s*snapshot\s+(\w+)\s*-?%\}(.*?)\{%-?\s*endsnapshot\s*-?%\}`)
@@ -180,9 +206,9 @@ func (p *project) kind(file string) string {
 }
 
 // addProperties adds the contents of a YAML file.
-func (p *project) addProperties(text string, env func(string) (string, bool)) error {
+func (p *project) addProperties(file string, env func(string) (string, bool)) error {
 	var y properties
-	if err := unmarshalYAML([]byte(text), env, &y); err != nil {
+	if err := unmarshalYAML([]byte(p.files[file]), env, &y); err != nil {
 		return err
 	}
 	for _, list := range [][]resource{y.Models, y.Seeds, y.Snapshots} {
@@ -203,24 +229,10 @@ func (p *project) addProperties(text string, env func(string) (string, bool)) er
 	}
 	for _, x := range y.Exposures {
 		x.Exposure.PackageName = p.Name
-		for _, d := range x.Depends {
-			// Each is a call: ref('model'), ref('package', 'model'), source('source', 'table') or metric('metric').
-			names := strings.FieldsFunc(d, func(c rune) bool { return !isNameRune(c) })
-			if len(names) > 2 && names[0] == "source" {
-				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("source", p.Name, names[1], names[2]))
-			} else if len(names) > 1 && names[0] == "metric" {
-				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("metric", p.Name, names[1]))
-			} else if len(names) > 1 {
-				x.Exposure.DependsOn.Nodes = append(x.Exposure.DependsOn.Nodes, join("model", p.Name, names[len(names)-1]))
-			}
-		}
+		x.Exposure.file, x.Exposure.calls = file, x.Depends
 		p.manifest.Exposures[join("exposure", p.Name, x.Name)] = x.Exposure
 	}
 	return nil
-}
-
-func isNameRune(c rune) bool {
-	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
 }
 
 // mergeMeta returns the metadata of a resource: each argument is a meta or a config that has one. Later ones take precedence.
@@ -245,9 +257,6 @@ func (p *project) addNode(file, name, text string) {
 		maps.Copy(config, r.Config)
 		config["meta"] = mergeMeta(config, r.Meta, r.Config)
 		config["group"] = cmp.Or(r.Group, stringOf(config["group"]))
-		if r.LatestVersion != nil {
-			p.manifest.Latest[name] = fmt.Sprintf("%s_v%v", name, r.LatestVersion)
-		}
 	}
 	switch {
 	case kind == "seed" && ext == ".csv":
@@ -304,7 +313,8 @@ func (p *project) addNode(file, name, text string) {
 	}
 	n.Config.Materialized = stringOf(config["materialized"])
 	n.Meta, _ = config["meta"].(map[string]any)
-	p.manifest.Nodes[join(kind, p.Name, n.Name)] = n
+	id := join(kind, p.Name, n.Name)
+	p.manifest.Nodes[id], p.manifest.namer.nodes[id] = n, p.describeNode(&n, config)
 }
 
 // schemaVariable is the placeholder for the schema of the target, which fromTarget finds in the setting of a snapshot.
@@ -371,7 +381,7 @@ func unmarshalYAML(b []byte, env func(string) (string, bool), to any) (err error
 	if err := budget.YAML(text); err != nil {
 		return err
 	}
-	return yaml.Unmarshal([]byte(text), to)
+	return plainYAMLError(yaml.Unmarshal([]byte(text), to))
 }
 
 // extension returns the extension of a file in lower case.

@@ -52,6 +52,8 @@ type rendered struct {
 	// standIns has the macros that were not available, by the SQL in their place. failed is set if that would not do.
 	standIns map[string]string
 	failed   error
+	// unsetEnv is an environment variable that was read, and has neither a value nor a default.
+	unsetEnv string
 }
 
 // A missing value is one that could not be known.
@@ -137,6 +139,12 @@ func newRenderer(vars map[string]any, env func(string) (string, bool), columns f
 		}
 		if len(a.Args) > 1 {
 			return a.Args[1].String()
+		}
+		if v, ok := a.KwArgs["default"]; ok {
+			return v.String()
+		}
+		if len(a.Args) > 0 {
+			r.current.unsetEnv = a.Args[0].String()
 		}
 		return ""
 	})

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/dashboard"
 	"headwater/ingest/dbt"
 	"headwater/ingest/metadata"
+	"headwater/ingest/redact"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
@@ -196,6 +197,18 @@ func (s *scanner) locate(p *project) {
 	if p.manifest.GuessedSchema != "" {
 		s.guess("no profile names the schema of the dbt project %s, so it is called %s (dbt parse writes a manifest with it)", name, p.manifest.GuessedSchema)
 	}
+
+	// A macro may fail in another way for each model. The first reason stands for all.
+	reasons := map[string]string{}
+	for _, id := range slices.Sorted(maps.Keys(p.manifest.GuessedNames)) {
+		n := p.manifest.Nodes[id]
+		for _, macro := range p.manifest.GuessedNames[id] {
+			which, _, _ := strings.Cut(macro.Reason, ":")
+			reasons[which] = cmp.Or(reasons[which], macro.Reason)
+			s.guess("the dbt project %s may have other names for its tables, since %s (dbt parse writes a manifest with them)", name, reasons[which])
+			s.guessNames(p.root+macro.Path, reasons[which], p.ref(&n).Name)
+		}
+	}
 }
 
 // addNodes adds the tables and the jobs of a project.
@@ -240,6 +253,10 @@ func (s *scanner) addNodes(p *project) {
 		}})
 		j := &job{Task: task.Task{Namespace: s.name, ID: p.root + id, Type: "dbt", Owners: x.Owner.Names(), Settings: task.Settings{File: p.file("")}}}
 		j.steps = []task.Step{{Inputs: p.datasets(x.DependsOn.Nodes, false), Outputs: []task.Dataset{{Ref: ref}}}}
+		for _, problem := range x.Problems {
+			j.Problems = append(j.Problems, redact.Text(problem.Reason))
+			p.problems = append(p.problems, ingest.Problem{Where: p.root + problem.Path, Reason: problem.Reason})
+		}
 		p.jobs = append(p.jobs, j)
 	}
 }

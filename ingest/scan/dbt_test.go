@@ -1,0 +1,48 @@
+package scan
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"headwater/ingest"
+	"headwater/internal/mention"
+)
+
+// unreadAbout returns the reasons of the parts of a listing that may use a table in some way.
+func unreadAbout(l *ingest.Listing, extent ingest.Extent, table string, use mention.Use) (reasons []string) {
+	matches := func(t mention.Table) bool { return t.Use&use != 0 && t.Matches(mention.Named(table, use)) }
+	for _, u := range l.Unread {
+		if u.Extent == extent && slices.ContainsFunc(u.Mentions.Tables, matches) {
+			reasons = append(reasons, u.Where+": "+u.Reason)
+		}
+	}
+	return reasons
+}
+
+func TestNamingMacroThatFailsIsAGuess(t *testing.T) {
+	for body, want := range map[string]string{
+		"{{ env_var('TEAM') }}_{{ node.name }}":  "it needs the environment variable TEAM",
+		"{{ target.user }}_{{ node.name }}":      "it needs target.user",
+		"{{ var('team') }}_{{ node.name }}":      "it needs a variable without a value",
+		"{{ house.style(node.name) }}":           "it needs the package house",
+		"{{ run_query('select 1').rows[0][0] }}": "it needs run_query",
+		"{% if %}":                               "",
+		"":                                       "it returns no name",
+	} {
+		l, err := Folder(t.Context(), writeFiles(t, map[string]string{
+			"dbt_project.yml": "name: port", "models/trips.sql": "select id from raw.boats",
+			"macros/names.sql": "{% macro generate_alias_name(custom, node) %}" + body + "{% endmacro %}",
+		}), Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		want = "the macro generate_alias_name could not be evaluated: " + want
+		if guesses := strings.Join(l.Guesses, "\n"); !strings.Contains(guesses, want) {
+			t.Errorf("%s: the guesses are\n%s", body, guesses)
+		}
+		if got := unreadAbout(&l, ingest.UnreadNames, "port.trips", mention.Reads); len(got) != 1 || !strings.HasPrefix(got[0], "macros/names.sql: "+want) {
+			t.Errorf("%s: the doubts are %q", body, got)
+		}
+	}
+}
