@@ -141,6 +141,7 @@ func (r *renderer) filters() *exec.FilterSet {
 		all[name] = func(_ *exec.Evaluator, in *exec.Value, _ *exec.VarArgs) *exec.Value { return in }
 	}
 	all[timesFilter], all[powerFilter], all[percentFilter] = operator(r.times), operator(power), operator(r.percent)
+	all[fromEndFilter] = indexedFromEnd
 	return set
 }
 

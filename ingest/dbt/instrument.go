@@ -26,6 +26,8 @@ const (
 	// powerFilter and percentFilter take that of ** and %. The engine makes a float of a power of integers, and formats no string.
 	powerFilter   = "__power"
 	percentFilter = "__percent"
+	// fromEndFilter is for a value with a negative index. The engine does not find the first item that way.
+	fromEndFilter = "__from_end"
 )
 
 // An instrumenter changes the tree of one template.
@@ -118,6 +120,9 @@ func (in *instrumenter) visitNode(v reflect.Value) {
 		in.visit(reflect.ValueOf(n.Node))
 	case *nodes.GetItem:
 		in.visit(reflect.ValueOf(n.Node))
+		if sign, ok := n.Arg.(*nodes.UnaryExpression); ok && sign.Negative {
+			n.Node = filtered(n.Node, fromEndFilter)
+		}
 		in.visit(reflect.ValueOf(&n.Arg).Elem())
 	case *nodes.Call:
 		// The engine tells a method by the types of Func and Parent, so they stay. It turns the receiver into a string.

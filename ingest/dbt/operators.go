@@ -111,3 +111,22 @@ func (r *renderer) format(text string, values *exec.Value) any {
 	}
 	return result
 }
+
+// indexedFromEnd is the filter fromEndFilter.
+func indexedFromEnd(_ *exec.Evaluator, in *exec.Value, _ *exec.VarArgs) *exec.Value {
+	if !in.IsList() {
+		return in
+	}
+	return exec.AsValue(listFromEnd{in})
+}
+
+// A listFromEnd is a list in which negative indexes count from the end.
+type listFromEnd struct{ list *exec.Value }
+
+// GetItem implements exec.ItemGetter.
+func (l listFromEnd) GetItem(key any) (*exec.Value, bool) {
+	if i, ok := key.(int); ok && i == -l.list.Len() {
+		key = 0
+	}
+	return l.list.GetItem(key)
+}
