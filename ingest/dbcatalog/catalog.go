@@ -9,10 +9,13 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/derive"
+	"headwater/ingest/internal/routines"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
+	"headwater/internal/mention"
 )
 
 // reporter is the reporter of the data stores of a listing.
@@ -40,6 +43,11 @@ type catalog struct {
 	tasks    []*task.Task
 	problems []ingest.Problem
 	partial  bool
+
+	// unreadParts are the objects that use tables without a task to show it. parents has those of tables, by name.
+	unreadParts []ingest.Unread
+	parents     map[string][]parentTable
+	functions   routines.Index
 }
 
 // setServer derives the namespace from the address of the server, unless the options have one.
@@ -120,9 +128,9 @@ func (c *catalog) unread(where, format string, args ...any) {
 func (c *catalog) readDatabases(names []string, read func(database string) error) error {
 	var failures []error
 	for _, name := range slices.Sorted(slices.Values(names)) {
-		tables, tasks := len(c.tables), len(c.tasks)
+		tables, tasks, parts := len(c.tables), len(c.tasks), len(c.unreadParts)
 		if err := read(name); err != nil {
-			c.tables, c.tasks, c.partial = c.tables[:tables], c.tasks[:tasks], true
+			c.tables, c.tasks, c.unreadParts, c.partial = c.tables[:tables], c.tasks[:tasks], c.unreadParts[:parts], true
 			c.unread(name, "the database was not read: %v", err)
 			failures = append(failures, err)
 		}
@@ -135,7 +143,7 @@ func (c *catalog) readDatabases(names []string, read func(database string) error
 
 // listing returns what has been collected, sorted and without secrets.
 func (c *catalog) listing() ingest.Listing {
-	l := ingest.Listing{Problems: c.problems, Partial: c.partial}
+	l := ingest.Listing{Problems: c.problems, Unread: c.unreadParts, Partial: c.partial}
 	if !c.matched && len(c.patterns) > 0 {
 		l.Problems = append(l.Problems, ingest.Problem{Reason: "no schema matches " + strings.Join(c.patterns, ", ")})
 	}
@@ -150,6 +158,18 @@ func (c *catalog) listing() ingest.Listing {
 		t.Partitions = t.Partitions[max(len(t.Partitions)-maxPartitions, 0):]
 		l.Items = append(l.Items, ingest.Item{Where: t.Name, Body: t.Message()})
 	}
+	c.listTasks(&l)
+	slices.SortStableFunc(l.Problems, func(a, b ingest.Problem) int { return cmp.Compare(a.Where, b.Where) })
+	return l
+}
+
+// listTasks adds the tasks to a listing, with their problems and with what they may use beyond their lineage.
+func (c *catalog) listTasks(l *ingest.Listing) {
+	type caller struct {
+		where  string
+		script routines.Script
+	}
+	var callers []caller
 	known := schemasOf(c.tables)
 	slices.SortFunc(c.tasks, func(a, b *task.Task) int { return cmp.Compare(a.ID, b.ID) })
 	for _, t := range c.tasks {
@@ -158,13 +178,32 @@ func (c *catalog) listing() ingest.Listing {
 		for _, reason := range t.Problems {
 			l.Problems = append(l.Problems, ingest.Problem{Where: where, Reason: reason})
 		}
-		for _, p := range known.sqlProblems(t) {
-			t.Problems = append(t.Problems, p.String())
-			p.Where = where
-			l.Problems = append(l.Problems, p)
+		if t.SQL != "" {
+			step := &task.Step{SQL: t.SQL, Dialect: t.Dialect, Database: t.Database}
+			analysis, names := new(derive.Deriver).Analyze(graph.Name{}, step.Content(), known.columnsOf)
+			for _, p := range known.sqlProblems(step, analysis, names) {
+				t.Problems = append(t.Problems, p.String())
+				p.Where = where
+				l.Problems = append(l.Problems, p)
+			}
+			if broken := step.SyntaxProblems(analysis); len(broken) > 0 {
+				l.Unread = append(l.Unread, unreadOfText(where, broken[0], t.SQL, mention.BrokenSQL))
+			}
+			l.Unread = append(l.Unread, c.unreadOfChildren(where, analysis, names)...)
+			script := routines.Summarize(analysis)
+			c.functions.Add(script)
+			callers = append(callers, caller{where, script})
 		}
 		l.Items = append(l.Items, ingest.Item{Where: where, Body: t.Message()})
 	}
-	slices.SortStableFunc(l.Problems, func(a, b ingest.Problem) int { return cmp.Compare(a.Where, b.Where) })
-	return l
+
+	// Only now are all functions known.
+	for _, each := range callers {
+		for _, u := range c.functions.Unread(each.where, each.script, func(int) int { return 0 }) {
+			l.Unread, l.Problems = append(l.Unread, u), append(l.Problems, ingest.Problem{Where: u.Where, Reason: redact.Text(u.Reason)})
+		}
+	}
+	for i := range l.Unread {
+		l.Unread[i].Reason = redact.Text(l.Unread[i].Reason)
+	}
 }

@@ -3,6 +3,8 @@ package dbcatalog
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"net"
 	"net/url"
@@ -10,7 +12,9 @@ import (
 	"strconv"
 	"strings"
 
+	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/mention"
 )
 
 // The IDs of fields in hive_metastore.thrift.
@@ -168,7 +172,11 @@ func (h *hiveReader) addHiveView(view *metadata.DataStore, database string, r re
 	query := cmp.Or(field[string](r, tableExpandedText), field[string](r, tableOriginalText))
 	switch {
 	case parameters["presto_view"] == "true":
-		h.addView(view, "", "", database, "it is a view of Trino or Presto, whose catalogs the Metastore does not know")
+		const reason = "it is a view of Trino or Presto, whose catalogs the Metastore does not know"
+		h.addView(view, "", "", database, reason)
+		u := unreadOfText(view.Name, ingest.Problem{Reason: reason}, trinoQuery(field[string](r, tableOriginalText)), mention.Program)
+		u.Mentions.Add(mention.Named(view.Name, mention.Writes))
+		h.unreadParts = append(h.unreadParts, u)
 		return
 	case query == "":
 		h.unread(view.Name, "the Metastore does not show the definition of the view")
@@ -188,4 +196,17 @@ func (h *hiveReader) addHiveView(view *metadata.DataStore, database string, r re
 	}
 	head := backquoted(".", database, field[string](r, tableName)) + " (" + backquoted(", ", names...) + ")"
 	h.addView(view, createView(view.Kind, head, query), dialect, current)
+}
+
+// trinoQuery returns the SQL of a view of Trino or Presto, which they store as JSON in Base64 within a comment, or an empty string.
+func trinoQuery(stored string) string {
+	_, encoded, _ := strings.Cut(strings.TrimSuffix(stored, "*/"), ":")
+	text, err := base64.StdEncoding.DecodeString(strings.TrimSpace(encoded))
+	var view struct {
+		SQL string `json:"originalSql"`
+	}
+	if err != nil || json.Unmarshal(text, &view) != nil {
+		return ""
+	}
+	return view.SQL
 }

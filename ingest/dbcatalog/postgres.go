@@ -111,6 +111,8 @@ type postgresDatabase struct {
 	relations map[uint32]*metadata.DataStore
 	// quotedSchemas has for each relation of the database its schema, as SQL writes it.
 	quotedSchemas map[relationName]string
+	// unreadViews are those whose definition the server has refused.
+	unreadViews []uint32
 }
 
 // each runs a query with one argument, and calls row after it has scanned each row into values.
@@ -140,7 +142,7 @@ func (d *postgresDatabase) read(ctx context.Context) error {
 		return err
 	}
 	for _, read := range []func(context.Context) error{
-		d.readRelations, d.readColumns, d.readPartitions, d.readNames, d.readRoutines, d.readTriggers,
+		d.readRelations, d.readColumns, d.readPartitions, d.readNames, d.readRoutines, d.readTriggers, d.readParents, d.readDependents,
 	} {
 		if err := read(ctx); err != nil {
 			return err
@@ -200,6 +202,7 @@ func (d *postgresDatabase) readViews(ctx context.Context, views []postgresView) 
 	switch _, refused := errors.AsType[*pgconn.PgError](err); {
 	case refused && len(views) == 1:
 		d.unread(d.relations[views[0].oid].Name, "the definition of the view was not read: %v", postgresError(err))
+		d.unreadViews = append(d.unreadViews, views[0].oid)
 		return nil
 	case refused && len(views) > 1:
 		if err := d.readViews(ctx, views[:len(views)/2]); err != nil {

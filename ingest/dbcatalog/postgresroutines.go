@@ -6,7 +6,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"headwater/ingest"
 	"headwater/ingest/task"
+	"headwater/internal/mention"
 )
 
 // routineSearchPath selects the search path that the routine p sets, or an empty string.
@@ -28,6 +30,9 @@ func (d *postgresDatabase) readRoutines(ctx context.Context) error {
 			t.ID = d.name(d.database, schema, name) + "(" + arguments + ")"
 			if ofTrigger { // its lineage depends on the table, so the triggers have it
 				definition = ""
+			}
+			if !isSQL(language) {
+				d.functions.AddText(name, definition)
 			}
 			d.addRoutine(t, language, withCall(definition, pgx.Identifier{name}.Sanitize()), schema, path)
 		})
@@ -63,10 +68,13 @@ func (d *postgresDatabase) readTriggers(ctx context.Context) error {
 // addRoutine adds a task with its definition. setting is the search path that the routine sets, if any.
 func (d *postgresDatabase) addRoutine(t task.Task, language, definition, schema, setting string) {
 	path := d.pathOf(setting, schema)
-	if language != "sql" && language != "plpgsql" {
+	if !isSQL(language) {
 		t.Problems = []string{"it is written in " + language + ": what it reads and writes is not known"}
+		d.unreadParts = append(d.unreadParts, unreadOfText(t.ID, ingest.Problem{Reason: t.Problems[0]}, definition, mention.Program))
 	} else if definition != "" {
 		t.SQL, t.Dialect = d.qualify(definition, path), "postgres"
 	}
 	d.addTask(t, d.name(d.database, path[0]))
 }
+
+func isSQL(language string) bool { return language == "sql" || language == "plpgsql" }

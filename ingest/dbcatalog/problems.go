@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
+	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 )
@@ -44,12 +45,7 @@ func (s schemas) columnsOf(table graph.Name) ([]string, bool) {
 
 // sqlProblems returns why the lineage of a task's SQL is incomplete: a statement cannot be parsed, is built when it runs,
 // queries another system, or uses a column that is missing or cannot be told from another.
-func (s schemas) sqlProblems(t *task.Task) []ingest.Problem {
-	if t.SQL == "" {
-		return nil
-	}
-	step := task.Step{SQL: t.SQL, Dialect: t.Dialect, Database: t.Database}
-	analysis, names := new(derive.Deriver).Analyze(graph.Name{}, step.Content(), s.columnsOf)
+func (s schemas) sqlProblems(step *task.Step, analysis *sql.Analysis, names *derive.Names) []ingest.Problem {
 	problems := step.SyntaxProblems(analysis)
 	for _, u := range analysis.Unresolved {
 		switch line := step.Line(int(u.Start)); {

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/derive"
+	"headwater/ingest/internal/routines"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
@@ -45,6 +46,7 @@ type summary struct {
 	// tables exist as long as some file makes them.
 	foreignDrops []syntax.Span
 	problems     []ingest.Problem
+	routines     routines.Script
 }
 
 // A change is a statement of DDL, without its syntax.
@@ -104,7 +106,7 @@ func analyzeStep(step *task.Step, columns derive.Columns) (*sql.Analysis, *deriv
 
 func summarize(step *task.Step) *summary {
 	a, names, derived := analyzeStep(step, nil)
-	m := &summary{problems: step.SyntaxProblems(a), used: usedBy(a)}
+	m := &summary{problems: step.SyntaxProblems(a), used: usedBy(a), routines: routines.Summarize(a)}
 	for _, t := range a.Tables {
 		if n, ok := names.DataStore(t); ok {
 			m.tables = append(m.tables, n)

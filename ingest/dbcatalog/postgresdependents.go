@@ -1,0 +1,94 @@
+package dbcatalog
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"headwater/ingest"
+	"headwater/internal/mention"
+)
+
+// readParents records which tables are partitions of others, or inherit from them.
+func (d *postgresDatabase) readParents(ctx context.Context) error {
+	var schema, name, parentSchema, parent string
+	var isPartition bool
+	return d.each(ctx, `
+		SELECT n.nspname, c.relname, pn.nspname, p.relname, c.relispartition
+		FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+			JOIN pg_class p ON p.oid = i.inhparent JOIN pg_namespace pn ON pn.oid = p.relnamespace
+		WHERE c.relkind::text = ANY($1) ORDER BY i.inhrelid, i.inhseqno`,
+		[]string{"r", "p", "f"}, []any{&schema, &name, &parentSchema, &parent, &isPartition}, func() {
+			d.addParent(d.name(d.database, schema, name), parentTable{d.name(d.database, parentSchema, parent), isPartition})
+		})
+}
+
+// dependentsQuery lists the objects that depend on tables of the schemas $1 and are no tasks, or of whose tasks that is not the
+// lineage, with the columns. Of views it has those in $2. Keys and indexes are left out, since they move no data. The query prints
+// no definition, so it waits for no lock.
+//
+// A generated column depends on others through its default, and before PostgreSQL 15 by itself.
+const dependentsQuery = `
+	SELECT coalesce(CASE WHEN def.oid IS NULL THEN pg_describe_object(d.classid, d.objid, d.objsubid)
+			ELSE pg_describe_object('pg_class'::regclass, def.adrelid, def.adnum) END, ''),
+		d.classid::regclass::text, coalesce(r.ev_class, p.polrelid, c.oid), c.oid, n.nspname, c.relname, coalesce(a.attname, '')
+	FROM pg_depend d JOIN pg_class c ON c.oid = d.refobjid JOIN pg_namespace n ON n.oid = c.relnamespace
+		LEFT JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum = d.refobjsubid
+		LEFT JOIN pg_rewrite r ON d.classid = 'pg_rewrite'::regclass AND r.oid = d.objid
+		LEFT JOIN pg_policy p ON d.classid = 'pg_policy'::regclass AND p.oid = d.objid
+		LEFT JOIN pg_attrdef def ON d.classid = 'pg_attrdef'::regclass AND def.oid = d.objid
+	WHERE d.refclassid = 'pg_class'::regclass AND n.nspname = ANY($1) AND c.relkind IN ('r', 'p', 'f', 'v', 'm') AND CASE
+		WHEN r.oid IS NOT NULL THEN d.deptype = 'n' AND (r.rulename <> '_RETURN' OR r.ev_class = ANY($2) AND r.ev_class <> c.oid)
+		WHEN p.oid IS NOT NULL THEN d.deptype = 'n'
+		WHEN c.relispartition OR d.refobjsubid = 0 THEN false
+		WHEN def.oid IS NOT NULL THEN def.adnum <> d.refobjsubid
+		WHEN d.classid = 'pg_class'::regclass THEN d.objid = c.oid AND d.objsubid > 0
+		ELSE d.deptype = 'n' AND d.classid NOT IN ('pg_proc'::regclass, 'pg_constraint'::regclass) END`
+
+// readDependents adds an unread part for each object that PostgreSQL knows to use a table, and whose lineage is not read: rules,
+// policies, generated columns, the conditions of triggers and publications, and views whose definition could not be printed.
+func (d *postgresDatabase) readDependents(ctx context.Context) error {
+	parts := map[string]*ingest.Unread{}
+	var object, class, schema, name, column string
+	var owner, table uint32
+	rows, _ := d.tx.Query(ctx, dependentsQuery, d.schemas, d.unreadViews)
+	_, err := pgx.ForEachRow(rows, []any{&object, &class, &owner, &table, &schema, &name, &column}, func() error {
+		isRule := class == "pg_rewrite"
+		u := parts[object]
+		if u == nil {
+			u = &ingest.Unread{Where: object + " in " + d.database, Extent: ingest.UnreadColumns}
+			u.Reason = "PostgreSQL records that it uses the table, but its definition is not read"
+			parts[object] = u
+		}
+
+		// What uses only its own table adds no flow between tables. It is not known which of its other tables a rule writes.
+		use := mention.Reads
+		if owner != table {
+			u.Extent = ""
+		}
+		if view := d.relations[owner]; isRule && view != nil && slices.Contains(d.unreadViews, owner) {
+			u.Mentions.Add(mention.Named(view.Name, mention.Writes))
+		} else if isRule && owner != table {
+			use |= mention.Writes
+		}
+		used := d.name(d.database, schema, name)
+		u.Mentions.Add(mention.Named(used, use))
+		for _, parent := range d.ancestorsOf(used) {
+			u.Mentions.Add(mention.Named(parent.name, use))
+		}
+		u.Mentions.Columns = append(u.Mentions.Columns, mention.Hash(column))
+		return nil
+	})
+
+	for _, object := range slices.Sorted(maps.Keys(parts)) {
+		u := parts[object]
+		u.Mentions.Columns = slices.Compact(slices.Sorted(slices.Values(u.Mentions.Columns)))
+		if u.Mentions.Columns[0] == 0 { // it depends on a table as a whole
+			u.Mentions.Columns = nil
+		}
+		d.unreadParts = append(d.unreadParts, *u)
+	}
+	return err
+}

@@ -1,0 +1,219 @@
+// Package routines finds the flows that calls of functions hide.
+//
+// The analysis of SQL follows a call only if the same script defines the function as one query or expression. If a statement calls
+// any other function that reads tables, these are missing among its sources. An [Index] of all scripts of a source turns such calls
+// into parts that are [ingest.Unread], so that answers in both directions have a doubt.
+package routines
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest"
+	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
+	"headwater/internal/mention"
+)
+
+// A Script has the functions that some SQL defines, and its writes that call functions. Functions are known by the last part of
+// their name, in lower case, so overloads count as one.
+type Script struct {
+	functions []function
+	writes    []write
+}
+
+type function struct {
+	name string
+	// reads has the tables that its body names, and calls the functions.
+	reads mention.Set
+	calls []string
+}
+
+type write struct {
+	table  string
+	offset int
+	// calls are those that the analysis has not followed.
+	calls []string
+}
+
+// Summarize returns the functions and the calls of an analysis.
+func Summarize(a *sql.Analysis) (s Script) {
+	// followed has the functions whose bodies the analysis resolves at a later call.
+	type body struct {
+		end   int32
+		calls []string
+	}
+	followed := map[string]body{}
+	define := func(n syntax.Node, name syntax.Name, isFollowed bool) {
+		f := function{lastPart(name), readsIn(n, n.Range().In(a.Text)), callsIn(n)}
+		s.functions = append(s.functions, f)
+		if _, overloaded := followed[f.name]; isFollowed && !overloaded {
+			followed[f.name] = body{n.Range().End, f.calls}
+		} else {
+			followed[f.name] = body{end: int32(len(a.Text))}
+		}
+	}
+	for _, statement := range a.Script.Statements {
+		switch x := statement.Body.(type) {
+		case *syntax.CreateFunction:
+			define(x, x.Name, x.Body != nil || x.Query != nil)
+		case *syntax.Block:
+			if x.Kind == "FUNCTION" {
+				define(x, x.Name, isOneQuery(x))
+			}
+		}
+	}
+
+	for _, flow := range a.Flows {
+		if flow.Table == nil || flow.Table.Kind == sql.QueryTable {
+			continue
+		}
+		// The steps of a flow fill its temporary tables.
+		w := write{table: flow.Table.String(), offset: int(flow.Statement.Start)}
+		calls := callsIn(flow.Statement.Tree)
+		for _, step := range flow.Steps {
+			calls = append(calls, callsIn(step.Statement.Tree)...)
+		}
+		visit(calls, func(name string) []string {
+			if f, ok := followed[name]; ok && f.end <= flow.Statement.Start {
+				return f.calls
+			}
+			w.calls = append(w.calls, name)
+			return nil
+		})
+		if w.calls != nil {
+			s.writes = append(s.writes, w)
+		}
+	}
+	return s
+}
+
+func isOneQuery(b *syntax.Block) bool {
+	if len(b.Statements) != 1 {
+		return false
+	}
+	_, ok := b.Statements[0].Body.(*syntax.QueryStatement)
+	return ok
+}
+
+func lastPart(name syntax.Name) string {
+	if len(name.Parts) == 0 {
+		return ""
+	}
+	return strings.ToLower(name.Parts[len(name.Parts)-1].Text)
+}
+
+// callsIn returns the functions that a statement calls, sorted.
+func callsIn(tree syntax.Node) []string {
+	names := map[string]bool{}
+	syntax.Inspect(tree, func(n syntax.Node) bool {
+		if call, ok := n.(*syntax.Call); ok {
+			names[strings.ToLower(call.Func)] = true
+		}
+		return true
+	})
+	return slices.Sorted(maps.Keys(names))
+}
+
+// readsIn returns the tables that the definition of a function may read: those in its tree, which may be nil, and those that only
+// its text shows, as in dynamic SQL. Unless it has a star, it uses only columns that are among its words.
+func readsIn(tree syntax.Node, definition string) (reads mention.Set) {
+	local := map[mention.Word]bool{}
+	var tables []mention.Table
+	if tree != nil {
+		syntax.Inspect(tree, func(n syntax.Node) bool {
+			switch n := n.(type) {
+			case *syntax.CTE:
+				local[mention.Hash(n.Name.Text)] = true
+			case *syntax.Table:
+				t := mention.Table{Name: mention.Hash(lastPart(n.Name)), Use: mention.Reads, Sure: true}
+				if parts := n.Name.Parts; len(parts) > 1 {
+					t.Schema = mention.Hash(parts[len(parts)-2].Text)
+				}
+				tables = append(tables, t)
+			}
+			return true
+		})
+	}
+	for _, t := range mention.Find(definition, mention.Program).Tables {
+		if t.Sure && t.Use&mention.Reads != 0 {
+			t.Use, t.Line = mention.Reads, 0 // the line is not one of the caller
+			tables = append(tables, t)
+		}
+	}
+	reads.Add(slices.DeleteFunc(tables, func(t mention.Table) bool { return t.Schema == 0 && local[t.Name] })...)
+
+	if tree != nil && !strings.Contains(definition, "*") {
+		for _, column := range word.FindAllString(definition, -1) {
+			reads.Columns = append(reads.Columns, mention.Hash(strings.Trim(column, "\"`")))
+		}
+	}
+	return reads
+}
+
+// word matches a name, which may be quoted.
+var word = regexp.MustCompile("\"[^\"]+\"|`[^`]+`|[\\pL\\d_]+")
+
+// visit calls next once for each of some names, and for each that it returns.
+func visit(names []string, next func(name string) []string) {
+	visited := map[string]bool{}
+	for queue := slices.Clone(names); len(queue) > 0; queue = queue[1:] {
+		if name := queue[0]; !visited[name] {
+			visited[name] = true
+			queue = append(queue, next(name)...)
+		}
+	}
+}
+
+// An Index has the functions of all scripts of a source. The zero value is empty.
+type Index struct{ functions map[string][]function }
+
+// Add adds the functions that a script defines.
+func (x *Index) Add(s Script) {
+	if x.functions == nil {
+		x.functions = map[string][]function{}
+	}
+	for _, f := range s.functions {
+		x.functions[f.name] = append(x.functions[f.name], f)
+	}
+}
+
+// AddText adds a function whose definition is not SQL.
+func (x *Index) AddText(name, definition string) {
+	x.Add(Script{functions: []function{{name: strings.ToLower(name), reads: readsIn(nil, definition)}}})
+}
+
+// Unread returns a part for each write of a script that calls functions which read tables, directly or through others. lineOf
+// returns the line of an offset in the script.
+func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (parts []ingest.Unread) {
+	for _, w := range s.writes {
+		u := ingest.Unread{Where: where, Extent: ingest.UnreadInPart}
+		var readers []string
+		anyColumn := false
+		visit(w.calls, func(name string) (calls []string) {
+			for _, f := range x.functions[name] {
+				if calls = append(calls, f.calls...); len(f.reads.Tables) > 0 {
+					u.Mentions.Add(f.reads.Tables...)
+					u.Mentions.Columns = append(u.Mentions.Columns, f.reads.Columns...)
+					readers, anyColumn = append(readers, name+"()"), anyColumn || f.reads.Columns == nil
+				}
+			}
+			return calls
+		})
+		if readers == nil {
+			continue
+		}
+		u.Mentions.Columns = slices.Compact(slices.Sorted(slices.Values(u.Mentions.Columns)))
+		if anyColumn {
+			u.Mentions.Columns = nil
+		}
+		u.Mentions.Add(mention.Named(w.table, mention.Writes))
+		u.Line = lineOf(w.offset)
+		u.Reason = fmt.Sprintf("%s depends on what is read by %s, but calls are not followed", w.table, strings.Join(slices.Compact(readers), ", "))
+		parts = append(parts, u)
+	}
+	return parts
+}

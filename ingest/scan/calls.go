@@ -1,0 +1,26 @@
+package scan
+
+import (
+	"headwater/ingest"
+	"headwater/ingest/internal/routines"
+	"headwater/ingest/redact"
+)
+
+// listCalls lists the statements that call a function of the folder whose tables are missing in their lineage.
+func (s *scanner) listCalls() {
+	var index routines.Index
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			index.Add(c.routines)
+		}
+	}
+	l := &s.listing
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			for _, u := range index.Unread(j.File, c.routines, c.Line) {
+				u.Reason = redact.Text(u.Reason)
+				l.Unread, l.Problems = append(l.Unread, u), append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line, Reason: u.Reason})
+			}
+		}
+	}
+}

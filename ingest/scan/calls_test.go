@@ -1,0 +1,39 @@
+package scan
+
+import (
+	"strings"
+	"testing"
+
+	"headwater/ingest"
+	"headwater/internal/mention"
+)
+
+func TestCallsThatAreNotFollowed(t *testing.T) {
+	l, err := Folder(t.Context(), writeFiles(t, map[string]string{
+		"piers.sql":  "create function all_piers() returns table (id int) language sql as $$ select id from piers $$;",
+		"listed.sql": "create view listed as select * from all_piers();",
+		"fares.sql": `create function fare_of(i int) returns int language plpgsql as $$ begin return (select fare from fares where id = i); end $$;
+			create view priced as select fare_of(id) from trips;`,
+		"followed.sql": `create function seats() returns int language sql as $$ select max(seats) from boats $$;
+			create view largest as select seats(), upper('x');`,
+	}), Options{Dialect: "postgres"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		listed = "listed.sql: listed depends on what is read by all_piers(), but calls are not followed"
+		priced = "fares.sql: priced depends on what is read by fare_of(), but calls are not followed"
+	)
+	for _, c := range []struct {
+		table string
+		use   mention.Use
+		want  string
+	}{
+		{"piers", mention.Reads, listed}, {"listed", mention.Writes, listed}, {"fares", mention.Reads, priced}, {"priced", mention.Writes, priced},
+		{"boats", mention.Reads, ""}, {"largest", mention.Writes, ""},
+	} {
+		if got := strings.Join(unreadAbout(&l, ingest.UnreadInPart, c.table, c.use), "\n"); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.table, got, c.want)
+		}
+	}
+}
