@@ -163,20 +163,20 @@ func fillsByPosition(t *sql.Target) bool {
 }
 
 // listFailedTasks makes an entry of each broken task that no other entry names. An entry has one task, and a table can have
-// several that write it.
+// several that write it. A deleted data store, such as a temporary table, is no entry.
 func (s *search) listFailedTasks() {
 	if len(s.failed) == 0 {
 		return
 	}
 	var named map[graph.ID]bool
 	for _, at := range s.failed {
-		if n := at.node; n != nil && n.step.task == at.task && !n.root {
+		if n := at.node; n != nil && n.step.task == at.task && !n.root && !n.deleted {
 			continue
 		}
 		if named == nil {
 			named = map[graph.ID]bool{}
 			for _, n := range s.reached {
-				if n.Effect == Breaks && n.ID != n.step.task {
+				if n.Effect == Breaks && n.ID != n.step.task && !n.deleted {
 					named[n.step.task] = true
 				}
 			}

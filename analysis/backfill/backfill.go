@@ -82,8 +82,10 @@ type planner struct {
 	changes   map[graph.ID]change // by data store
 	transfers map[affected.Flow]transfer
 	guessed   map[graph.ID]string // for a data store behind an unknown window: the one at which that is
-	steps     map[graph.ID]*Step
-	before    [][2]graph.ID // tasks and data stores that must follow each other although no flow connects them
+	// staged has the temporary tables that hold the rows of one run, with the dates of the runs that change.
+	staged map[graph.ID]Range
+	steps  map[graph.ID]*Step
+	before [][2]graph.ID // tasks and data stores that must follow each other although no flow connects them
 }
 
 // NewPlan returns the tasks to run. Options that make no sense give a graph.BadInputError.
@@ -98,6 +100,7 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	p := &planner{
 		Options: o, view: v, scripts: result.Scripts, result: result, changes: map[graph.ID]change{},
 		transfers: map[affected.Flow]transfer{}, guessed: map[graph.ID]string{}, steps: map[graph.ID]*Step{},
+		staged: map[graph.ID]Range{},
 	}
 	p.scripts.Gaps = nil // those so far are in the result
 	if err := p.spread(ctx); err != nil {
@@ -110,6 +113,7 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	if err := p.addSuppliers(ctx); err != nil {
 		return nil, err
 	}
+	p.joinStagedSteps()
 	plan := &Plan{Cut: result.Cut}
 	if err := p.order(ctx, plan); err != nil {
 		return nil, err
@@ -158,6 +162,7 @@ func (p *planner) spread(ctx context.Context) error {
 					if t, ok = transferOf(code, f.From, f.To, in); !ok {
 						continue
 					}
+					t = p.throughStaging(code, f, in, t)
 				}
 				p.transfers[f] = t
 				if at := p.guessed[from]; p.guessed[f.To] == "" && t.unknown != "" {

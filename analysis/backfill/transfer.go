@@ -189,9 +189,11 @@ func copyTransfer(code *script.Script, scan script.Scan, in change, column strin
 // runsByDate reports whether a write selects the days of any input by something that differs from run to run. One that creates its
 // table does not count: a run for an old date would replace the whole table.
 func runsByDate(code *script.Script, write *sql.Target, column string) bool {
-	if script.Creates(write) {
-		return false
-	}
+	return !script.Creates(write) && readsByDate(code, write, column)
+}
+
+// readsByDate is runsByDate for any write.
+func readsByDate(code *script.Script, write *sql.Target, column string) bool {
 	var scans []script.Scan
 	for _, input := range write.Inputs {
 		scans = append(scans, code.Scans(write, code.Node(input))...)
