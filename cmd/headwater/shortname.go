@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"mvdan.cc/sh/v3/syntax"
 
@@ -55,6 +56,8 @@ type nodePlace struct {
 	at, count int
 	// region and kind are empty for any.
 	region, kind string
+	// asOf is the time of the graph in RFC 3339, or empty for the present.
+	asOf string
 }
 
 // expand replaces a short name by the namespace and the name of its node, if the arguments are one too few.
@@ -62,7 +65,8 @@ func (c client) expand(ctx context.Context, args []string, p nodePlace) ([]strin
 	if len(args) != p.count-1 {
 		return args, nil
 	}
-	n, err := apiclient.Resolve(ctx, c.api(), apiclient.NodeRef{Name: args[p.at], Region: p.region, Kind: p.kind})
+	past, _ := time.Parse(time.RFC3339, p.asOf) // the command reports one that is not valid
+	n, err := apiclient.ResolveAt(ctx, c.api(), apiclient.NodeRef{Name: args[p.at], Region: p.region, Kind: p.kind}, past)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"headwater/internal/apiclient"
@@ -56,11 +57,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	if doubts > 0 {
 		c.result += fmt.Sprintf(" In doubt: %s of these.", number(doubts))
 	}
-	var owners []string
-	for _, o := range all.Owners {
-		owners = append(owners, fmt.Sprintf("%s (breaks %s, changes %s)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
-	}
-	if len(owners) > 0 {
+	if owners := ownersToTell(all); len(owners) > 0 {
 		c.note("Owners to tell: %s.", strings.Join(owners, ", "))
 	}
 	for _, a := range listed.Affected {
@@ -71,6 +68,9 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		job := ""
 		if a.Process != nil && a.Node.Type != "Process" {
 			job = short(*a.Process)
+			if owners := a.Process.Owners; len(owners) > 0 && !slices.Equal(owners, a.Owners) {
+				job += ", owned by " + enumerate(owners)
+			}
 		}
 		c.add(effectSections[a.Effect], sentences(typed(a.Node), plural(a.Distance, "hop"), labelled("owner", enumerate(a.Owners)), labelled("priority", a.Priority)),
 			sentences(a.Reason, labelled("columns", enumerate(columns)), labelled("job", job), labelled("in doubt", a.Doubt)))
@@ -80,4 +80,24 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		c.unlisted.add(effectSections[effect], max(effects[effect], 0))
 	}
 	return nil
+}
+
+// ownersToTell returns the owners of the affected nodes, and then those who own only a job that writes one.
+func ownersToTell(all *apiclient.ImpactCounts) (owners []string) {
+	listed := map[string]bool{}
+	for _, o := range all.Owners {
+		listed[o.Owner] = true
+		owners = append(owners, fmt.Sprintf("%s (breaks %s, changes %s)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
+	}
+	for _, a := range all.Affected {
+		if a.Process == nil {
+			continue
+		}
+		for _, owner := range a.Process.Owners {
+			if !listed[owner] {
+				listed[owner], owners = true, append(owners, owner+" (owns a job)")
+			}
+		}
+	}
+	return owners
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"headwater/internal/apiclient"
 )
@@ -102,18 +103,19 @@ func (in *lineageArguments) query(ctx context.Context, c *call, root node, of ap
 	if in.ValuesOnly {
 		v.Dependencies = valueKinds
 	}
-	if in.AsOf != "" {
-		var err error
-		if c.time, err = parseTime("as_of", in.AsOf, c.time); err != nil {
-			return v, err
-		}
-		v.AsOf = c.time
-	}
 	return v, nil
 }
 
 func lineage(ctx context.Context, c *call, in lineageArguments) error {
-	root, of, err := c.resolve(ctx, in.Named)
+	var asOf time.Time
+	if in.AsOf != "" {
+		var err error
+		if asOf, err = parseTime("as_of", in.AsOf, c.time); err != nil {
+			return err
+		}
+		c.time = asOf
+	}
+	root, of, err := c.resolveAt(ctx, in.Named, asOf)
 	if err != nil {
 		return err
 	}
@@ -121,6 +123,7 @@ func lineage(ctx context.Context, c *call, in lineageArguments) error {
 	if err != nil {
 		return err
 	}
+	v.AsOf = asOf
 	g, err := c.readGraph(ctx, apiclient.NodesAndEdges, v, smallLineage, "")
 	if err != nil {
 		return err

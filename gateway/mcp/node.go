@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"headwater/internal/apiclient"
 )
@@ -88,6 +89,11 @@ type Choice struct {
 
 // resolve returns the node with a name, and a reference to it for further queries.
 func (c *call) resolve(ctx context.Context, n Named) (node, apiclient.NodeRef, error) {
+	return c.resolveAt(ctx, n, time.Time{})
+}
+
+// resolveAt is resolve in the graph as it was at a time. The zero time is the present.
+func (c *call) resolveAt(ctx context.Context, n Named, asOf time.Time) (node, apiclient.NodeRef, error) {
 	if strings.TrimSpace(n.Name) == "" {
 		return node{}, apiclient.NodeRef{}, errors.New("name: is empty; find can search for one")
 	}
@@ -95,7 +101,7 @@ func (c *call) resolve(ctx context.Context, n Named) (node, apiclient.NodeRef, e
 	if !slices.Contains([]string{"", "DATASTORE", "COLUMN", "PROCESS"}, of.Kind) {
 		return node{}, apiclient.NodeRef{}, errors.New("kind: must be datastore, column or process")
 	}
-	root, err := apiclient.Resolve(ctx, c.api, of)
+	root, err := apiclient.ResolveAt(ctx, c.api, of, asOf)
 	return root, apiclient.NodeRef{ID: root.ID}, err
 }
 

@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/Khan/genqlient/graphql"
 	"github.com/vektah/gqlparser/v2/ast"
@@ -166,6 +167,11 @@ func setOnly(operation *ast.OperationDefinition, variables map[string]json.RawMe
 // Resolve returns the node that a reference names, which may have a short name. If there is none or several, the Error has the
 // candidates.
 func Resolve(ctx context.Context, c *Client, of NodeRef) (Node, error) {
-	r, err := resolve(ctx, c, of)
+	return ResolveAt(ctx, c, of, time.Time{})
+}
+
+// ResolveAt is Resolve in the graph as it was at a time. The zero time is the present.
+func ResolveAt(ctx context.Context, c *Client, of NodeRef, asOf time.Time) (Node, error) {
+	r, err := resolve(ctx, c, of, asOf)
 	return r.Lineage.Root, err
 }

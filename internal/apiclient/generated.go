@@ -2175,6 +2175,8 @@ type ImpactCountsAffected struct {
 	Effect string `json:"effect"`
 	// Why the effect is not certain, or null if it is.
 	Doubt string `json:"doubt"`
+	// The task through which the change arrives, if one is known.
+	Process *Node `json:"process"`
 }
 
 // GetEffect returns ImpactCountsAffected.Effect, and is useful for accessing the field via an interface.
@@ -2182,6 +2184,9 @@ func (v *ImpactCountsAffected) GetEffect() string { return v.Effect }
 
 // GetDoubt returns ImpactCountsAffected.Doubt, and is useful for accessing the field via an interface.
 func (v *ImpactCountsAffected) GetDoubt() string { return v.Doubt }
+
+// GetProcess returns ImpactCountsAffected.Process, and is useful for accessing the field via an interface.
+func (v *ImpactCountsAffected) GetProcess() *Node { return v.Process }
 
 // ImpactCountsOwnersAffectedOwner includes the requested fields of the GraphQL type AffectedOwner.
 // The GraphQL type's documentation follows.
@@ -7728,11 +7733,15 @@ func (v *__graphWithRootInput) GetAfter() string { return v.After }
 
 // __resolveInput is used internally by genqlient
 type __resolveInput struct {
-	Of NodeRef `json:"of"`
+	Of   NodeRef   `json:"of"`
+	AsOf time.Time `json:"asOf"`
 }
 
 // GetOf returns __resolveInput.Of, and is useful for accessing the field via an interface.
 func (v *__resolveInput) GetOf() NodeRef { return v.Of }
+
+// GetAsOf returns __resolveInput.AsOf, and is useful for accessing the field via an interface.
+func (v *__resolveInput) GetAsOf() time.Time { return v.AsOf }
 
 // graphWithEdgesResponse is returned by graphWithEdges on success.
 type graphWithEdgesResponse struct {
@@ -8419,6 +8428,9 @@ fragment ImpactCounts on Impact {
 	affected {
 		effect
 		doubt
+		process {
+			owners
+		}
 	}
 }
 `
@@ -10254,6 +10266,7 @@ query ListImpact ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: In
 			priority
 			process {
 				name
+				owners
 			}
 			columns {
 				path
@@ -10290,6 +10303,9 @@ fragment ImpactCounts on Impact {
 	affected {
 		effect
 		doubt
+		process {
+			owners
+		}
 	}
 }
 fragment typed on Node {
@@ -13871,8 +13887,8 @@ func graphWithRoot(
 
 // The query executed by resolve.
 const resolve_Operation = `
-query resolve ($of: NodeRef!) {
-	lineage(of: $of, granularity: COLUMN, depth: 0, limit: 1) {
+query resolve ($of: NodeRef!, $asOf: DateTime) {
+	lineage(of: $of, asOf: $asOf, granularity: COLUMN, depth: 0, limit: 1) {
 		root {
 			__typename
 			... typed
@@ -13904,12 +13920,14 @@ func resolve(
 	ctx_ context.Context,
 	client_ graphql.Client,
 	of NodeRef,
+	asOf time.Time,
 ) (data_ *resolveResponse, err_ error) {
 	req_ := &graphql.Request{
 		OpName: "resolve",
 		Query:  resolve_Operation,
 		Variables: &__resolveInput{
-			Of: of,
+			Of:   of,
+			AsOf: asOf,
 		},
 	}
 

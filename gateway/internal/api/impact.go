@@ -105,7 +105,11 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		if change != affected.Data && root.ID.Kind() == graph.DataStoreKind { // what writes it may break, too
 			scope.Writers = []graph.ID{root.ID}
 		}
-		m.Doubts, m.Certain, err = s.doubts(ctx, v, basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps})
+		b := basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps}
+		if len(result.Entries) == 0 {
+			b.own = s.doubtOfAbsence(ctx, v, root)
+		}
+		m.Doubts, m.Certain, err = s.doubts(ctx, v, b)
 	}
 	return m, err
 }

@@ -194,6 +194,9 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 		return nil, fmt.Errorf("doubts about the lineage of %s: %w", root.Name, err)
 	}
 	b.complete, b.truncated, b.gaps = l.Complete, l.Truncated, l.Gaps
+	if len(answer.Nodes) <= 1 {
+		b.own = append(b.own, s.doubtOfAbsence(ctx, v, root)...)
+	}
 	l.Doubts, l.Certain, err = s.doubts(ctx, v, b)
 	return l, err
 }

@@ -669,7 +669,7 @@ export type AffectedQuery = { impact: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      , columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
+      , process: { name: string, owners: Array<string> } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
         | { name: string }
@@ -1741,6 +1741,10 @@ export const AffectedDocument = new TypedDocumentString(`
       doubt
       distance
       priority
+      process {
+        name
+        owners
+      }
       columns {
         path
       }

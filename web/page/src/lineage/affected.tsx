@@ -88,6 +88,8 @@ function download(groups: Group[], notes: Note[]) {
     'doubt',
     'priority',
     'reads',
+    'task',
+    'task owners',
   ]
   const missing = notes.map(note => header.map(field => ({kind: 'INCOMPLETE', name: note.text})[field] ?? ''))
   const line = (owner: string, e: Entry) => {
@@ -100,6 +102,8 @@ function download(groups: Group[], notes: Note[]) {
       e.doubt ?? '',
       e.priority ?? '',
       String(e.usage?.reads ?? ''),
+      e.process?.name ?? '',
+      e.process?.owners.join(', ') ?? '',
     ]
   }
   const lines = groups.flatMap(g => g.entries.map(e => line(g.owner ?? '', e)))
@@ -196,12 +200,18 @@ function Row({entry: e}: {entry: Entry}) {
         {e.columns.length > 0 && (
           <div className="quiet">{`${t('columns')}: ${e.columns.map(c => c.path).join(', ')}`}</div>
         )}
+        {e.process && <div className="quiet">{describeTask(e.process)}</div>}
         {e.doubt && <div className="warning">{t('inDoubt', e.doubt)}</div>}
       </td>
       <td className="number">{e.distance}</td>
       <td className="number">{e.usage?.reads.toLocaleString(language)}</td>
     </tr>
   )
+}
+
+/** The task is what must be edited, and its owners may be others than those of the table. */
+function describeTask({name, owners}: NonNullable<Entry['process']>) {
+  return `${t('task')}: ${name}` + (owners.length > 0 ? ` · ${t('owner')}: ${owners.join(', ')}` : '')
 }
 
 function Excluded({flows}: {flows: Impact['excluded']}) {
