@@ -52,8 +52,9 @@ var layout = map[string][]string{
 	"ingest/task/parser/config": {"internal/budget"},
 	"ingest/task/shell":         {"ingest/redact", "internal/budget"},
 	"ingest/declared":           {"graph"},
-	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
-	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql/syntax", "ingest/task"},
+	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/internal/routines", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
+	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "internal/mention"},
+	"ingest/internal/routines":  {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
 	"ingest/pull":               {"ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Dashboards, and the tools that have them.

@@ -83,7 +83,7 @@ func (m *namer) name(id string, n *Node, t Target) (problems []Problem) {
 	context := m.renderer.environment.Context
 	context.Set("__node", partialObject{m.renderer, "node", node})
 	context.Set("target", partialObject{m.renderer, "target", map[string]any{
-		"name": cmp.Or(t.name, "prod"), "type": t.Type, "schema": t.Schema, "dataset": t.Schema,
+		"name": cmp.Or(t.Name, "prod"), "type": t.Type, "schema": t.Schema, "dataset": t.Schema,
 		"database": database, "dbname": database, "project": database, "catalog": database,
 	}})
 	defer context.Set("target", target)

@@ -17,8 +17,8 @@ type Target struct {
 	// OwnNames is set if the project replaces generate_schema_name, which most do to use custom schemas as they are. A macro that
 	// falls back on dbt's own does not count. It decides only where the macro can't be evaluated.
 	OwnNames bool
-
-	name string // in the profile
+	// Name is that of the target in the profile, which naming macros ask for.
+	Name string
 }
 
 // TargetOf returns the target in the profiles.yml among the files of a project, which are those that Compile takes. It prefers
@@ -41,7 +41,7 @@ func TargetOf(files map[string]string, env func(string) (string, bool)) (t Targe
 		profile := all[settings.Profile]
 		for _, name := range []string{"prod", "production", profile.Target} {
 			if output := profile.output(name); output != nil && t.Type == "" {
-				t.name, t.Type, t.Schema = name, output["type"], cmp.Or(output["schema"], output["dataset"])
+				t.Name, t.Type, t.Schema = name, output["type"], cmp.Or(output["schema"], output["dataset"])
 				t.Database = cmp.Or(output["database"], output["dbname"], output["project"], output["catalog"])
 				if namespace, _ := namespaceOf(output); namespace == "bigquery" || hasHost.MatchString(namespace) {
 					t.Namespace = literal(namespace)
@@ -74,7 +74,7 @@ func (m *Manifest) Place(t Target, compiled *Manifest) {
 		}
 	}
 	database, schema := literal(t.Database), cmp.Or(literal(t.Schema), m.Metadata.ProjectName)
-	placed := Target{Type: t.Type, Database: database, Schema: schema, name: t.name}
+	placed := Target{Type: t.Type, Database: database, Schema: schema, Name: t.Name}
 	m.GuessedNames = map[string][]Problem{}
 	for _, id := range slices.Sorted(maps.Keys(m.Nodes)) {
 		n := m.Nodes[id]
