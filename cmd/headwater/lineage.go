@@ -30,7 +30,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		atLeast := f.String("at-least", "", "wait until the event with this `receipt` can be queried")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
-			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})
+			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, asOf: *asOf})
 			if err != nil {
 				return err
 			}

@@ -58,6 +58,8 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 		return "Scan the database together with the folder, so that the columns of its tables are known"
 	case u.Reason == unreadSQL || u.Reason == unreadNames || u.Reason == unreadString:
 		return "Connect the query log or OpenLineage events, which show what programs and dynamic SQL do"
+	case strings.HasSuffix(u.Reason, "calls are not followed"):
+		return "Declare with headwater declare which tables are read through functions"
 	case u.Reason == unreadTarget:
 		return "Connect the query log, or declare with headwater declare which tables the queries fill"
 	case strings.HasPrefix(u.Reason, disabledModel):
