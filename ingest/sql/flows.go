@@ -63,7 +63,8 @@ func (r *resolver) contractFlows() {
 	}
 	var flows []*Target
 	created := make(map[*Table]bool)
-	for _, e := range r.events {
+	rebuilt := r.rebuiltTables()
+	for i, e := range r.events {
 		switch e.verb {
 		case eventWrite:
 			if e.target.Mode == "CREATE" || e.target.Mode == "CLONE" {
@@ -88,6 +89,9 @@ func (r *resolver) contractFlows() {
 			flows = r.renameInFlows(flows, e, created)
 		case eventDrop:
 			r.infos[e.table].contents = nil
+			if at, ok := rebuilt[e.table]; ok && at == i {
+				delete(transient, e.table)
+			}
 		}
 	}
 	r.analysis.Flows = flows
@@ -95,6 +99,23 @@ func (r *resolver) contractFlows() {
 		r.limitReported = false
 		r.reportLimit(nil, "too many temporary or renamed tables; not all flows are followed through them")
 	}
+}
+
+// rebuiltTables returns the tables that the script writes again after it has last dropped them, each with the index of that event.
+// They outlive the script, although their earlier contents do not.
+func (r *resolver) rebuiltTables() map[int32]int {
+	dropped, rebuilt := map[int32]int{}, map[int32]int{}
+	for i, e := range r.events {
+		at, isDropped := dropped[e.table]
+		switch {
+		case e.verb == eventDrop:
+			dropped[e.table] = i
+			delete(rebuilt, e.table)
+		case e.verb == eventWrite && isDropped && !r.tables[e.table].Temporary:
+			rebuilt[e.table] = at
+		}
+	}
+	return rebuilt
 }
 
 // transientTables returns the tables that do not outlive the script: temporary tables, and tables
