@@ -150,6 +150,7 @@ func (s *mysqlServer) read(ctx context.Context, database string) error {
 	if err := s.readViews(ctx, database, tables); err != nil {
 		return err
 	}
+	s.noteHiddenRoutines(ctx, database, tables)
 	return s.readRoutines(ctx, database)
 }
 
@@ -178,6 +179,14 @@ func (s *mysqlServer) readTables(ctx context.Context, database string) (mysqlTab
 	for _, row := range rows {
 		if t := tables[row[0]]; t != nil {
 			t.Columns = append(t.Columns, metadata.Column{Name: row[1], Type: row[2], Description: row[3]})
+		}
+	}
+
+	// A table that the server can't open has no columns, and the error for its comment.
+	for name, t := range tables {
+		if err == nil && s.product == "mysql" && t.Kind == tableKind && len(t.Columns) == 0 {
+			s.dropUnopened(t)
+			delete(tables, name)
 		}
 	}
 	return tables, err

@@ -4,6 +4,7 @@ package dbcatalog
 
 import (
 	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"testing"
@@ -41,6 +42,17 @@ func TestMariaDB(t *testing.T) {
 			if !listed && !slices.ContainsFunc(l.Problems, func(p ingest.Problem) bool { return p.Unread && p.Where == item.Where }) {
 				t.Errorf("%s has vanished: %v", item.Where, l.Problems)
 			}
+		}
+	})
+	t.Run("hidden_routines_and_damaged_tables_are_unread", func(t *testing.T) {
+		execute(t, db, "CREATE DATABASE yard", "CREATE TABLE yard.good (id int)", "CREATE TABLE yard.bad (id int)", "FLUSH TABLES",
+			"CREATE USER clerk IDENTIFIED BY '"+password+"'", "GRANT SELECT ON yard.* TO clerk")
+		if err := os.WriteFile(filepath.Join(s.dir, "data", "yard", "bad.frm"), []byte("garbage"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		l := scan(t, "mysql://clerk:"+escaped+"@"+address+"/yard", tunnel)
+		if len(l.Items) != 1 || len(l.Unread) != 2 || l.Unread[0].Where != "yard.bad" || l.Unread[1].Where != "the routines of yard" {
+			t.Errorf("got %d items, and unread %+v", len(l.Items), l.Unread)
 		}
 	})
 	t.Run("errors", func(t *testing.T) {
