@@ -266,6 +266,9 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 	for _, c := range scripts {
 		lead.Mentions.Add(mention.Find(c.SQL, mention.Program).Tables...)
 	}
+	if len(scripts) == 1 && len(job.Observed[mention.Facet]) == 0 {
+		lead.Confine(doubt.PlatformOf(scripts[0].Database.Namespace), scripts[0].Database.Schema)
+	}
 	lead.Reason, lead.File.Path = redact.Text(lead.Reason), redact.Text(doubt.FileOf(&job))
 	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)
 	return lead, nil

@@ -33,7 +33,7 @@ type upstream struct {
 				Process    *struct{ Name, Kind string }
 			}
 		}
-		Complete bool
+		Doubts []struct{ Message string }
 	}
 }
 
@@ -114,8 +114,8 @@ func checkDemoQuery(t *testing.T, base string) {
 		}
 		to = hop.from
 	}
-	if !a.Lineage.Complete || len(a.Lineage.Nodes) != 45 || len(a.Lineage.Edges) != 46 {
-		t.Errorf("%d nodes, %d edges, complete %v", len(a.Lineage.Nodes), len(a.Lineage.Edges), a.Lineage.Complete)
+	if fmt.Sprint(a.Lineage.Doubts) != "[{the lineage goes on upstream after 10 hops}]" || len(a.Lineage.Nodes) != 45 || len(a.Lineage.Edges) != 46 {
+		t.Errorf("%d nodes, %d edges, doubts %v", len(a.Lineage.Nodes), len(a.Lineage.Edges), a.Lineage.Doubts)
 	}
 }
 

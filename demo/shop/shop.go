@@ -46,7 +46,7 @@ const Query = `{
   ) {
     nodes { distance node { id namespace name ... on Column { path } } }
     edges { from to kinds sources { expression process { name kind } } }
-    complete
+    certain doubts { message }
   }
 }`
 

@@ -49,9 +49,9 @@ type Manifest struct {
 	// not be read.
 	Latest   map[string]string `json:"-"`
 	Problems []Problem         `json:"-"`
-	// Checks are set by Compile, too, and Disabled to the files of the models that the project has switched off.
-	Checks   []Check  `json:"-"`
-	Disabled []string `json:"-"`
+	// Checks are set by Compile, too, and Disabled to the tables of the models that are switched off, by their files.
+	Checks   []Check           `json:"-"`
+	Disabled map[string]string `json:"-"`
 	// GuessedSchema is set by Place, if it has made up the name of the target's schema.
 	GuessedSchema string `json:"-"`
 	// GuessedNames is set by Place, too: the naming macros that could not be evaluated for a node, by its ID.

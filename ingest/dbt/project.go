@@ -298,9 +298,11 @@ func (p *project) addNode(file, name, text string) {
 		if name := p.renderer.unsetSwitch(text); name != "" {
 			reason := fmt.Sprintf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", name)
 			p.manifest.Problems = append(p.manifest.Problems, Problem{file, reason})
-		} else {
-			p.manifest.Disabled = append(p.manifest.Disabled, file)
 		}
+		if p.manifest.Disabled == nil {
+			p.manifest.Disabled = map[string]string{}
+		}
+		p.manifest.Disabled[file] = cmp.Or(stringOf(config["alias"]), n.Name)
 		return
 	}
 	n.Alias = cmp.Or(stringOf(config["alias"]), n.Name)

@@ -14,6 +14,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/redact"
+	"headwater/ingest/scan"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
 )
@@ -132,10 +133,21 @@ func leadsOf(sources map[string]*state) (leads []doubt.Lead) {
 			if own := jobs[lead.File.Path]; lead.Kind == doubt.PartlyUnderstood && len(own) == 1 {
 				lead.Job = own[0].ID()
 			}
-			leads = append(leads, lead)
+			leads = append(leads, s.confine(lead))
 		}
 	}
 	return leads
+}
+
+// confine returns a lead with what its source can reach. A program in a folder may connect to anything.
+func (s *state) confine(lead doubt.Lead) doubt.Lead {
+	switch {
+	case s.Status.Kind == Database && len(s.Platforms) == 1:
+		lead.Confine(s.Platforms[0], lead.File.Path)
+	case s.Status.Kind == Folder && scan.IsSQL(lead.File.Path):
+		lead.Platforms = s.Platforms
+	}
+	return lead
 }
 
 const (

@@ -98,7 +98,6 @@ func (s *scanner) readProjects(projects []*project) (jobs []*job) {
 		if p.manifest != nil {
 			s.locate(p)
 			s.addNodes(p)
-			s.noteDisabled(p)
 		}
 		for _, t := range p.tables {
 			// A model says more about a table than another project's source.

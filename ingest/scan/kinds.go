@@ -21,6 +21,26 @@ var undoing = regexp.MustCompile(`(?i)(^|[./])down\.sql$|(^|/)U[0-9._]+__[^/]*$`
 // undoSection matches the part of a migration that takes it back, in the notations of goose, sql-migrate, dbmate and MyBatis.
 var undoSection = regexp.MustCompile(`(?ims)^--\s*(\+goose\s+down|\+migrate\s+down|migrate:down|//\s*@undo)\b.*`)
 
+var (
+	// atSchema matches a table whose schema is a parameter, as in FROM @cdm.person. With a parenthesis it is a method of a variable.
+	atSchema = regexp.MustCompile(`(?i)\b((?:from|join|into|update|table|view|exists|using)\s+)@(\w+)(\.\w+)(\s*\(\s*'|/)?`)
+	// stageWords match SQL of Snowflake, in which @db.name is a stage.
+	stageWords = regexp.MustCompile(`(?i)\b(copy\s+into|stage|file_format)\b|\$1\b`)
+)
+
+// withSchemaVariables writes the parameters for schemas as other variables are, so that they can get values.
+func withSchemaVariables(text string) string {
+	if !strings.Contains(text, "@") || stageWords.MatchString(text) {
+		return text
+	}
+	return atSchema.ReplaceAllStringFunc(text, func(match string) string {
+		if m := atSchema.FindStringSubmatch(match); m[4] == "" {
+			return m[1] + "${" + m[2] + "}" + m[3]
+		}
+		return match
+	})
+}
+
 // IsSQL reports whether the name of a file is that of a script of SQL that counts.
 func IsSQL(file string) bool {
 	return hasExtension(file, ".sql", ".hql", ".hive", ".hiveql", ".ddl", ".psql", ".pgsql", ".bqsql", ".tsql") && !undoing.MatchString(file)

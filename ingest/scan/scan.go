@@ -176,7 +176,7 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	}
 	switch kind := recognize(name, text); {
 	case kind == sqlKind:
-		return file{path: name, kind: kind, text: undoSection.ReplaceAllString(text, ""), guessed: guessed}, p
+		return file{path: name, kind: kind, text: withSchemaVariables(undoSection.ReplaceAllString(text, "")), guessed: guessed}, p
 	case kind != "":
 		return file{path: name, kind: kind, text: text, guessed: guessed}, p
 	}

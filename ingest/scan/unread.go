@@ -62,6 +62,9 @@ func languageOf(file string) (mention.Language, bool) {
 	return mention.Program, MayMatter(file) && !isProse && !undoing.MatchString(file)
 }
 
+// queryExtension matches the extensions of files that are one query with some settings: .sqlx, .sparksql, .j2.
+var queryExtension = regexp.MustCompile(`(?i)ql|j2|jinja|ya?ml`)
+
 // mentionsOf returns what a file that is not read mentions. The reason is empty if that is nothing.
 func mentionsOf(file, text string) ingest.Unread {
 	language, counts := languageOf(file)
@@ -79,7 +82,7 @@ func mentionsOf(file, text string) ingest.Unread {
 	}
 
 	// A query whose target is not in the text may fill the table that its file is named after.
-	if u.Line > 0 && !has(&u.Mentions, mention.Writes) {
+	if u.Line > 0 && !has(&u.Mentions, mention.Writes) && queryExtension.MatchString(path.Ext(file)) {
 		u.Mentions.Add(mention.OfPath(file)...)
 	}
 	return u
@@ -212,6 +215,11 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 		}
 		u.Reason = redact.Text(u.Reason)
 		l.Unread = append(l.Unread, u)
+	}
+	for _, p := range projects {
+		if p.manifest != nil {
+			s.listDisabled(p)
+		}
 	}
 	s.loosenSchemas()
 	s.doubtDefaultSchemas()
@@ -371,16 +379,27 @@ func (s *scanner) doubtDefaultSchemas() {
 	}
 }
 
-// noteDisabled records the models that a project has switched off. They cast no doubt, but explain why their tables are not found.
-func (s *scanner) noteDisabled(p *project) {
-	files := p.manifest.Disabled
-	if len(files) > 0 {
-		s.guess("the dbt project %s runs without %s that its settings disable, such as %s (--var)",
-			p.manifest.Metadata.ProjectName, plural(len(files), "model"), p.root+files[0])
+// listDisabled adds the names of the models that a project has switched off. They cast no doubt, but explain why their tables are not
+// found. Those that a variable would enable are listed already.
+func (s *scanner) listDisabled(p *project) {
+	listed := map[string]int{}
+	for i, u := range s.listing.Unread {
+		listed[u.Where] = i
 	}
-	for _, file := range files {
-		table := mention.Table{Name: mention.Hash(strings.TrimSuffix(path.Base(file), path.Ext(file))), Use: mention.Defines}
-		s.unread = append(s.unread, ingest.Unread{Where: p.root + file, Reason: unreadOff, Mentions: mention.Set{Tables: []mention.Table{table}}})
+	var silent []string
+	for _, file := range slices.Sorted(maps.Keys(p.manifest.Disabled)) {
+		i, ok := listed[p.root+file]
+		if !ok {
+			i, silent = len(s.listing.Unread), append(silent, p.root+file)
+			s.listing.Unread = append(s.listing.Unread, ingest.Unread{Where: p.root + file, Reason: unreadOff})
+		}
+		for _, name := range []string{p.manifest.Disabled[file], strings.TrimSuffix(path.Base(file), path.Ext(file))} {
+			s.listing.Unread[i].Mentions.Add(mention.Table{Name: mention.Hash(name), Use: mention.Defines})
+		}
+	}
+	if len(silent) > 0 {
+		s.guess("the dbt project %s runs without %s that its settings disable, such as %s (--var)",
+			p.manifest.Metadata.ProjectName, plural(len(silent), "model"), silent[0])
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"headwater/ingest"
 	"headwater/internal/mention"
 )
 
@@ -14,6 +15,7 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 		"shop/dbt_project.yml":   "name: shop",
 		"shop/models/broken.sql": "{% if %} select id from {{ ref('trips') }} jion fares",
 		"shop/models/off.sql":    "{{ config(enabled=var('on', false)) }} select id as fares from {{ ref('trips') }}",
+		"shop/models/old.sql":    "{{ config(enabled=false, alias='tolls') }} select 1",
 		"report.sql":             "select id from raw.trips",
 		"tests/no_nulls.sql":     "select id from raw.trips where id is null",
 	}
@@ -37,6 +39,12 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 			}
 		}
 		return use
+	}
+	isNamed := func(u ingest.Unread) bool {
+		return u.Reason == unreadOff && slices.ContainsFunc(u.Mentions.Tables, mention.Named("mart.tolls", 0).Matches)
+	}
+	if !slices.ContainsFunc(s.listing.Unread, isNamed) {
+		t.Error("the disabled model is not known by its alias")
 	}
 	for _, c := range []struct {
 		file, table string

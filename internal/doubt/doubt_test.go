@@ -78,3 +78,29 @@ func TestHintBeginsWithTheWriter(t *testing.T) {
 		t.Errorf("got %q for what is sure", got)
 	}
 }
+
+func TestALeadOnlyReachesWhatItsSourceCan(t *testing.T) {
+	script := Lead{Platforms: []string{"postgres"}}
+	var routine, policy Lead
+	routine.Confine("postgres", "shop.public.f()")
+	policy.Confine("postgres", "policy p on table hr.staff in shop")
+	for _, c := range []struct {
+		lead            *Lead
+		sure            bool
+		namespace, name string
+		want            bool
+	}{
+		{&script, true, "mysql://m:3306", "crm.users", true},
+		{&script, false, "mysql://m:3306", "crm.users", false},
+		{&script, false, "postgres://p:5432", "feeds.public.users", true},
+		{&routine, true, "mysql://m:3306", "crm.users", false},
+		{&routine, true, "postgres://p:5432", "feeds.public.users", false},
+		{&policy, true, "postgres://p:5432", "shop.hr.staff", true},
+		{&routine, true, "postgres://p:5432", "shop.public.users", true},
+	} {
+		store := graph.Name{Kind: graph.DataStoreKind, Namespace: c.namespace, Name: c.name}
+		if got := c.lead.reaches(&mention.Table{Sure: c.sure}, store); got != c.want {
+			t.Errorf("%+v reaches %s: %v, want %v", c.lead, c.name, got, c.want)
+		}
+	}
+}

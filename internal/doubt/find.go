@@ -236,7 +236,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need
 			if m.Use&mention.Defines != 0 && m.Sure && f.ByColumn {
 				does |= mention.Defines
 			}
-			if does != 0 && m.Matches(table) {
+			if does != 0 && m.Matches(table) && m.lead.reaches(m.Table, n.Name) {
 				h := f.hit(m.lead, n.ID, n.Name.Name, does, int(m.Line))
 				h.isSure = h.isSure || m.Sure
 			}

@@ -27,6 +27,11 @@ type Lead struct {
 	// Reads and Writes are the data stores that it is known to use, and Mentions has those that it may.
 	Reads, Writes []graph.ID
 	Mentions      mention.Set
+	// Platforms are those of its source: on others, a mere word is no table. If Confined is set it can use no others at all, and no
+	// database but Database unless that is empty.
+	Platforms []string
+	Confined  bool
+	Database  string
 	// Twins are two data stores that are probably one.
 	Twins [2]graph.ID
 }
@@ -41,6 +46,29 @@ func OfUnread(source string, u *ingest.Unread) Lead {
 		l.Kind = GuessedName
 	}
 	return l
+}
+
+// Confine records that a lead is SQL which runs on a platform, in a database or schema whose name begins with that of the database.
+// PostgreSQL and MySQL reach no other platform, unless the reason says so, and PostgreSQL no other database.
+func (l *Lead) Confine(platform, within string) {
+	if platform != "postgres" && platform != "mysql" || strings.Contains(l.Reason, "another system") {
+		return
+	}
+	l.Platforms, l.Confined = []string{platform}, true
+	if database, _, ok := strings.Cut(within, "."); ok && platform == "postgres" && !strings.ContainsAny(database, ` "`) {
+		l.Database = database
+	}
+}
+
+// reaches reports whether a mention may mean a data store.
+func (l *Lead) reaches(m *mention.Table, store graph.Name) bool {
+	if m.Sure && !l.Confined || len(l.Platforms) == 0 || slices.Contains(l.Platforms, anyDatabase) {
+		return true
+	}
+	database, rest, _ := strings.Cut(store.Name, ".")
+	platform := PlatformOf(store.Namespace)
+	return platform == anyDatabase ||
+		slices.Contains(l.Platforms, platform) && (l.Database == "" || !strings.Contains(rest, ".") || strings.EqualFold(database, l.Database))
 }
 
 // isSubstantial reports whether a lead has data flows for sure, rather than words that may be the names of tables.

@@ -254,7 +254,7 @@ func (f *finder) readWrite(q *query, verb string) {
 	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace"}, f.token(next).keyword()) {
 		next++
 	}
-	isSQL := f.language == SQL || f.language == BrokenSQL
+	isSQL := f.language == SQL || f.language == BrokenSQL || f.token(0).opened && verb != "merge" && f.isUpperOrShort(verb)
 	switch {
 	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
 	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
@@ -264,10 +264,19 @@ func (f *finder) readWrite(q *query, verb string) {
 		}
 	case verb == "copy" && next == 1 && f.token(2).mark == '(': // FROM or TO follows the columns
 		f.expectTable(next, Reads|Writes, false)
+	case verb == "copy" && next == 1: // what follows FROM is a file
+		*q = query{}
+		f.expectTable(next, Writes, true)
 	default:
 		*q = query{verb: verb, at: f.at}
 		f.expectTable(next, Writes, true)
 	}
+}
+
+// isUpperOrShort reports whether a string that begins with a verb is SQL rather than a message: the verb is in upper case, or the
+// string ends after one more word.
+func (f *finder) isUpperOrShort(verb string) bool {
+	return f.token(0).text == strings.ToUpper(verb) || verb == "truncate" && f.token(1).closed
 }
 
 // readDefinition reads the table or view of CREATE, ALTER or DROP. It reports whether one of these precedes the token.
@@ -365,6 +374,12 @@ func (f *finder) readName(t *token) {
 		table.Use, table.Sure, f.readsElsewhere = use, true, f.readsElsewhere || use&Reads != 0
 		f.tables = append(f.tables, table)
 	case f.language == BrokenSQL:
+		isAlias := !t.qualified && (len(t.text) <= maxAlias || f.taken[f.at-1])
+		if !isAlias {
+			f.tables = append(f.tables, table)
+		}
+	case f.language == Script && f.isDumped():
+		table.Use, table.Sure, f.readsElsewhere = Reads, true, true
 		f.tables = append(f.tables, table)
 	case f.language == Script && t.qualified && !t.quoted && !isKey && f.token(1).mark != '(':
 		f.tables = append(f.tables, table)
@@ -374,6 +389,26 @@ func (f *finder) readName(t *token) {
 	default:
 		f.plain = append(f.plain, table)
 	}
+}
+
+// maxAlias is the length up to which a word is taken for an alias, unless a keyword makes it a table.
+const maxAlias = 2
+
+// isDumped reports whether the current token follows -t or --table, in a line with a command such as pg_dump.
+func (f *finder) isDumped() bool {
+	option := -1
+	if f.token(option).mark == '=' {
+		option--
+	}
+	if text := f.token(option).text; text != "t" && text != "table" || f.token(option-1).mark != '-' {
+		return false
+	}
+	for back := option; f.at+back >= 0 && f.token(back).line == f.token(0).line && f.token(back).mark != ';' && back > -maxPlaceholder; back-- {
+		if strings.HasSuffix(f.token(back).text, "dump") {
+			return true
+		}
+	}
+	return false
 }
 
 func (f *finder) isCode() bool { return f.language == Program || f.language == Script }

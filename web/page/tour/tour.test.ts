@@ -405,7 +405,10 @@ test('a failing source stands out, and a task shows its settings', async () => {
     await checkAccessibility('task')
     await search('odd', 'odd')
     await page.getByRole('heading', {name: 'odd'}).waitFor()
-    await page.getByText('jobs/nightly.sql').waitFor()
+    await page.getByText('jobs/nightly.sql', {exact: true}).waitFor()
+    await page.getByText(/^Not certain, for \d+ reasons/).click()
+    await page.getByText('Mend what was not understood').first().waitFor()
+    await checkAccessibility('doubts')
     expect(await page.locator('.task a').count()).toBe(0)
   } finally {
     await page.goto(url)
