@@ -153,7 +153,7 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 		if nodes[t.store] == nil || nodes[t.twin] == nil || nodes[t.store] == nodes[t.twin] {
 			return true
 		}
-		_, covered := f.needsOf(nodes[t.twin].ID)
+		covered := f.byStore[nodes[t.twin].ID].use
 		return covered&t.use == t.use && !f.Everything
 	})
 	users, err := f.usersOfTwins(ctx, nodes)

@@ -2,6 +2,7 @@ package doubt
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -68,9 +69,10 @@ type finder struct {
 	withheld bool
 	parts    []*Part
 
-	// needs are sorted by data store.
-	needs []need
-	hits  map[hitKey]*hit
+	// needs has a linked list for each data store or process, with the needs of its columns.
+	needs   []need
+	byStore map[graph.ID]needList
+	hits    map[hitKey]*hit
 	// order has the hits as they were found, and twins the pairs that may count.
 	order []*hit
 	twins []twinHit
@@ -83,6 +85,14 @@ type finder struct {
 type need struct {
 	node graph.ID
 	use  mention.Use
+	// previous is the position of the one before it in its list, counted from 1.
+	previous int32
+}
+
+// A needList has the position of its last need, and the uses of all.
+type needList struct {
+	use  mention.Use
+	last int32
 }
 
 // A hit is a lead with the nodes of the scope that it concerns.
@@ -112,20 +122,14 @@ type twinHit struct {
 
 // examine looks up all nodes of the scope.
 func (f *finder) examine(ctx context.Context) error {
-	f.needs = make([]need, 0, len(f.Readers)+len(f.Writers))
+	f.needs, f.byStore = make([]need, 0, len(f.Readers)+len(f.Writers)), map[graph.ID]needList{}
 	if err := f.addNeeds(ctx, f.Readers, mention.Reads, graph.Downstream); err != nil {
 		return err
 	}
 	if err := f.addNeeds(ctx, f.Writers, mention.Writes, graph.Upstream); err != nil {
 		return err
 	}
-	slices.SortFunc(f.needs, func(a, b need) int { return a.node.Compare(b.node) })
-	bases := make([]graph.ID, 0, len(f.needs))
-	for _, n := range f.needs {
-		if base := n.node.Base(); len(bases) == 0 || bases[len(bases)-1] != base {
-			bases = append(bases, base)
-		}
-	}
+	bases := slices.SortedFunc(maps.Keys(f.byStore), graph.ID.Compare)
 	if len(bases) > maxStores {
 		f.Everything = true
 		return nil
@@ -142,7 +146,7 @@ func (f *finder) examine(ctx context.Context) error {
 func (f *finder) addNeeds(ctx context.Context, ids []graph.ID, use mention.Use, dir graph.Direction) error {
 	var processes []graph.ID
 	for _, id := range ids {
-		if f.needs = append(f.needs, need{id, use}); id.Kind() == graph.ProcessKind {
+		if f.addNeed(id, use); id.Kind() == graph.ProcessKind {
 			processes = append(processes, id)
 		}
 	}
@@ -152,32 +156,29 @@ func (f *finder) addNeeds(ctx context.Context, ids []graph.ID, use mention.Use, 
 	used, gaps, err := view.Uses(ctx, f.view, graph.SortedSet(processes), dir)
 	for _, stores := range used {
 		for _, id := range stores {
-			f.needs = append(f.needs, need{id, use})
+			f.addNeed(id, use)
 		}
 	}
 	f.gaps = append(f.gaps, gaps...)
 	return err
 }
 
-// needsOf returns the needs of a data store or process and of its columns, and all their uses.
-func (f *finder) needsOf(base graph.ID) (needs []need, use mention.Use) {
-	from, _ := slices.BinarySearchFunc(f.needs, base, func(n need, id graph.ID) int { return n.node.Compare(id) })
-	to := from
-	for ; to < len(f.needs) && f.needs[to].node.Base() == base; to++ {
-		use |= f.needs[to].use
-	}
-	return f.needs[from:to], use
+// addNeed adds a need to the list of its data store or process. Sorting the needs instead took 5% of the time of a lineage.
+func (f *finder) addNeed(id graph.ID, use mention.Use) {
+	list := f.byStore[id.Base()]
+	f.needs = append(f.needs, need{id, use, list.last})
+	f.byStore[id.Base()] = needList{list.use | use, int32(len(f.needs))}
 }
 
 // lookUp finds the leads that concern a node under any of its names.
 func (f *finder) lookUp(n *view.Node) {
-	needs, use := f.needsOf(n.ID)
+	use := f.byStore[n.ID].use
 	if len(f.Sources) > 0 && n.ID.Kind() == graph.DataStoreKind {
 		f.platforms[PlatformOf(n.Name.Namespace)] |= use
 	}
-	f.lookUpName(n, n.ID, n.Name.Name, needs, use)
+	f.lookUpName(n, n.ID, n.Name.Name, use)
 	for _, alias := range n.Aliases {
-		f.lookUpName(n, alias.ID(), alias.Name, needs, use)
+		f.lookUpName(n, alias.ID(), alias.Name, use)
 	}
 	if f.Root.Base() == n.ID {
 		f.lookUpColumns(n, use)
@@ -215,7 +216,7 @@ func (f *finder) lookUpColumns(n *view.Node, use mention.Use) {
 	}
 }
 
-func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need, use mention.Use) {
+func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.Use) {
 	var table mention.Table
 	if id.Kind() == graph.DataStoreKind && canBeMentioned(n.Facts.Kind) {
 		table = mention.Named(name, use)
@@ -230,7 +231,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, needs []need
 		}
 		for _, m := range p.byName[table.Name] {
 			does := m.Use & use
-			if does&mention.Reads != 0 && !mayRead(&m.lead.Mentions, n, needs) {
+			if does&mention.Reads != 0 && !f.mayRead(&m.lead.Mentions, n) {
 				does &^= mention.Reads
 			}
 			if m.Use&mention.Defines != 0 && m.Sure && f.ByColumn {
@@ -265,14 +266,15 @@ func (l *Lead) usesOf(id graph.ID) (use mention.Use) {
 }
 
 // mayRead reports whether a text that reads a data store may read a part of it that is needed.
-func mayRead(text *mention.Set, store *view.Node, needs []need) bool {
-	return slices.ContainsFunc(needs, func(n need) bool {
-		if n.use&mention.Reads == 0 {
-			return false
+func (f *finder) mayRead(text *mention.Set, store *view.Node) bool {
+	for at := f.byStore[store.ID].last; at > 0; at = f.needs[at-1].previous {
+		if n := f.needs[at-1]; n.use&mention.Reads != 0 {
+			if path := pathOf(store, n.node); path == "" || text.MayUse(path) {
+				return true
+			}
 		}
-		path := pathOf(store, n.node)
-		return path == "" || text.MayUse(path)
-	})
+	}
+	return false
 }
 
 // pathOf returns the path of a column of a data store, or an empty string if id is none.

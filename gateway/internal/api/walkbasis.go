@@ -19,7 +19,11 @@ func (s *session) basisOfWalk(ctx context.Context, v view.View, q *walk.LineageQ
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	for _, dir := range []graph.Direction{graph.Upstream, graph.Downstream} {
-		var inner, last []graph.ID
+		if q.Direction != dir && q.Direction != graph.Both {
+			continue
+		}
+		all := len(a.Nodes) + len(a.Passed)
+		inner, last := make([]graph.ID, 0, all), make([]graph.ID, 0, all)
 		for _, nodes := range [][]walk.AnswerNode{a.Nodes, a.Passed} {
 			for i := range nodes {
 				hops := nodes[i].Downstream
@@ -60,6 +64,10 @@ const firstProbe = 2
 
 var errLeadsOn = errors.New("the lineage goes on")
 
+func hasOrHasStore(list []graph.ID, id graph.ID) bool {
+	return slices.Contains(list, id) || slices.Contains(list, id.Base())
+}
+
 // nodesBeyond returns some nodes that are one hop beyond the last ones of a walk, if there are any.
 func nodesBeyond(
 	ctx context.Context, v view.View, q *walk.LineageQuery, dir graph.Direction, inner, last []graph.ID,
@@ -78,6 +86,13 @@ func nodesBeyond(
 		sum, err := walk.Walk(ctx, v, seeds, o, func(l walk.Level) error {
 			if l.Depth == 0 {
 				return nil
+			}
+			// Mostly the first node is new, which needs no map.
+			if ids := l.IDs(); len(ids) > 0 {
+				if first := slices.MinFunc(ids, graph.ID.Compare); !hasOrHasStore(inner, first) && !hasOrHasStore(last, first) {
+					beyond = []graph.ID{first}
+					return errLeadsOn
+				}
 			}
 			if known == nil {
 				known = make(map[graph.ID]bool, len(inner)+len(last))
