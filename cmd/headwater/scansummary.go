@@ -71,6 +71,9 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 	if len(advice) == 0 && len(l.Problems) > 0 && c.Files == 0 { // only folders have advice of their own
 		advice = []string{"Look at what was not understood, and declare its flows with headwater declare"}
 	}
+	if len(advice) == 0 && c.Whole < c.Written {
+		advice = []string{"See which tables lack a source with headwater report quality"}
+	}
 	if len(advice) > 0 {
 		line("To gain most:")
 		for _, step := range advice {

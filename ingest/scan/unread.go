@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -13,7 +12,6 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/dbt"
-	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
@@ -219,6 +217,7 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 	for _, p := range projects {
 		if p.manifest != nil {
 			s.listDisabled(p)
+			s.addAliases(p)
 		}
 	}
 	s.loosenSchemas()
@@ -346,75 +345,4 @@ func (s *scanner) loosenSchemas() {
 			}
 		}
 	}
-}
-
-// doubtDefaultSchemas records a guess for each table that SQL reads without a schema, if the folder only has it in another one than
-// the default. The session may have a search path.
-func (s *scanner) doubtDefaultSchemas() {
-	made := map[mention.Word][]graph.Name{}
-	for _, j := range s.jobs {
-		for _, c := range j.scripts {
-			for _, n := range c.tables {
-				if word := mention.Named(n.Name, 0).Name; (c.defines(n) || slices.Contains(c.writes, n)) && !slices.Contains(made[word], n) {
-					made[word] = append(made[word], n)
-				}
-			}
-		}
-	}
-	for _, j := range s.jobs {
-		for _, c := range j.scripts {
-			for _, n := range c.reads {
-				t, schema := mention.Named(n.Name, 0), graph.DefaultSchema(naming.PlatformOf(n.Namespace).Scheme)
-				others := made[t.Name]
-				if len(others) != 1 || others[0] == n || others[0].Namespace != n.Namespace || schema == "" || t.Schema != mention.Hash(schema) ||
-					slices.Contains(c.writes, others[0]) || strings.Contains(strings.ToLower(c.SQL), schema) {
-					continue
-				}
-				guess := fmt.Sprintf("tables without a schema in %s are in %s, although other files have some of them elsewhere (schema in %s)",
-					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
-				s.guess("%s", guess)
-				s.guessNames(j.File, guess, n.Name, others[0].Name)
-			}
-		}
-	}
-}
-
-// listDisabled adds the names of the models that a project has switched off. They cast no doubt, but explain why their tables are not
-// found. Those that a variable would enable are listed already.
-func (s *scanner) listDisabled(p *project) {
-	listed := map[string]int{}
-	for i, u := range s.listing.Unread {
-		listed[u.Where] = i
-	}
-	var silent []string
-	for _, file := range slices.Sorted(maps.Keys(p.manifest.Disabled)) {
-		i, ok := listed[p.root+file]
-		if !ok {
-			i, silent = len(s.listing.Unread), append(silent, p.root+file)
-			s.listing.Unread = append(s.listing.Unread, ingest.Unread{Where: p.root + file, Reason: unreadOff})
-		}
-		for _, name := range []string{p.manifest.Disabled[file], strings.TrimSuffix(path.Base(file), path.Ext(file))} {
-			s.listing.Unread[i].Mentions.Add(mention.Table{Name: mention.Hash(name), Use: mention.Defines})
-		}
-	}
-	if len(silent) > 0 {
-		s.guess("the dbt project %s runs without %s that its settings disable, such as %s (--var)",
-			p.manifest.Metadata.ProjectName, plural(len(silent), "model"), silent[0])
-	}
-}
-
-// guessNames records that the names of some tables in a file rest on a guess.
-func (s *scanner) guessNames(file, reason string, names ...string) {
-	reason = redact.Text(reason)
-	if s.guessedNames[reason] == nil {
-		s.guessedNames[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
-	}
-	for u := s.guessedNames[reason]; u.Where != file && u.Where != "." && !strings.HasPrefix(file, u.Where+"/"); {
-		u.Where = path.Dir(u.Where) // the folder of all files with this guess
-	}
-	var tables []mention.Table
-	for _, name := range names {
-		tables = append(tables, mention.Named(name, mention.Reads|mention.Writes))
-	}
-	s.guessedNames[reason].Mentions.Add(tables...)
 }

@@ -16,6 +16,7 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 		"shop/models/broken.sql": "{% if %} select id from {{ ref('trips') }} jion fares",
 		"shop/models/off.sql":    "{{ config(enabled=var('on', false)) }} select id as fares from {{ ref('trips') }}",
 		"shop/models/old.sql":    "{{ config(enabled=false, alias='tolls') }} select 1",
+		"shop/models/trips.sql":  "{{ config(alias='rides') }} select 1 as id",
 		"report.sql":             "select id from raw.trips",
 		"tests/no_nulls.sql":     "select id from raw.trips where id is null",
 	}
@@ -53,6 +54,7 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 		{"shop/models/broken.sql", "fares", mention.Reads},
 		{"shop/models/broken.sql", "broken", mention.Writes},
 		{"shop/models/off.sql", "trips", mention.Reads},
+		{"shop/models/off.sql", "rides", mention.Reads},
 		{"shop/models/off.sql", "fares", 0},
 		{"report.sql", "trips", mention.Reads},
 		{"tests/no_nulls.sql", "trips", 0},

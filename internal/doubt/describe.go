@@ -85,6 +85,8 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	}
 	if subject = cmp.Or(subject, "a job"); subject == "." {
 		subject = file.Source
+	} else if file.Source != "" && file.Path != "" && f.hasOtherSource(file.Source) {
+		subject += " of " + file.Source
 	}
 	slices.Sort(h.names)
 	var message string
@@ -113,6 +115,11 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		d.Files = []File{file}
 	}
 	return d
+}
+
+// hasOtherSource reports whether a path alone would not say where a file is.
+func (f *finder) hasOtherSource(source string) bool {
+	return slices.ContainsFunc(f.parts, func(p *Part) bool { return len(p.sources) > 1 || len(p.sources) == 1 && p.sources[0] != source })
 }
 
 func verbOf(use mention.Use) string {

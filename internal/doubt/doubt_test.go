@@ -104,3 +104,15 @@ func TestALeadOnlyReachesWhatItsSourceCan(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileIsNamedWithItsSourceIfThereAreSeveral(t *testing.T) {
+	one, other := program("a.py", `"select a from hr.staff"`), program("a.py", `"select a from hr.teams"`)
+	other.File.Source = "tools"
+	for want, leads := range map[string][]Lead{"a.py:1 may": {one}, "a.py:1 of repository may": {one, other}} {
+		leads[0].File.Line = 1
+		k := Knowledge{Parts: []*Part{{Leads: leads}}}
+		if got, err := k.Find(t.Context(), nil, Scope{Everything: true}, false); err != nil || !strings.HasPrefix(got[0].Message, want) {
+			t.Errorf("got %v, %v; want %q", got, err, want)
+		}
+	}
+}

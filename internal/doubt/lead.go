@@ -91,6 +91,8 @@ type Part struct {
 	byColumn map[mention.Word][]*Lead
 	// columnsOnly has the jobs of which all tables are known.
 	columnsOnly map[graph.ID]bool
+	// sources has the names of those of its files.
+	sources []string
 }
 
 type posting struct {
@@ -126,6 +128,9 @@ func (p *Part) indexed() *Part {
 				if l.Mentions.Unnamed != 0 {
 					p.byColumn[word] = append(p.byColumn[word], l)
 				}
+			}
+			if l.File.Source != "" && !slices.Contains(p.sources, l.File.Source) {
+				p.sources = append(p.sources, l.File.Source)
 			}
 			if l.ColumnsOnly && !l.Job.IsZero() {
 				p.columnsOnly[l.Job] = true

@@ -9,6 +9,7 @@ import (
 var announcers = map[string]Use{
 	"ref": Reads, "source": Reads, "resolve": Reads, "read": Reads, "readstream": Reads, "subscribe": Reads,
 	"insertinto": Writes, "writeto": Writes, "tosql": Writes, "togbq": Writes, "destination": Writes, "executeinsert": Writes,
+	"knex": Reads | Writes, "selectfrom": Reads,
 }
 
 // The words that say what is done with a table, in a name such as target_table or saveAsTable.

@@ -132,7 +132,7 @@ var keywords = func() map[Word]string {
 	all := map[Word]string{}
 	for word := range strings.FieldsSeq(`select from join where group order having limit union except intersect on using as into insert
 		overwrite merge update set delete table view create alter drop truncate copy if not exists only lateral unnest values with
-		distinct all or replace when qualify window import directory local call of for temp temporary external materialized`) {
+		distinct all or replace ignore when qualify window import directory local call of for temp temporary external materialized`) {
 		all[Hash(word)] = word
 	}
 	return all
@@ -251,7 +251,7 @@ func (f *finder) isImport() bool {
 // they only count in SQL, or before a qualified name.
 func (f *finder) readWrite(q *query, verb string) {
 	next := 1
-	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace"}, f.token(next).keyword()) {
+	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace", "ignore"}, f.token(next).keyword()) {
 		next++
 	}
 	isSQL := f.language == SQL || f.language == BrokenSQL || f.token(0).opened && verb != "merge" && f.isUpperOrShort(verb)
@@ -350,6 +350,7 @@ func (f *finder) add(distance int, use Use) {
 // readName reads a name that is no keyword.
 func (f *finder) readName(t *token) {
 	if t.text == "" {
+		f.star = f.star || strings.EqualFold(f.token(-1).text, "by") // ORDER BY %s
 		f.star = f.star || f.queries[len(f.queries)-1].verb == "select" && !f.queries[len(f.queries)-1].inFrom && !t.opened
 		return
 	}
@@ -386,7 +387,7 @@ func (f *finder) readName(t *token) {
 	case !f.isCode() || !t.quoted || isSubscript:
 	case !isKey && (t.qualified || strings.Contains(strings.Trim(t.text, "_"), "_")):
 		f.tables = append(f.tables, table)
-	default:
+	case len(t.text) > maxAlias:
 		f.plain = append(f.plain, table)
 	}
 }

@@ -70,6 +70,9 @@ func TestFind(t *testing.T) {
 		{"names in a script", Script, "pg_dump -t teams db; ls -t old; send hr.staff > out; python run.py; source('tools.R')", "hr.staff:rw? teams:r"},
 		{"COPY and TRUNCATE", Program, `f("COPY staff (a, b) TO STDOUT", "COPY pay FROM STDIN", "truncate teams", "Copy files to it", "insert coins")`, "pay:w staff:rw teams:w"},
 		{"aliases", BrokenSQL, "select s.a from hr.staff people jion teams t", "hr.staff:r jion:rw? s.a:rw? teams:rw?"},
+		{"INSERT IGNORE", SQL, "insert ignore into pay values (1)", "pay:w"},
+		{"builders of queries", Program, `knex("staff").select("born")`, "staff:rw"},
+		{"modes of files", Program, `run(f"delete from {t}"); open(p, "a")`, "*:w"},
 		{"files and messages", SQL, "print 'truncate table pay'; bulk insert pay from 'pay.csv'", "pay:w"},
 		{"words in a literal", SQL, "select case when a then 'TAKEN FROM STOCK' end from teams", ""},
 		{"DELETE in prose", Program, "x = 'Will delete the oldest of the files that it gets at night from servers'\nfrom os import path", ""},
@@ -163,7 +166,8 @@ func TestAFileIsNotKnownByItsExtension(t *testing.T) {
 
 func TestWholeRowsHaveEveryColumn(t *testing.T) {
 	for text, want := range map[string]bool{
-		`"copy hr.staff to stdout"`: true, `"select row_to_json(s) from hr.staff s"`: true, `"select upper(name) from hr.staff s"`: false,
+		`"select id from hr.staff order by %s"`: true,
+		`"copy hr.staff to stdout"`:             true, `"select row_to_json(s) from hr.staff s"`: true, `"select upper(name) from hr.staff s"`: false,
 	} {
 		if found := Find(text, Program); found.MayUse("pay") != want {
 			t.Errorf("%s may use any column: %v, want %v", text, !want, want)
