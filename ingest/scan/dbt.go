@@ -197,7 +197,7 @@ func (s *scanner) locate(p *project) {
 		s.guess("no profile names the schema of the dbt project %s, so it is called %s (dbt parse writes a manifest with it)", name, p.manifest.GuessedSchema)
 	}
 
-	// A macro may fail in another way for each model. The first reason stands for all.
+	// A macro may fail differently for each model. Only its first error is reported.
 	reasons := map[string]string{}
 	for _, id := range slices.Sorted(maps.Keys(p.manifest.GuessedNames)) {
 		n := p.manifest.Nodes[id]

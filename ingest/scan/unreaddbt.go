@@ -23,6 +23,9 @@ func (s *scanner) addAliases(p *project) {
 	}
 	for i := range s.listing.Unread {
 		u := &s.listing.Unread[i]
+		if !p.has(u.Where) {
+			continue
+		}
 		var more []mention.Table
 		for _, t := range u.Mentions.Tables {
 			for _, name := range tables[t.Name] {
@@ -31,7 +34,7 @@ func (s *scanner) addAliases(p *project) {
 				more = append(more, table)
 			}
 		}
-		if p.has(u.Where) && len(more) > 0 {
+		if len(more) > 0 {
 			u.Mentions.Add(more...)
 		}
 	}

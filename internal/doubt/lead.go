@@ -49,7 +49,8 @@ func OfUnread(source string, u *ingest.Unread) Lead {
 }
 
 // Confine records that a lead is SQL which runs on a platform, in a database or schema whose name begins with that of the database.
-// PostgreSQL and MySQL reach no other platform, unless the reason says so, and PostgreSQL no other database.
+// SQL in PostgreSQL or MySQL cannot use other platforms, nor in PostgreSQL other databases. A lead whose reason reports a call to
+// another system is left unchanged.
 func (l *Lead) Confine(platform, within string) {
 	if platform != "postgres" && platform != "mysql" || strings.Contains(l.Reason, "another system") {
 		return

@@ -41,9 +41,6 @@ func Find(text string, language Language) Set {
 	if f.set.Unnamed != 0 {
 		f.tables = append(f.tables, f.plain...)
 	}
-	if f.set.Unnamed != 0 && (language == SQL || language == BrokenSQL) {
-		f.examples = examples(text)
-	}
 	sure := map[Word]bool{}
 	for _, t := range f.tables {
 		sure[t.Name] = sure[t.Name] || t.Sure
@@ -59,7 +56,11 @@ func Find(text string, language Language) Set {
 	if f.words = slices.Compact(f.words); f.hasSQL && inSQLOnly && !f.star && len(f.words) <= maxColumns {
 		f.set.Columns = slices.Clone(f.words)
 	}
-	f.set.Add(f.examples...)
+	var values []Table
+	if f.set.Unnamed != 0 && (language == SQL || language == BrokenSQL) {
+		values = examples(text)
+	}
+	f.set.Add(values...)
 	return f.set
 }
 
@@ -97,9 +98,9 @@ type finder struct {
 	taken map[int]bool
 	local map[Word]bool
 
-	set                     Set
-	tables, plain, examples []Table
-	words                   []Word
+	set           Set
+	tables, plain []Table
+	words         []Word
 	// star is set if a query may select columns that it does not name, and readsElsewhere if something else than SQL may read a table.
 	hasSQL, star, readsElsewhere bool
 }
@@ -125,226 +126,6 @@ func (f *finder) token(distance int) *token {
 		return &f.tokens[i]
 	}
 	return &token{mark: ';'}
-}
-
-// keywords has the words of SQL that are no names of tables, by their hashes.
-var keywords = func() map[Word]string {
-	all := map[Word]string{}
-	for word := range strings.FieldsSeq(`select from join where group order having limit union except intersect on using as into insert
-		overwrite merge update set delete table view create alter drop truncate copy if not exists only lateral unnest values with
-		distinct all or replace ignore when qualify window import directory local call of for temp temporary external materialized`) {
-		all[Hash(word)] = word
-	}
-	return all
-}()
-
-// keyword returns the keyword that a token is, or an empty string.
-func (t *token) keyword() string {
-	if !t.isName() || t.qualified || t.continued {
-		return ""
-	}
-	return keywords[t.name]
-}
-
-func (f *finder) readMark(mark byte) {
-	q := &f.queries[len(f.queries)-1]
-	switch before := f.token(-1); {
-	case mark == '(':
-		f.queries = append(f.queries, query{})
-	case mark == ')' && len(f.queries) > 1:
-		f.queries = f.queries[:len(f.queries)-1]
-	case mark == ';':
-		*q = query{}
-	case mark == ',' && q.inFrom && before.closed && !before.opened: // the string with the query has ended
-		q.inFrom, q.verb = false, restOfQuery
-	case mark == ',' && q.inFrom:
-		f.expectTable(1, Reads, false)
-	case q.verb != "select" || q.inFrom:
-	case mark == '*' && (before.keyword() != "" || before.mark == ',' || before.mark == '.' || before.mark == '0' && f.token(1).keyword() == "from"):
-		f.star = true
-	case mark == '{' || mark == '$' || mark == '+' && f.isCode() && !f.token(1).opened:
-		f.star = true // the list of columns is computed
-	}
-}
-
-// readKeyword reads a keyword of SQL with the table after it. It reports whether the token is one.
-func (f *finder) readKeyword(t *token) bool {
-	word, before := t.keyword(), f.token(-1).keyword()
-	q := &f.queries[len(f.queries)-1]
-	if f.at-q.at > maxStatement {
-		*q = query{}
-	}
-	switch word {
-	case "":
-		return false
-	case "select", "delete":
-		if f.token(1).mark != '(' || !f.isCode() { // select(…) is a method
-			*q = query{verb: word, at: f.at}
-		}
-	case "from":
-		f.readFrom(q, before)
-	case "join":
-		if q.verb != "" {
-			f.expectTable(1, Reads, true)
-		}
-	case "using":
-		if q.verb == "merge" || q.verb == "delete" {
-			f.expectTable(1, Reads, true)
-		}
-	case "insert", "merge", "truncate", "copy":
-		f.readWrite(q, word)
-	case "into":
-		if q.verb == "select" && !q.inFrom && f.token(1).qualified { // a plain name is a variable as often as a table
-			f.expectTable(1, Writes, false)
-		}
-	case "update":
-		if f.token(2).keyword() == "set" || f.token(3).keyword() == "set" || f.token(4).keyword() == "set" {
-			*q = query{verb: word, at: f.at}
-			f.expectTable(1, Writes, false)
-		}
-	case "table", "view":
-		if !f.readDefinition() {
-			return false // it may be the name of a function that takes a table
-		}
-	case "as":
-		if f.token(1).mark == '(' && (f.token(-2).keyword() == "with" || f.token(-2).mark == ',') {
-			f.local[f.token(-1).name] = true
-		}
-	case "where", "group", "order", "having", "limit", "union", "except", "intersect", "on", "qualify", "window", "lateral", "set", "when":
-		q.inFrom = false
-		if q.verb == "select" {
-			q.verb = restOfQuery
-		}
-	}
-	return true
-}
-
-// maxDeleted is how many tokens may be between DELETE and FROM, as in DELETE TOP (5) a, b FROM.
-const maxDeleted = 8
-
-// readFrom reads FROM, unless it belongs to no statement. before is the keyword that precedes it.
-func (f *finder) readFrom(q *query, before string) {
-	switch {
-	case q.verb == "" || f.isImport() || f.token(0).inString && !f.tokens[q.at].inString:
-	case q.verb == "delete" && !q.inFrom:
-		if f.at-q.at <= maxDeleted {
-			f.expectTable(1, Writes, true)
-			q.inFrom = true
-		}
-	case before != "distinct" || f.token(-2).keyword() == "select":
-		f.expectTable(1, Reads, true)
-		q.inFrom = true
-	}
-}
-
-// isImport reports whether FROM is that of Python or JavaScript.
-func (f *finder) isImport() bool {
-	for back := -1; f.token(back).line == f.token(0).line && f.at+back >= 0 && back > -maxPlaceholder; back-- {
-		if f.token(back).keyword() == "import" {
-			return true
-		}
-	}
-	return f.token(2).keyword() == "import"
-}
-
-// readWrite reads the beginning of INSERT, MERGE, TRUNCATE or COPY. These are words of English too, so without INTO or TABLE
-// they only count in SQL, or before a qualified name.
-func (f *finder) readWrite(q *query, verb string) {
-	next := 1
-	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace", "ignore"}, f.token(next).keyword()) {
-		next++
-	}
-	isSQL := f.language == SQL || f.language == BrokenSQL || f.token(0).opened && verb != "merge" && f.isUpperOrShort(verb)
-	switch {
-	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
-	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
-		if isSQL || strings.EqualFold(f.token(2).text, "to") {
-			f.expectTable(next, Reads, false)
-			f.star = true
-		}
-	case verb == "copy" && next == 1 && f.token(2).mark == '(': // FROM or TO follows the columns
-		f.expectTable(next, Reads|Writes, false)
-	case verb == "copy" && next == 1: // what follows FROM is a file
-		*q = query{}
-		f.expectTable(next, Writes, true)
-	default:
-		*q = query{verb: verb, at: f.at}
-		f.expectTable(next, Writes, true)
-	}
-}
-
-// isUpperOrShort reports whether a string that begins with a verb is SQL rather than a message: the verb is in upper case, or the
-// string ends after one more word.
-func (f *finder) isUpperOrShort(verb string) bool {
-	return f.token(0).text == strings.ToUpper(verb) || verb == "truncate" && f.token(1).closed
-}
-
-// readDefinition reads the table or view of CREATE, ALTER or DROP. It reports whether one of these precedes the token.
-func (f *finder) readDefinition() bool {
-	const maxModifiers = 4
-	for back := -1; back >= -1-maxModifiers && f.token(back).isName(); back-- {
-		switch f.token(back).keyword() {
-		case "temp", "temporary":
-			f.local[f.token(f.skipConditions(1)).name] = true
-			return true
-		case "create", "alter", "drop":
-			f.expectTable(f.skipConditions(1), Writes|Defines, true)
-			return true
-		}
-	}
-	return false
-}
-
-func (f *finder) skipConditions(distance int) int {
-	for slices.Contains([]string{"if", "not", "exists", "only"}, f.token(distance).keyword()) {
-		distance++
-	}
-	return distance
-}
-
-// expectTable adds the table that a keyword has announced at a distance. With mayBeComputed, it notes a name that is none as written.
-func (f *finder) expectTable(distance int, use Use, mayBeComputed bool) {
-	// Strings are joined with +, || or a dot, and those of a notebook with commas. After these, a name without a quote before it is a variable.
-	distance = f.skipConditions(distance)
-	joined := false
-	for strings.IndexByte("+|.,[", f.token(distance).mark) >= 0 {
-		joined = joined || f.token(distance).mark != '['
-		distance++
-	}
-	t := f.token(distance)
-	if f.language == SQL && use != Writes && !f.token(0).inString {
-		return // the parser has read it
-	}
-	switch {
-	case t.isName() && t.text != "" && (!joined || t.opened):
-		if t.keyword() == "" && (use != Reads || f.token(distance+1).mark != '(' || f.token(distance+2).text == "nolock") {
-			f.add(distance, use)
-		}
-		return
-	case !mayBeComputed, f.language == SQL && !f.token(0).inString, !t.isName() && t.mark != '{' && t.mark != '$':
-		return
-	}
-
-	// The name is computed. Its end may be written out: {{ var('db') }}.orders, " + schema + ".orders.
-	const lookahead = 12
-	for i := distance; i < distance+lookahead && f.token(i).keyword() == ""; i++ {
-		switch end := f.token(i); {
-		case !t.isName() && slices.Contains([]string{"ref", "source", "resolve", "self", "this"}, end.text):
-			return // readName finds its arguments
-		case end.continued && end.text != "" && f.token(i+1).mark != '(':
-			f.add(i, use)
-			return
-		}
-	}
-	f.hasSQL = true
-	f.set.Unnamed, f.set.UnnamedLine = f.set.Unnamed|use, cmp.Or(f.set.UnnamedLine, t.line)
-}
-
-// add adds the token at a distance as a table of SQL.
-func (f *finder) add(distance int, use Use) {
-	t := f.token(distance)
-	f.tables = append(f.tables, Table{Name: t.name, Schema: t.schema, Use: use, Line: t.line, Sure: true})
-	f.taken[f.at+distance], f.hasSQL = true, true
 }
 
 // readName reads a name that is no keyword.
