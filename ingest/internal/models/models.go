@@ -1,0 +1,93 @@
+// Package models describes a project of dbt, SQLMesh or Dataform in the terms that these tools share: each model is a query whose
+// rows become a table. A reader of such a project only fills these types. Scans and loads make lineage of them.
+package models
+
+// A Project has what a tool would build.
+type Project struct {
+	// Tool is dbt, sqlmesh or dataform. It becomes the type of the tasks.
+	Tool, Name string
+	// Dialect is that of the SQL, and Namespace that of the tables. Either is empty if the project does not tell it.
+	Dialect, Namespace string
+	// Schema precedes the names of tables that the SQL does not qualify, or is empty.
+	Schema string
+	Models []Model
+	// Problems are the files that could not be read. Guesses are sentences for the summary, each with what would settle it.
+	Problems []Problem
+	Guesses  []string
+}
+
+// A Problem is a file that could not be read. Path is below the root folder of the project.
+type Problem struct{ Path, Reason string }
+
+// A Kind says what becomes of a model.
+type Kind string
+
+const (
+	Table Kind = "TABLE"
+	View  Kind = "VIEW"
+	// An Ephemeral is a part of the SQL of others. It is shown as a step all the same.
+	Ephemeral Kind = "EPHEMERAL"
+	// A Seed is filled from a file, and a Source by others. Neither has SQL.
+	Seed   Kind = "SEED"
+	Source Kind = ""
+	// A Script has statements instead of a query. Its table is empty unless it declares one.
+	Script Kind = "SCRIPT"
+)
+
+// A Model is a table of a project with its documentation, and with the query that fills it.
+type Model struct {
+	// ID is unique in the project. File is below its root folder, and Job names the task there: it is File unless that has several.
+	ID, File, Job string
+	// Table is the name in the database, as far as it is known: shop.mart.orders.
+	Table string
+	Kind  Kind
+
+	Description string
+	Owners      []string
+	// Tags have values, which are mostly empty.
+	Tags map[string]string
+	// Columns are all of the table, in order, if Complete is set. Otherwise they are the documented ones.
+	Columns  []Column
+	Complete bool
+	// Added are the columns that the tool adds to those of the query.
+	Added []string
+	Tests []Test
+	// Schedule is a cron expression, or empty.
+	Schedule string
+
+	// SQL is the query, with the tables as the database has them. Lines has the line of File for each of its lines, or is nil.
+	SQL   string
+	Lines []int
+	// Template is the text from which dbt has compiled the SQL.
+	Template string
+	// Parents are the tables that the tool knows the model to depend on.
+	Parents []Parent
+	Hooks   []Hook
+	// Problem is why the SQL is missing or may be wrong, or empty.
+	Problem string
+}
+
+// A Column is a column with its documentation.
+type Column struct {
+	Name, Type, Description string
+	Tags                    map[string]string
+}
+
+// A Test is an assertion about a table, or about one of its columns.
+type Test struct {
+	// Name is unique for the table. Kind is what it asserts, such as not_null.
+	Name, Kind, Column string
+}
+
+// A Parent is a table that a model depends on.
+type Parent struct {
+	Table string
+	// Name is what the template calls it, or empty.
+	Name string
+}
+
+// A Hook has statements that run before or after a model, and that move data.
+type Hook struct {
+	// Name is that of the setting, such as post_hook.
+	Name, SQL string
+}
