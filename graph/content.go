@@ -131,8 +131,19 @@ const (
 // A Field is one column of a schema.
 type Field struct {
 	Path, Type, Description string
-	// Ordinal is the position in the schema, from 1.
+	// Ordinal is the position in the schema, from 1, or Documented.
 	Ordinal int
+}
+
+// Documented is the Ordinal of all columns in a report that only documents some. They give types and descriptions, but no schema.
+const Documented = -1
+
+// Schema returns the columns, unless they are only documented ones.
+func (f *Facts) Schema() []Field {
+	if len(f.Columns) > 0 && f.Columns[0].Ordinal == Documented {
+		return nil
+	}
+	return f.Columns
 }
 
 // A Tag is a key with an optional value. Column is set if it belongs to a column.

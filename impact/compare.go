@@ -174,7 +174,9 @@ func sameSQL(was, now *table) bool {
 func (c *comparison) compareTable(was, now *table) {
 	// The same INSERT has another effect if the columns that it reads or fills are in another order.
 	filled := now.declared && len(now.writes) > 0
-	if was.unknown || now.unknown || !filled && c.unchanged(was, now) {
+	// If only one revision of a model is understood, or each lacks something else, their difference says nothing.
+	isModel := len(now.writes) > 0 && now.writes[0].file.Table != ""
+	if was.unknown || now.unknown || isModel && now.problem != "" && now.problem != was.problem || !filled && c.unchanged(was, now) {
 		return
 	}
 	c.definers = nil

@@ -41,6 +41,7 @@ type table struct {
 	index   map[string]int // positions in columns by name in lower case
 	open    bool           // there may be further columns
 	unknown bool           // the SQL is not known
+	problem string         // see File.Problem
 	dropped []column       // columns that DDL has dropped, with the place where
 	writes  []write
 	// creator is the file that creates it, if any. declared is set if that lists its columns, which statements then fill.
@@ -333,7 +334,7 @@ func (r *revision) add(f *analyzed) {
 		if creates {
 			t.creator, t.declared = f.Path, false
 		}
-		t.open, t.check = t.open || unknownColumns, f.Check
+		t.open, t.check, t.problem = t.open || unknownColumns, f.Check, cmp.Or(t.problem, f.Problem)
 		for i := range target.Outputs {
 			o := &target.Outputs[i]
 			if o.Star {

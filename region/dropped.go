@@ -65,7 +65,7 @@ func lostTags(d *graph.Delta, content *graph.Content, e *plan.FactsEdit) (store 
 			case !w.RenamedFrom.IsZero() && w.RenamedFrom.ID() == e.Node:
 				store, dropped = w.RenamedFrom, true
 			case w.Name.ID() == e.Node:
-				store, dropped, schema = w.Name, dropped || w.Lifecycle == graph.LifecycleDrop, w.Facts.Columns
+				store, dropped, schema = w.Name, dropped || w.Lifecycle == graph.LifecycleDrop, w.Facts.Schema()
 			}
 		}
 	}

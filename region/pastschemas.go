@@ -62,7 +62,7 @@ func (n *Node) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at i
 	}
 	columns, ok := x.columns[id]
 	if !ok {
-		columns, _, err = view.ColumnPaths(ctx, x.view, name)
+		columns, _, err = view.KnownColumns(ctx, x.view, name)
 		x.columns[id] = columns
 	}
 	return columns, plan.Forever, err

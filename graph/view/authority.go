@@ -137,6 +137,38 @@ func describeColumns(columns, described []graph.Field) {
 	}
 }
 
+// withDocumented adds the columns of a report with less precedence to a list, or what that lacks about them.
+func withDocumented(list, more []graph.Field) []graph.Field {
+	at := make(map[string]int, len(list))
+	for i, c := range list {
+		at[strings.ToLower(c.Path)] = i
+	}
+	for _, c := range more {
+		if i, ok := at[strings.ToLower(c.Path)]; ok {
+			list[i].Type, list[i].Description = cmp.Or(list[i].Type, c.Type), cmp.Or(list[i].Description, c.Description)
+		} else {
+			c.Ordinal = 0
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// documentColumns gives columns their documented descriptions, and their documented types if they have none.
+func documentColumns(columns, documented []graph.Field) {
+	if len(documented) == 0 {
+		return
+	}
+	byPath := make(map[string]graph.Field, len(documented))
+	for _, c := range documented {
+		byPath[strings.ToLower(c.Path)] = c
+	}
+	for i := range columns {
+		c, d := &columns[i], byPath[strings.ToLower(columns[i].Path)]
+		c.Type, c.Description = cmp.Or(c.Type, d.Type), cmp.Or(d.Description, c.Description)
+	}
+}
+
 // withMissingMembers returns a facet of a job with the members that only another of its names has: a view in a catalog has no file.
 func withMissingMembers(facet, other []byte) []byte {
 	var members, others map[string]json.RawMessage

@@ -9,6 +9,15 @@ import (
 // ColumnPaths returns the columns of the data store that a name resolves to, in order, or none if its schema is
 // unknown.
 func ColumnPaths(ctx context.Context, v View, name graph.Name) (paths []string, gaps []Gap, err error) {
+	return columnPaths(ctx, v, name, false)
+}
+
+// KnownColumns is ColumnPaths for the analysis of SQL. If the schema is unknown, it returns the documented columns and a star.
+func KnownColumns(ctx context.Context, v View, name graph.Name) (paths []string, gaps []Gap, err error) {
+	return columnPaths(ctx, v, name, true)
+}
+
+func columnPaths(ctx context.Context, v View, name graph.Name, orDocumented bool) (paths []string, gaps []Gap, err error) {
 	node, err := v.Resolve(ctx, name.ID())
 	if err != nil {
 		return nil, nil, err
@@ -16,6 +25,12 @@ func ColumnPaths(ctx context.Context, v View, name graph.Name) (paths []string, 
 	gaps, err = v.Nodes(ctx, []graph.ID{node}, 0, func(n Node) error {
 		for _, f := range n.Facts.Columns {
 			paths = append(paths, f.Path)
+		}
+		if orDocumented && paths == nil && n.documented != nil {
+			for _, f := range n.documented {
+				paths = append(paths, f.Path)
+			}
+			paths = append(paths, "*")
 		}
 		return nil
 	})

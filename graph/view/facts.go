@@ -29,8 +29,19 @@ func compareFacts(a, b ReportedFacts) int {
 // highest precedence, unless another is the authority on it: see [applyAuthorities]. Tags are joined; so are columns if only readers
 // report them, since a reader may have read only some. Declared facts are left to [Node.ApplyDeclared].
 func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
+	f, _, updated = mergeFacts(pieces)
+	return f, updated
+}
+
+// mergeFacts is MergeFacts. It also returns the columns that are documented, if nothing reports all.
+func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field, updated int64) {
 	pieces = withoutStatements(pieces)
 	slices.SortFunc(pieces, compareFacts)
+	for i := range pieces {
+		if p := &pieces[i]; len(p.Facts.Schema()) < len(p.Facts.Columns) {
+			documented, p.Facts.Columns = withDocumented(documented, p.Facts.Columns), nil
+		}
+	}
 	tags := map[[2]string]bool{}
 	columns := map[string]bool{}
 	whole := false
@@ -74,6 +85,9 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 		}
 	}
 	applyAuthorities(&f, pieces)
+	if documentColumns(f.Columns, documented); whole {
+		documented = nil
+	}
 	for i := range pieces {
 		if p := &pieces[i]; isDropped(p.Contribution.Origin) {
 			for _, t := range p.Facts.Tags {
@@ -88,7 +102,7 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 		return cmp.Or(cmp.Compare(a.Ordinal, b.Ordinal), cmp.Compare(a.Path, b.Path))
 	})
 	slices.SortFunc(f.Tags, compareTags)
-	return f, updated
+	return f, documented, updated
 }
 
 // isDropped reports whether an origin has the tags of something that was dropped.
@@ -127,10 +141,11 @@ type nodeFacts struct {
 	facts            graph.Facts
 	declared         []DeclaredFacts
 	updated, deleted int64
-	// columns are the schema, sorted by position and path, followed by the columns that only flows refer to.
-	columns []graph.Field
-	index   map[uint64]int32       // index in columns, by ID.ColumnHash
-	tags    map[uint64][]graph.Tag // tags of columns, by ID.ColumnHash
+	// documented are those of a table without a schema. columns are the schema, sorted by position and path, followed by these, and
+	// by the columns that only flows refer to.
+	documented, columns []graph.Field
+	index               map[uint64]int32       // index in columns, by ID.ColumnHash
+	tags                map[uint64][]graph.Tag // tags of columns, by ID.ColumnHash
 }
 
 // addDefaults sets the display name, and the kind and platform of a data store if none is reported.
@@ -152,6 +167,12 @@ func (k *nodeFacts) indexColumns(named []plan.ColumnRow) {
 	for i := range k.columns {
 		if tail := k.base.Column(k.columns[i].Path).ColumnHash(); !k.has(tail) {
 			k.index[tail] = int32(i)
+		}
+	}
+	for _, c := range k.documented {
+		if tail := k.base.Column(c.Path).ColumnHash(); !k.has(tail) {
+			k.index[tail] = int32(len(k.columns))
+			k.columns = append(k.columns, c)
 		}
 	}
 	for _, r := range named {
@@ -181,7 +202,7 @@ func (k *nodeFacts) has(tail uint64) bool {
 func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	n := Node{ID: id, Name: k.name, Facts: k.facts, Updated: k.updated, Deleted: k.deleted, Declared: k.declared}
 	if !id.IsColumn() {
-		n.Aliases = k.aliases
+		n.Aliases, n.documented = k.aliases, k.documented
 		if want&WantColumns != 0 {
 			n.Facts.Columns = k.columns
 		}

@@ -235,7 +235,7 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 			return nil, err
 		}
 	}
-	k.facts, k.updated = MergeFacts(pieces)
+	k.facts, k.documented, k.updated = mergeFacts(pieces)
 	var err error
 	if k.deleted, err = v.deleted(ctx, engine, base, names); err != nil {
 		return nil, err

@@ -110,6 +110,9 @@ type Node struct {
 	// Updated is since when the newest contribution has reported what it does now. Deleted is when the node was
 	// deleted. Both are in nanoseconds since 1970; 0 means never.
 	Updated, Deleted int64
+
+	// documented are the columns of a table without a schema that reports document. Only a store sets them.
+	documented []graph.Field
 }
 
 // A Partition is a partition of a data store. Created is in nanoseconds since 1970.

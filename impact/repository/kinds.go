@@ -2,7 +2,6 @@ package repository
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,6 +20,3 @@ func wanted(file string) bool {
 	return (scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains(otherExtensions, extension)) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }
-
-// adapterMacro matches a macro of dbt for another database than the one that templates are expanded for.
-var adapterMacro = regexp.MustCompile(`(?s)macro\s+(bigquery|snowflake|redshift|spark|databricks|duckdb|trino|athena|clickhouse|fabric|sqlserver)__.*?endmacro`)

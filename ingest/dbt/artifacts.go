@@ -1,9 +1,9 @@
-// Package dbt converts the artifacts that dbt leaves in its target folder into OpenLineage events: the manifest has the
-// models, seeds, snapshots, sources and exposures with their SQL, descriptions and tags; the catalog has the columns of
-// tables that exist; and the run results tell what ran, and how tests ended.
+// Package dbt reads projects of dbt. [Read] takes the artifacts that dbt leaves in its target folder, and [Build] makes the same
+// from the source, without dbt: a manifest with the models, seeds, snapshots, sources and exposures, their SQL and their
+// documentation. [Artifacts.Project] says what lineage follows from either.
 //
-// Jobs and datasets have the names that openlineage-dbt gives them, so that its events and the artifacts complement each
-// other.
+// [Artifacts.Events] reports that, with the results of runs, as OpenLineage events. Jobs and datasets have the names that
+// openlineage-dbt gives them, so that its events and the artifacts complement each other.
 package dbt
 
 import (
@@ -15,8 +15,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
+	"headwater/ingest/internal/models"
 	"headwater/internal/usertext"
 )
 
@@ -52,12 +54,18 @@ type Manifest struct {
 	// Checks are set by Compile, too, and Disabled to the tables of the models that are switched off, by their files.
 	Checks   []Check           `json:"-"`
 	Disabled map[string]string `json:"-"`
-	// GuessedSchema is set by Place, if it has made up the name of the target's schema.
+	// GuessedSchema is set by Place and Build, if it has made up the name of the target's schema.
 	GuessedSchema string `json:"-"`
 	// GuessedNames is set by Place, too: the naming macros that could not be evaluated for a node, by its ID.
 	GuessedNames map[string][]Problem `json:"-"`
 
-	namer *namer // set by Compile
+	// project is the one that it was built from, or nil. foreign has the tables of the nodes of other projects by their ID, and hooks
+	// are those of the whole project.
+	project *project
+	foreign map[string]string
+	hooks   []models.Hook
+	// macros are those in a manifest of dbt.
+	macros []storedMacro
 }
 
 // A Problem is a file that could not be read.
@@ -109,10 +117,27 @@ type Node struct {
 	MissingMacros []string `json:"-"`
 	// Settings are set by Compile: its hooks, how it is updated, and where its sources are.
 	Settings []string `json:"-"`
-	// TargetSchema is set by Compile for a snapshot that names its whole schema. That of the target is written as ${schema} in it.
+	// TargetSchema is set by Compile for a snapshot that names its whole schema.
 	TargetSchema string `json:"-"`
-	// Rendered is set by Place if CompiledCode is that of Compile, with its names for tables.
+	// Rendered is set if CompiledCode was expanded from the source, and not by dbt.
 	Rendered bool `json:"-"`
+	// Version is that of a model that has several.
+	Version string `json:"-"`
+
+	// path is that of its file, relative to the root project. added are the columns that dbt adds to those of its query.
+	path  string
+	added []string
+	// hooks are those that move data. hookTemplates has all in a manifest of dbt, by their setting.
+	hooks         []models.Hook
+	hookTemplates map[string][]any
+}
+
+// VersionedName returns the name of a model with its version, if it has one: orders_v2.
+func (n *Node) VersionedName() string {
+	if n.Version == "" {
+		return n.Name
+	}
+	return n.Name + "_v" + strings.ReplaceAll(n.Version, ".", "_")
 }
 
 // DependsOn lists the IDs of nodes.
@@ -122,10 +147,11 @@ type DependsOn struct {
 
 // A Column is a documented column.
 type Column struct {
-	Name        string   `json:"name"`
-	Description string   `json:"description"`
-	DataType    string   `json:"data_type"`
-	Tags        []string `json:"tags"`
+	Name        string         `json:"name"`
+	Description string         `json:"description"`
+	DataType    string         `json:"data_type"`
+	Tags        []string       `json:"tags"`
+	Meta        map[string]any `json:"meta"`
 }
 
 // An Exposure is a use of models outside dbt, such as a dashboard.
@@ -157,6 +183,14 @@ type Owner struct {
 type Catalog struct {
 	Nodes   map[string]Table `json:"nodes"`
 	Sources map[string]Table `json:"sources"`
+}
+
+// tableOf returns that of a node or a source, which is empty if the catalog lacks it.
+func (c Catalog) tableOf(id string) Table {
+	if t, ok := c.Nodes[id]; ok {
+		return t
+	}
+	return c.Sources[id]
 }
 
 // A Table is what the database reports about a table or view.
@@ -225,9 +259,11 @@ func ReadFrom(prefix string, read func(path string) ([]byte, error)) (*Artifacts
 			return nil, err
 		}
 		if f.name == "manifest.json" {
-			a.manifest = b
+			a.manifest, err = b, decodeManifest(b, &a.Manifest)
+		} else {
+			err = json.Unmarshal(b, f.to)
 		}
-		if err := json.Unmarshal(b, f.to); err != nil {
+		if err != nil {
 			return nil, fmt.Errorf("%s is not an artifact of dbt: %w", path, err)
 		}
 		if f.name == "run_results.json" {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -28,20 +27,11 @@ type checked struct {
 	Columns   []checked `yaml:"columns"`
 }
 
-// addChecks adds the checks in a file.
-func (p *project) addChecks(file string, env func(string) (string, bool)) {
-	switch ext := extension(file); {
-	case ext == ".sql" && below(file, p.TestPaths, "tests"):
-		name := strings.TrimSuffix(path.Base(file), ext)
-		if out, err := p.renderer.render(name, p.files[file]); err == nil { // otherwise it defines a generic test
-			p.manifest.Checks = append(p.manifest.Checks, Check{Name: "the test " + name, SQL: out.sql, Path: file, Line: 1})
-		}
-	case (ext == ".yml" || ext == ".yaml") && p.kind(file) != "":
-		p.addDeclaredChecks(file, env)
+// addDeclaredChecks adds the checks in a YAML file, if they are asked for.
+func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
+	if !p.options.Checks {
+		return
 	}
-}
-
-func (p *project) addDeclaredChecks(file string, env func(string) (string, bool)) {
 	var y struct {
 		Models, Seeds, Snapshots []checked
 		Semantic                 []struct {
@@ -49,22 +39,22 @@ func (p *project) addDeclaredChecks(file string, env func(string) (string, bool)
 			Entities, Dimensions, Measures []checked
 		} `yaml:"semantic_models"`
 	}
-	_ = unmarshalYAML([]byte(p.files[file]), env, &y) // addProperties reports malformed files
+	_ = document.Decode(&y) // readProperties reports malformed files
 	add := func(name string, at *checked, model, expression string) {
 		if model != "" && expression != "" {
 			query := fmt.Sprintf("select 1 from %s where (%s) is null", model, expression)
-			p.manifest.Checks = append(p.manifest.Checks, Check{Name: name, SQL: query, Path: file, Line: at.Name.Line})
+			p.Manifest.Checks = append(p.Manifest.Checks, Check{Name: name, SQL: query, Path: file, Line: at.Name.Line})
 		}
 	}
 	addTests := func(model string, c *checked, column string) {
 		for _, test := range slices.Concat(c.Tests, c.DataTests) {
 			name, args := testCall(test)
 			name = fmt.Sprintf("the test %s of %s", name[strings.LastIndexByte(name, '.')+1:], model)
-			add(name, c, model, cmp.Or(column, stringOf(args["column_name"]), stringOf(args["expression"])))
-			add(name, c, referred(stringOf(args["to"])), stringOf(args["field"]))
+			add(name, c, model, cmp.Or(column, textOf(args["column_name"]), textOf(args["expression"])))
+			add(name, c, referred(textOf(args["to"])), textOf(args["field"]))
 			combined, _ := args["combination_of_columns"].([]any)
 			for _, part := range combined {
-				add(name, c, model, stringOf(part))
+				add(name, c, model, textOf(part))
 			}
 		}
 	}
@@ -87,7 +77,7 @@ func (p *project) addDeclaredChecks(file string, env func(string) (string, bool)
 func testCall(test any) (name string, args map[string]any) {
 	call, _ := test.(map[string]any)
 	if len(call) != 1 {
-		return cmp.Or(stringOf(test), stringOf(call["test_name"])), call
+		return cmp.Or(textOf(test), textOf(call["test_name"])), call
 	}
 	name = slices.Collect(maps.Keys(call))[0]
 	args, _ = call[name].(map[string]any)

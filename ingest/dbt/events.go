@@ -11,6 +11,8 @@ import (
 	"github.com/google/uuid"
 
 	"headwater/ingest/dashboard"
+	"headwater/ingest/internal/models"
+	"headwater/ingest/metadata"
 	"headwater/ingest/openlineage"
 )
 
@@ -49,7 +51,7 @@ type (
 type converter struct {
 	*Artifacts
 	namespace, jobs string
-	tests           map[string][]object // assertions by the ID of the node that they are about
+	tests           map[string][]string // their IDs, by the ID of the node that they are about
 	status          map[string]string   // of what ran, by ID
 	ended           map[string]time.Time
 	events          []event
@@ -57,7 +59,7 @@ type converter struct {
 
 // Events returns the events, and then the messages of the metrics, one a line. namespace is that of the datasets, and jobs that of the jobs.
 func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
-	c := &converter{Artifacts: a, namespace: namespace, jobs: jobs, tests: map[string][]object{}, status: map[string]string{}, ended: map[string]time.Time{}}
+	c := &converter{Artifacts: a, namespace: namespace, jobs: jobs, tests: a.Manifest.testsByNode(), status: map[string]string{}, ended: map[string]time.Time{}}
 	for _, r := range a.Results.Results {
 		c.status[r.UniqueID], c.ended[r.UniqueID] = r.Status, a.Results.Metadata.GeneratedAt
 		for _, t := range r.Timing {
@@ -66,23 +68,11 @@ func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
 			}
 		}
 	}
-	nodes := slices.Sorted(maps.Keys(a.Manifest.Nodes))
-	for _, id := range nodes {
-		if n := a.Manifest.Nodes[id]; n.ResourceType == "test" {
-			c.addTest(id, &n)
+	for _, m := range a.Project().Models {
+		c.addDataset(&m)
+		if m.Kind != models.Source {
+			c.addJob(&m)
 		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(a.Manifest.Sources)) {
-		n := a.Manifest.Sources[id]
-		c.addDataset(id, &n, a.Catalog.Sources[id])
-	}
-	for _, id := range nodes {
-		n := a.Manifest.Nodes[id]
-		if !isTable(&n) {
-			continue
-		}
-		c.addDataset(id, &n, a.Catalog.Nodes[id])
-		c.addJob(id, &n)
 	}
 	for _, id := range slices.Sorted(maps.Keys(a.Manifest.Exposures)) {
 		x := a.Manifest.Exposures[id]
@@ -102,90 +92,73 @@ func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
 	return b, nil
 }
 
-// isTable reports whether a node becomes a table or view. An ephemeral model is part of the SQL of others.
-func isTable(n *Node) bool {
-	switch n.ResourceType {
-	case "model", "seed", "snapshot":
-		return n.Config.Materialized != "ephemeral"
-	}
-	return false
-}
-
 func (c *converter) add(e event) {
 	e.Producer, e.SchemaURL = openlineage.ManifestProducer, "https://openlineage.io/spec/2-0-2/OpenLineage.json"
 	c.events = append(c.events, e)
 }
 
-// join joins the parts of a name that are known.
-func join(parts ...string) string {
-	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), ".")
-}
-
-// Table returns the name of the table in the database, as far as it is known.
-func (n *Node) Table() string {
-	return join(n.Database, n.Schema, cmp.Or(n.Identifier, n.Alias, n.Name))
-}
-
-// table returns the dataset of a node, without facets.
-func (c *converter) table(n *Node) dataset { return dataset{Namespace: c.namespace, Name: n.Table()} }
-
-// addTest records a test with its result.
-func (c *converter) addTest(id string, n *Node) {
-	of := n.AttachedNode
-	if of == "" && len(n.DependsOn.Nodes) > 0 {
-		of = n.DependsOn.Nodes[0]
-	}
-	assertion := object{"assertion": cmp.Or(n.TestMetadata.Name, n.Name), "name": n.Name}
-	if n.ColumnName != "" {
-		assertion["column"] = n.ColumnName
-	}
-	if status, ran := c.status[id]; ran && status != "skipped" {
-		if assertion["success"] = status == "pass" || status == "success"; status == "warn" {
-			assertion["severity"] = "warn"
-		}
-	}
-	c.tests[of] = append(c.tests[of], assertion)
-}
-
 // addDataset adds the event that describes a table: its columns, owners, tags and tests.
-func (c *converter) addDataset(id string, n *Node, t Table) {
-	d := c.table(n)
-	kind := "TABLE"
-	if n.Config.Materialized == "view" || strings.Contains(strings.ToUpper(t.Metadata.Type), "VIEW") {
+func (c *converter) addDataset(m *models.Model) {
+	d, kind := dataset{Namespace: c.namespace, Name: m.Table}, "TABLE"
+	if m.Kind == models.View || strings.Contains(strings.ToUpper(c.Catalog.Sources[m.ID].Metadata.Type), "VIEW") {
 		kind = "VIEW"
 	}
 	d.Facets = object{"datasetType": object{"datasetType": kind}}
-	if n.Description != "" {
-		d.Facets["documentation"] = object{"description": n.Description}
+	if m.Description != "" {
+		d.Facets["documentation"] = object{"description": m.Description}
 	}
-	if fields := fieldsOf(n, t); len(fields) > 0 {
+	if len(m.Owners) > 0 {
+		d.Facets["ownership"] = ownership(m.Owners)
+	}
+	var fields, assertions []object
+	tags, tests := tagFacet(m.Tags, ""), []metadata.Test{}
+	for _, column := range m.Columns {
+		fields, tags = append(fields, field(column.Name, column.Type, column.Description)), append(tags, tagFacet(column.Tags, column.Name)...)
+	}
+	if len(fields) > 0 {
 		d.Facets["schema"] = object{"fields": fields}
 	}
-	if owners := c.Manifest.Owners(n); len(owners) > 0 {
-		d.Facets["ownership"] = ownership(owners)
+	if len(fields) > 0 && !m.Complete {
+		d.Facets["schema"].(object)["partial"] = true
 	}
-	if tags := tagsOf(n); len(tags) > 0 {
+	if len(tags) > 0 {
 		d.Facets["tags"] = object{"tags": tags}
 	}
-	if tests := c.tests[id]; len(tests) > 0 {
-		d.Facets["dataQualityAssertions"] = object{"assertions": tests}
+	for i, t := range m.Tests {
+		assertion := object{"assertion": t.Kind, "name": t.Name}
+		if t.Column != "" {
+			assertion["column"] = t.Column
+		}
+		if status, ran := c.status[c.tests[m.ID][i]]; ran && status != "skipped" {
+			if assertion["success"] = status == "pass" || status == "success"; status == "warn" {
+				assertion["severity"] = "warn"
+			}
+		}
+		tests, assertions = append(tests, metadata.Test(t)), append(assertions, assertion)
+	}
+	if d.Facets[metadata.TestsFacet] = (object{"tests": tests}); len(tests) > 0 {
+		d.Facets["dataQualityAssertions"] = object{"assertions": assertions}
 	}
 	c.add(event{EventTime: c.Manifest.Metadata.GeneratedAt, Dataset: &d})
 }
 
-// fieldsOf returns the columns of a table: those in the catalog, which are complete, or else the documented ones.
-func fieldsOf(n *Node, t Table) (fields []object) {
-	for _, c := range n.StoredColumns(t) {
-		fields = append(fields, field(c.Name, c.Type, c.Comment))
+// tagFacet returns the tags of a table, or of a column, as OpenLineage has them.
+func tagFacet(tags map[string]string, column string) (list []object) {
+	for _, name := range slices.Sorted(maps.Keys(tags)) {
+		tag := object{"key": name, "value": tags[name], "source": "DBT"}
+		if column != "" {
+			tag["field"] = column
+		}
+		list = append(list, tag)
 	}
-	if len(fields) > 0 {
-		return fields
+	return list
+}
+
+func datasets(refs []metadata.Ref) (list []dataset) {
+	for _, r := range refs {
+		list = append(list, dataset{Namespace: r.Namespace, Name: r.Name})
 	}
-	for _, name := range slices.Sorted(maps.Keys(n.Columns)) {
-		c := n.Columns[name]
-		fields = append(fields, field(cmp.Or(c.Name, name), c.DataType, c.Description))
-	}
-	return fields
+	return list
 }
 
 func field(name, typ, description string) object {
@@ -199,37 +172,6 @@ func field(name, typ, description string) object {
 	return f
 }
 
-// Owners returns the owners of a node: those in its meta, or that of its group.
-func (m *Manifest) Owners(n *Node) (owners []string) {
-	list, ok := n.Meta["owner"].([]any)
-	if !ok {
-		list = []any{n.Meta["owner"]}
-	}
-	for _, o := range list {
-		if name, ok := o.(string); ok && name != "" {
-			owners = append(owners, name)
-		}
-	}
-	if len(owners) > 0 || n.Group == "" {
-		return owners
-	}
-	for _, g := range m.Groups {
-		if g.Name == n.Group {
-			return g.Owner.Names()
-		}
-	}
-	return nil
-}
-
-// Names returns the name of the owner, or the e-mail address if there is none.
-func (o Owner) Names() []string {
-	email, _ := o.Email.(string)
-	if name := cmp.Or(o.Name, email); name != "" {
-		return []string{name}
-	}
-	return nil
-}
-
 // ownership returns the facet with the names of owners.
 func ownership(names []string) object {
 	owners := make([]object, len(names))
@@ -239,21 +181,9 @@ func ownership(names []string) object {
 	return object{"owners": owners}
 }
 
-// tagsOf returns the tags of a node and of its columns.
-func tagsOf(n *Node) (tags []object) {
-	for _, t := range n.Tags {
-		tags = append(tags, object{"key": t, "value": "", "source": "DBT"})
-	}
-	for _, name := range slices.Sorted(maps.Keys(n.Columns)) {
-		for _, t := range n.Columns[name].Tags {
-			tags = append(tags, object{"key": t, "value": "", "source": "DBT", "field": cmp.Or(n.Columns[name].Name, name)})
-		}
-	}
-	return tags
-}
-
 // addJob adds the event of the job that makes a table. It is a run if the last invocation of dbt made the table.
-func (c *converter) addJob(id string, n *Node) {
+func (c *converter) addJob(m *models.Model) {
+	id, n := m.ID, c.Manifest.Nodes[m.ID]
 	kind := strings.ToUpper(n.ResourceType)
 	j := job{Namespace: c.jobs, Name: join(n.Database, n.Schema, n.PackageName, n.Name)}
 	if version, ok := strings.CutPrefix(id, "model."+n.PackageName+"."+n.Name+"."); ok { // as in model.shop.orders.v2
@@ -266,12 +196,22 @@ func (c *converter) addJob(id string, n *Node) {
 	if n.Description != "" {
 		j.Facets["documentation"] = object{"description": n.Description}
 	}
-	if sql := cmp.Or(n.CompiledCode, n.CompiledSQL); sql != "" && n.Language != "python" {
-		j.Facets["sql"] = object{"query": sql, "dialect": c.Manifest.Metadata.AdapterType}
+	if m.SQL != "" {
+		j.Facets["sql"] = object{"query": m.SQL, "dialect": c.Manifest.Metadata.AdapterType}
 	} else if n.Language == "python" { // otherwise it is only not compiled this time
 		j.Facets["sql"] = object{"_deleted": true}
 	}
-	e := event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &j, Inputs: c.inputs(n.DependsOn), Outputs: []dataset{c.table(n)}}
+	e := event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &j, Outputs: []dataset{{Namespace: c.namespace, Name: m.Table}}}
+	for _, parent := range m.Parents {
+		e.Inputs = append(e.Inputs, dataset{Namespace: c.namespace, Name: parent})
+	}
+	for _, h := range m.Hooks { // the model's table names the database of the others
+		hook := job{Namespace: c.jobs, Name: j.Name + "." + h.Name, Facets: object{
+			"jobType": object{"integration": "DBT", "jobType": "HOOK", "processingType": "BATCH"},
+			"sql":     object{"query": h.SQL, "dialect": c.Manifest.Metadata.AdapterType},
+		}}
+		c.add(event{EventTime: e.EventTime, Job: &hook, Inputs: e.Outputs})
+	}
 	status, ran := c.status[id]
 	if ran && status == "success" {
 		e.EventType, e.EventTime, e.Run = "COMPLETE", c.ended[id], c.run(id)
@@ -291,31 +231,6 @@ func (c *converter) run(id string) *run {
 	return &run{RunID: uuid.NewSHA1(uuid.NameSpaceURL, []byte(c.Results.Metadata.InvocationID+"/"+id)).String()}
 }
 
-// inputs returns the tables and metrics that a node depends on, also those behind ephemeral models.
-func (c *converter) inputs(on DependsOn) (inputs []dataset) {
-	seen := map[string]bool{}
-	var add func(DependsOn)
-	add = func(on DependsOn) {
-		for _, id := range on.Nodes {
-			if seen[id] {
-				continue
-			}
-			seen[id] = true
-			if s, ok := c.Manifest.Sources[id]; ok {
-				inputs = append(inputs, c.table(&s))
-			} else if metric, ok := c.Manifest.MetricStore(id); ok {
-				inputs = append(inputs, dataset{Namespace: metric.Namespace, Name: metric.Name})
-			} else if n := c.Manifest.Nodes[id]; isTable(&n) {
-				inputs = append(inputs, c.table(&n))
-			} else {
-				add(n.DependsOn)
-			}
-		}
-	}
-	add(on)
-	return inputs
-}
-
 // addExposure adds the event of a dashboard, notebook or application that uses models.
 func (c *converter) addExposure(x *Exposure) {
 	project := cmp.Or(x.PackageName, c.Manifest.Metadata.ProjectName)
@@ -330,11 +245,11 @@ func (c *converter) addExposure(x *Exposure) {
 	if owners := x.Owner.Names(); len(owners) > 0 {
 		d.Facets["ownership"] = ownership(owners)
 	}
-	if tags := tagsOf(&Node{Tags: x.Tags}); len(tags) > 0 {
+	if tags := tagFacet(tagsOf(x.Tags, nil), ""); len(tags) > 0 {
 		d.Facets["tags"] = object{"tags": tags}
 	}
 	j := job{Namespace: c.jobs, Name: join(project, x.Name, "exposure"), Facets: object{
 		"jobType": object{"integration": "DBT", "jobType": "EXPOSURE", "processingType": "BATCH"},
 	}}
-	c.add(event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &j, Inputs: c.inputs(x.DependsOn), Outputs: []dataset{d}})
+	c.add(event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &j, Inputs: datasets(c.Manifest.Inputs(x, c.namespace)), Outputs: []dataset{d}})
 }

@@ -41,7 +41,7 @@ func TestDatasetEvent(t *testing.T) {
 		`"name":"shop.marts.users_v2"`, `"datasetType":"VIEW"`, `"documentation":{"description":"Who buys"}`,
 		`"fields":[{"name":"ID","type":"int"},{"description":"Address","name":"EMAIL","type":"text"}]`,
 		`"owners":[{"name":"crm@shop.example"}]`,
-		`"tags":[{"key":"core","source":"DBT","value":""},{"field":"email","key":"pii","source":"DBT","value":""}]`,
+		`"tags":[{"key":"core","source":"DBT","value":""},{"field":"EMAIL","key":"pii","source":"DBT","value":""}]`,
 		`"assertions":[{"assertion":"unique","column":"email","name":"a","success":false},{"assertion":"b","name":"b"}]`,
 	} {
 		if !strings.Contains(events[0], want) {

@@ -3,75 +3,36 @@ package dbt
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"headwater/ingest/internal/jinja"
 )
 
-var (
-	// referenceCall matches ref(…), source(…) and metric(…), and referenceArgument one of their arguments with its keyword, if any.
-	referenceCall     = regexp.MustCompile(`(?s)^[\s{]*(ref|source|metric)\s*\((.*)\)[\s}]*$`)
-	referenceArgument = regexp.MustCompile(`^\s*(?:(\w+)\s*=\s*)?(?:'([^']*)'|"([^"]*)"|([\d.]+))\s*(?:,|$)`)
-)
-
-// A reference is a call in a YAML file: ref('model'), ref('package', 'model', v=2), source('source', 'table') or metric('metric').
-type reference struct {
-	// name is source.table for a source, and ends in the version for a model that has one.
-	function, pkg, name string
+// addExposure adds one from a YAML file, without its dependencies.
+func (p *project) addExposure(k *pkg, file string, entry *jinja.Dict) {
+	at := func(key string) jinja.Value { return p.expand(k, entry.At(key)) }
+	config := dictOf(at("config"))
+	if isOff(config.At("enabled")) {
+		return
+	}
+	x := Exposure{
+		Name: prose(at("name")), Label: prose(at("label")), Type: prose(at("type")), URL: literal(at("url")), PackageName: k.name,
+		Description: prose(at("description")), Owner: p.ownerOf(k, entry), file: relativeTo(p.Root, file), calls: textsOf(entry.At("depends_on")),
+		Tags: tagsIn(jinja.NewList(slices.Concat(listOf(at("tags")), listOf(config.At("tags")))...)),
+	}
+	p.Manifest.Exposures[join("exposure", k.name, x.Name)] = x
 }
 
-// parseReference returns the zero value if the text is no such call, or computes its arguments.
-func parseReference(text string) reference {
-	call := referenceCall.FindStringSubmatch(text)
-	if call == nil {
-		return reference{}
-	}
-	var names []string
-	version := ""
-	for rest := call[2]; strings.TrimSpace(rest) != ""; {
-		m := referenceArgument.FindStringSubmatch(rest)
-		if m == nil {
-			return reference{}
-		}
-		if value := m[2] + m[3] + m[4]; m[1] == "v" || m[1] == "version" {
-			version = "_v" + value
-		} else {
-			names = append(names, value)
-		}
-		rest = rest[len(m[0]):]
-	}
-	switch function := call[1]; {
-	case function == "source" && len(names) == 2:
-		return reference{function, "", names[0] + "." + names[1]}
-	case function != "source" && len(names) == 1:
-		return reference{function, "", names[0] + version}
-	case function != "source" && len(names) == 2:
-		return reference{function, names[0], names[1] + version}
-	}
-	return reference{}
-}
-
-// resolveExposures sets the dependencies and the problems of the exposures that were read from YAML files. It can be called again
-// when the manifest has more nodes.
-func (m *Manifest) resolveExposures() {
-	packages := map[string]bool{}
-	for _, nodes := range []map[string]Node{m.Nodes, m.Sources} {
-		for _, n := range nodes {
-			packages[n.PackageName] = true
-		}
-	}
-	searched := append([]string{m.Metadata.ProjectName}, slices.Sorted(maps.Keys(packages))...)
-
+// resolveExposures sets the dependencies and the problems of the exposures. It can be called again when the manifest has more nodes.
+func (p *project) resolveExposures() {
+	m := &p.Manifest
 	for id, x := range m.Exposures {
-		if x.file == "" {
-			continue
-		}
 		x.DependsOn.Nodes, x.Problems = nil, nil
 		for _, call := range x.calls {
 			reason := "is not understood"
 			if r := parseReference(call); r.name != "" {
-				node, found := m.resolve(r, searched)
+				node, found := p.idOf(p.packageNamed(x.PackageName), r)
 				x.DependsOn.Nodes = append(x.DependsOn.Nodes, node)
 				if found {
 					continue
@@ -85,23 +46,29 @@ func (m *Manifest) resolveExposures() {
 	}
 }
 
-// resolve returns the ID of the node that a reference means in the first of some packages that has one. If none has, it returns
-// the ID that the node would have in the project, so that a comparison of revisions finds a model that is gone.
-func (m *Manifest) resolve(r reference, packages []string) (id string, found bool) {
-	kinds := []string{r.function}
-	if r.function == "ref" {
-		kinds, r.name = []string{"model", "seed", "snapshot"}, cmp.Or(m.Latest[r.name], r.name)
+// idOf returns the ID of what a reference means. If there is nothing, it returns the ID that this would have in the project, so that
+// a comparison of revisions finds a model that is gone.
+func (p *project) idOf(from *pkg, r reference) (id string, found bool) {
+	m := &p.Manifest
+	if n := p.resolve(from, r); n != nil && r.function != "metric" {
+		if n.project != p {
+			m.addForeign(n)
+		}
+		return n.id, true
 	}
-	if r.pkg != "" {
-		packages = []string{r.pkg}
+
+	// Metrics are only in the manifest, and so are the nodes of packages that are not installed.
+	kind := strings.Replace(r.function, "ref", "model", 1)
+	id = join(kind, cmp.Or(r.pkg, from.name), r.name)
+	if m.Metrics[id].value != nil {
+		return id, true
 	}
-	for _, pkg := range packages {
-		for _, kind := range kinds {
-			id := join(kind, pkg, r.name)
-			if m.Nodes[id].Name != "" || m.Sources[id].Name != "" || m.Metrics[id].value != nil {
-				return id, true
+	for _, nodes := range []map[string]Node{m.Nodes, m.Sources} {
+		for other, n := range nodes {
+			if other == join(kind, cmp.Or(r.pkg, n.PackageName), r.name) && (!found || other < id) {
+				id, found = other, true
 			}
 		}
 	}
-	return join(kinds[0], packages[0], r.name), false
+	return id, found
 }

@@ -11,7 +11,7 @@ import (
 func compileModel(t *testing.T, template, macros string) Node {
 	t.Helper()
 	m, err := Compile(map[string]string{
-		ProjectFile: "name: p\nvars: {a: \"{{ var('b') }}{{ var('b') }}\", b: \"{{ 'b' * 5000000 }}\", l: [1, {k: v}]}", "macros/f.sql": macros,
+		ProjectFile: "name: p\nvars: {a: \"{{ var('b') }}{{ var('b') }}\", b: \"{{ 'b' * 5000000 }}\", l: [1, {k: v}], own: \"{{ var('own') }}\"}", "macros/f.sql": macros,
 		"models/m.sql": template, "models/n.sql": "select {{ 2 * 3 }} as x",
 	}, func(string) (string, bool) { return "", false })
 	if err != nil {
@@ -24,44 +24,20 @@ func compileModel(t *testing.T, template, macros string) Node {
 }
 
 func TestTemplatesEndAtALimit(t *testing.T) {
-	value, nested, repeat := budget.Template.Value, budget.TemplateNesting, strings.Repeat
-	const long = "{% set x = 'a' * 100000 %}"
+	doubled := "{% set x = [1] %}" + strings.Repeat("{% set x = [x, x] %}", 60)
 	for name, c := range map[string]struct {
 		template string
 		want     *budget.Limit
 	}{
-		"list_in_itself":       {"{% set x = [] %}{% do x.append(x) %}{{ x }}", nested},
-		"dictionary_in_itself": {"{% set x = {} %}{% do x.update({'a': x}) %}{{ x == x }}", nested},
-		"namespace_in_itself":  {"{% set x = namespace() %}{% set x.a = x %}", nested},
-		"in_itself_meanwhile":  {"{% set x = [] %}{{ x ~ x.append(x) }}", nested},
-		"list_doubles":         {"{% set x = [1] %}" + repeat("{% set x = [x, x] %}", 60), value},
-		"string_doubles":       {long + repeat("{% with x = x ~ x %}", 10) + repeat("{% endwith %}", 10), value},
-		"repeat":               {"{{ 'a' * 99999999999 }}", value},
-		"power":                {"{{ 'a' * 10 ** 11 }}", value},
-		"percent":              {"{{ '%9999999999s' % 'a' }}", value},
-		"replace":              {long + "{{ x | replace('a', x) }}", value},
-		"replace_method":       {long + "{{ x.replace('', x) }}", value},
-		"join":                 {long + "{{ x | join(x) }}", value},
-		"join_method":          {long + "{{ x.join(x) }}", value},
-		"width":                {"{{ ['a'] | map('center', 9999999999) }}", value},
-		"width_in_a_block":     {"{% filter indent(width=9999999999) %}a\nb{% endfilter %}", value},
-		"width_in_a_format":    {"{{ '{:>9999999999}'.format(1) }}", value},
-		"batch":                {"{{ [1] | batch(9999999999, 1) }}", value},
-		"variables":            {"{{ var('a') }}", value},
-		"range":                {"{% for i in range(999999999999) %}{% endfor %}", budget.Template.Steps},
-		"letters":              {"{% for c in 'a' * 5000000 %}{% endfor %}", budget.Template.Steps},
-		"output":               {"{% for i in range(400) %}" + repeat("a", 100_000) + "{% endfor %}", budget.Template.Output},
-		"own_macro":            {"{% macro g() %}{{ g() }}{% endmacro %}{{ g() }}", budget.Template.Depth},
-		"recursive_loop":       {"{% for i in [1] recursive %}{{ loop([1]) }}{% endfor %}", budget.Template.Depth},
-		"block":                {"{% block b %}{{ self.b() }}{% endblock %}", budget.Template.Depth},
-		"macros":               {"{{ f() }}", budget.MacroDepth},
-		"brackets":             {"{{ " + repeat("(", 1000) + "1" + repeat(")", 1000) + " }}", nested},
-		"blocks":               {repeat("{% if a %}{% set b %}", 200), nested},
-		"chain":                {"{{ " + repeat("not ", 6000) + "a }}", budget.TemplateChain},
-		"tokens":               {repeat("(", 2_000_001), budget.TemplateTokens},
+		"variables":          {"{{ var('a') }}", budget.Template.Value},
+		"variable_in_itself": {"{{ var('own') }}", budget.MacroDepth},
+		"macros":             {"{{ f() }}", budget.MacroDepth},
+		"huge_setting":       {doubled + "{{ config(meta={'a': x}) }}{{ x }}", budget.Template.Value},
+		"setting_in_itself":  {"{% set x = [] %}{% do x.append(x) %}{{ config(tags=x) }}{{ x }}", budget.TemplateNesting},
+		"brackets":           {"{{ " + strings.Repeat("(", 1000) + strings.Repeat(")", 1000), budget.TemplateNesting},
 	} {
 		t.Run(name, func(t *testing.T) {
-			n := compileModel(t, c.template, "{% macro f() %}{{ f() }}{% endmacro %}")
+			n := compileModel(t, c.template+" }}", "{% macro f() %}{{ f() }}{% endmacro %}")
 			if !strings.HasSuffix(n.Problem, c.want.String()) || n.CompiledCode != "" {
 				t.Errorf("got %.80q with the problem %.300q, want the limit of %v", n.CompiledCode, n.Problem, c.want)
 			}
@@ -70,8 +46,8 @@ func TestTemplatesEndAtALimit(t *testing.T) {
 }
 
 func TestTemplatesIncludeNothing(t *testing.T) {
-	for _, template := range []string{"{% include 'template' %}", "{% extends 'template' %}", "{% import 'template' as t %}"} {
-		if n := compileModel(t, template, ""); !strings.Contains(n.Problem, errOtherTemplate.Error()) {
+	for _, template := range []string{"{% include 'template' %}", "{% import 'template' as t %}"} {
+		if n := compileModel(t, template, ""); !strings.Contains(n.Problem, "can't include another") {
 			t.Errorf("%s has the problem %q", template, n.Problem)
 		}
 	}
@@ -85,10 +61,13 @@ func TestWideModelsAreWithinTheBudget(t *testing.T) {
 	}
 }
 
-func TestErrorsDoNotShowTheInstrumentation(t *testing.T) {
-	for _, template := range []string{"{{ 2 * a[c](d) }}", "{% if 1 %}{{ 1 + x(y)(z) }}{% endif %}", "{% for i in [1] %}{{ i | none }}{% endfor %}"} {
-		if p := compileModel(t, template, "").Problem; p == "" || strings.Contains(p, "__") || strings.Contains(p, "filtered_") {
-			t.Errorf("%s has the problem %q", template, p)
+func TestOwnMacrosParse(t *testing.T) {
+	if want := strings.Count(dbtMacros+packageMacros, "{% macro "); len(ownMacros()) != want {
+		t.Errorf("%d macros, want %d", len(ownMacros()), want)
+	}
+	for name, m := range ownMacros() {
+		if _, err := m.parse(); err != nil {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
@@ -106,13 +85,9 @@ func FuzzCompile(f *testing.F) {
 	} {
 		f.Add(seed)
 	}
-	env := func(string) (string, bool) { return "", false }
-	// It is shared, since making one takes far longer than rendering.
-	r := newRenderer(nil, env, func(string) []string { return []string{"a", "b"} })
 	f.Fuzz(func(t *testing.T, template string) {
-		r.vars = map[string]any{"l": []any{1, map[string]any{"k": "v"}}, "t": template}
-		if out, err := r.render("m", template); err == nil && len(out.sql) > budget.Template.Output.Max() {
-			t.Errorf("%d bytes of SQL", len(out.sql))
+		if n := compileModel(t, template, ""); len(n.CompiledCode) > budget.Template.Output.Max() {
+			t.Errorf("%d bytes of SQL", len(n.CompiledCode))
 		}
 	})
 }

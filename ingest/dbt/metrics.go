@@ -33,26 +33,26 @@ func (p *project) addDefinitions(file, text string) {
 	if !strings.Contains(text, "metrics") && !strings.Contains(text, "semantic_models") {
 		return
 	}
-	root, _ := config.YAML(text) // addProperties reports it
+	root, _ := config.YAML(text) // readProperties reports it
 	add := func(kind string, to map[string]Definition, v *config.Value) {
 		if v.Text("config.enabled") != "false" {
-			to[join(kind, p.Name, v.Text("name"))] = Definition{value: v, file: file}
+			to[join(kind, p.own.name, v.Text("name"))] = Definition{value: v, file: file}
 		}
 	}
 	for _, v := range root.Get("semantic_models").Items() {
-		add("semantic_model", p.manifest.SemanticModels, v)
+		add("semantic_model", p.Manifest.SemanticModels, v)
 		for _, measure := range v.Get("measures").Items() {
-			if id := join("metric", p.Name, measure.Text("name")); measure.Text("create_metric") == "true" && p.manifest.Metrics[id].value == nil {
-				add("metric", p.manifest.Metrics, measure)
+			if id := join("metric", p.own.name, measure.Text("name")); measure.Text("create_metric") == "true" && p.Manifest.Metrics[id].value == nil {
+				add("metric", p.Manifest.Metrics, measure)
 			}
 		}
 	}
 	for _, v := range root.Get("metrics").Items() {
-		add("metric", p.manifest.Metrics, v)
+		add("metric", p.Manifest.Metrics, v)
 	}
 	for _, model := range root.Get("models").Items() {
 		for _, v := range model.Get("metrics").Items() {
-			p.manifest.Metrics[join("metric", p.Name, v.Text("name"))] = Definition{value: v, file: file, withinModel: true}
+			p.Manifest.Metrics[join("metric", p.own.name, v.Text("name"))] = Definition{value: v, file: file, withinModel: true}
 		}
 	}
 }
@@ -237,7 +237,7 @@ func (b *metricBuilder) table(model *config.Value) string {
 	parts := []string{r.Text("database"), r.Text("schema_name"), r.Text("alias")}
 	if names := strings.FieldsFunc(model.Text("model"), func(c rune) bool { return !isNameRune(c) }); parts[2] == "" && len(names) > 1 {
 		name := names[len(names)-1]
-		n, ok := b.Nodes[join("model", b.Metadata.ProjectName, cmp.Or(b.Latest[name], name))]
+		n, ok := b.modelNamed(name)
 		if parts = []string{n.Database, n.Schema, cmp.Or(n.Alias, name)}; !ok {
 			b.item.AddProblem("the model %s is missing", name)
 		}
@@ -325,4 +325,15 @@ func (b *metricBuilder) dimension(model *config.Value, path []string) string {
 
 func isNameRune(c rune) bool {
 	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
+}
+
+// modelNamed returns the model of the project that ref finds by a name.
+func (m *Manifest) modelNamed(name string) (Node, bool) {
+	id := join("model", m.Metadata.ProjectName, name)
+	for _, id := range []string{id, id + "." + strings.TrimPrefix(m.Latest[name], name+"_"), join("model", m.Metadata.ProjectName, m.Latest[name])} {
+		if n, ok := m.Nodes[id]; ok {
+			return n, true
+		}
+	}
+	return Node{}, false
 }

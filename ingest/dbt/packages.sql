@@ -47,10 +47,10 @@ from {{ r }}{% if where %} where {{ where }}{% endif %})
 {%- endfor %}
 {%- endmacro %}
 
-{% macro dbt_utils__unpivot(relation, cast_to='varchar', exclude=[], remove=[], field_name='field_name', value_name='value', quote_identifiers=false) %}
-{%- for c in dbt_utils.get_filtered_columns_in_relation(relation, (exclude or []) + (remove or [])) %}
+{% macro dbt_utils__unpivot(relation=none, cast_to='varchar', exclude=[], remove=[], field_name='field_name', value_name='value', quote_identifiers=false, table=none) %}
+{%- for c in dbt_utils.get_filtered_columns_in_relation(relation or table, (exclude or []) + (remove or [])) %}
 select {% for e in exclude or [] %}{{ e }}, {% endfor %}'{{ c }}' as {{ field_name }}, cast({{ adapter.quote(c) }} as {{ cast_to }}) as {{ value_name }}
-from {{ relation }}
+from {{ relation or table }}
 {% if not loop.last %}union all{% endif %}
 {%- endfor %}
 {%- endmacro %}
@@ -72,14 +72,12 @@ select * from {{ relation }} qualify row_number() over (partition by {{ partitio
 
 {# The real one selects null for columns that the source lacks. Here, it has them all. #}
 {% macro fivetran_utils__fill_staging_columns(source_columns, staging_columns) %}
-{%- do assume(source_columns) %}
 {%- for c in staging_columns %}
 {{ c.name }} as {{ c.alias or c.name }}{% if not loop.last %},{% endif %}
 {%- endfor %}
 {%- endmacro %}
 
-{# The value becomes a parameter of the SQL. #}
-{% macro dbt_utils__get_single_value(query, default=none) %}?{% endmacro %}
+{% macro dbt_utils__get_single_value(query, default=none) %}{{ return(adapter.query('get_single_value')) }}{% endmacro %}
 
 {% macro dbt_utils__slugify(string) %}
 {%- if string[:1] in '0123456789' %}_{% endif %}
@@ -88,17 +86,24 @@ select * from {{ relation }} qualify row_number() over (partition by {{ partitio
 {%- endfor %}
 {%- endmacro %}
 
-{# dbt's own rules for names, on which the naming macros of projects fall back. #}
-{% macro default__generate_database_name(custom_database_name=none, node=none) %}{{ custom_database_name or target.database }}{% endmacro %}
+{% macro dbt_utils__get_column_values() %}{{ return(adapter.query('get_column_values')) }}{% endmacro %}
 
-{% macro default__generate_schema_name(custom_schema_name, node) -%}
-{{ target.schema }}{% if custom_schema_name %}_{{ custom_schema_name | trim }}{% endif %}
-{%- endmacro %}
+{% macro dbt_utils__get_query_results_as_dict() %}{{ return(adapter.query('get_query_results_as_dict')) }}{% endmacro %}
 
-{% macro generate_schema_name_for_env(custom_schema_name, node) -%}
-{% if target.name == 'prod' and custom_schema_name %}{{ custom_schema_name | trim }}{% else %}{{ target.schema }}{% endif %}
-{%- endmacro %}
+{% macro dbt_utils__get_relations_by_pattern() %}{{ return(adapter.query('get_relations_by_pattern')) }}{% endmacro %}
 
-{% macro default__generate_alias_name(custom_alias_name=none, node=none) -%}
-{% if custom_alias_name %}{{ custom_alias_name | trim }}{% elif node.version %}{{ node.name }}_v{{ node.version }}{% else %}{{ node.name }}{% endif %}
-{%- endmacro %}
+{% macro dbt_utils__get_relations_by_prefix() %}{{ return(adapter.query('get_relations_by_prefix')) }}{% endmacro %}
+
+{% macro dbt_utils__generate_surrogate_key(field_list) %}generate_surrogate_key(coalesce({{ field_list | join(", ''), coalesce(") }}, '')){% endmacro %}
+
+{% macro dbt_utils__safe_divide(numerator, denominator) %}({{ numerator }}) / nullif({{ denominator }}, 0){% endmacro %}
+
+{% macro dbt_utils__safe_add(field_list) %}coalesce({{ field_list | join(', 0) + coalesce(') }}, 0){% endmacro %}
+
+{% macro dbt_utils__safe_subtract(field_list) %}coalesce({{ field_list | join(', 0) - coalesce(') }}, 0){% endmacro %}
+
+{% macro dbt_utils__get_url_parameter(field, url_parameter) %}get_url_parameter({{ field }}, '{{ url_parameter }}'){% endmacro %}
+
+{% macro dbt_utils__haversine_distance(lat1, lon1, lat2, lon2, unit='mi') %}haversine_distance({{ lat1 }}, {{ lon1 }}, {{ lat2 }}, {{ lon2 }}){% endmacro %}
+
+{% macro dbt_utils__log_info(message) %}{% endmacro %}

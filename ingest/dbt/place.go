@@ -2,183 +2,130 @@ package dbt
 
 import (
 	"cmp"
-	"encoding/json"
+	"context"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"headwater/ingest/internal/jinja"
 )
-
-// A Target is the database that a project is built in. All fields are empty if the project has no profile.
-type Target struct {
-	// Type is that of the adapter. Namespace is empty if the profile does not tell it.
-	Type, Namespace, Database, Schema string
-	// OwnNames is set if the project replaces generate_schema_name, which most do to use custom schemas as they are. A macro that
-	// falls back on dbt's own does not count. It decides only where the macro can't be evaluated.
-	OwnNames bool
-	// Name is that of the target in the profile, which naming macros ask for.
-	Name string
-}
-
-// TargetOf returns the target in the profiles.yml among the files of a project, which are those that Compile takes. It prefers
-// one for production to the default.
-func TargetOf(files map[string]string, env func(string) (string, bool)) (t Target) {
-	var settings struct {
-		Profile string `yaml:"profile"`
-	}
-	_ = unmarshalYAML([]byte(files[ProjectFile]), env, &settings) // Compile reports it
-	for _, file := range slices.Sorted(maps.Keys(files)) {
-		if strings.HasPrefix(file, PackageFolder+"/") {
-			continue
-		}
-		t.OwnNames = t.OwnNames || strings.Contains(files[file], "macro generate_schema_name") &&
-			!strings.Contains(files[file], "default__generate_schema_name(")
-		var all profiles
-		if !strings.HasSuffix("/"+file, "/profiles.yml") || unmarshalYAML([]byte(files[file]), env, &all) != nil {
-			continue
-		}
-		profile := all[settings.Profile]
-		for _, name := range []string{"prod", "production", profile.Target} {
-			if output := profile.output(name); output != nil && t.Type == "" {
-				t.Name, t.Type, t.Schema = name, output["type"], cmp.Or(output["schema"], output["dataset"])
-				t.Database = cmp.Or(output["database"], output["dbname"], output["project"], output["catalog"])
-				if namespace, _ := namespaceOf(output); namespace == "bigquery" || hasHost.MatchString(namespace) {
-					t.Namespace = literal(namespace)
-				}
-			}
-		}
-	}
-	return t
-}
-
-var hasHost = regexp.MustCompile(`://\w`)
-
-// literal returns a setting, or an empty string if it is a template.
-func literal(setting string) string {
-	if strings.Contains(setting, "{") {
-		return ""
-	}
-	return setting
-}
 
 // Place gives the nodes that Compile has returned the database and the schema that they have in a target. compiled is a
 // manifest of dbt, or nil. Its nodes replace those that have not changed since, and it adds those of packages. The nodes that it
 // lacks are named by the project's own macros, if it has any.
 func (m *Manifest) Place(t Target, compiled *Manifest) {
-	compiled = cmp.Or(compiled, &Manifest{})
-	m.Metadata.AdapterType = compiled.Metadata.AdapterType
-	for _, id := range slices.Sorted(maps.Keys(compiled.Nodes)) { // new models are beside the others
-		if n := compiled.Nodes[id]; n.ResourceType == "model" && m.Nodes[id].Name != "" && m.Nodes[id].Schema == "" {
-			t.Database, t.Schema = n.Database, n.Schema
-		}
+	p := m.project
+	if p == nil {
+		return
 	}
-	database, schema := literal(t.Database), cmp.Or(literal(t.Schema), m.Metadata.ProjectName)
-	placed := Target{Type: t.Type, Database: database, Schema: schema, Name: t.Name}
-	m.GuessedNames = map[string][]Problem{}
-	for _, id := range slices.Sorted(maps.Keys(m.Nodes)) {
-		n := m.Nodes[id]
-		custom := literal(n.Schema)
-		n.Database, n.Schema, n.Rendered = cmp.Or(literal(n.Database), database), schema, true
-		c, ok := compiled.Nodes[id]
-		same := strings.Join(strings.Fields(c.RawCode), " ") == strings.Join(strings.Fields(n.RawCode), " ")
-		switch {
-		case ok && same && cmp.Or(c.CompiledCode, c.CompiledSQL) != "":
-			n = c
-		case ok:
-			n.Database, n.Schema, n.Alias, n.Tags, n.Columns = c.Database, c.Schema, c.Alias, c.Tags, c.Columns
-		case literal(strings.Replace(n.TargetSchema, schemaVariable, schema, 1)) != "":
-			n.Schema = strings.Replace(n.TargetSchema, schemaVariable, schema, 1)
-		case custom != "" && t.OwnNames:
-			n.Schema = custom
-		case custom != "":
-			n.Schema += "_" + custom
-		}
-		if !ok {
-			if problems := m.namer.name(id, &n, placed); problems != nil {
-				m.GuessedNames[id] = problems
+	p.Target, p.extendsSchema = t, !t.OwnNames
+	p.place(t, compiled)
+	for _, n := range p.nodes {
+		for _, nodes := range []map[string]Node{m.Nodes, m.Sources} {
+			if placed, ok := nodes[n.id]; ok {
+				placed.Database, placed.Schema, placed.Alias, placed.Identifier = n.Database, n.Schema, n.Alias, n.Identifier
+				nodes[n.id] = placed
 			}
 		}
-		if !ok && literal(t.Schema) == "" && strings.Contains(n.Schema, schema) {
-			m.GuessedSchema = schema
+	}
+	m.Metadata.AdapterType = ""
+	if compiled != nil {
+		m.Metadata.AdapterType = compiled.Metadata.AdapterType
+		p.useCompiled(compiled)
+	}
+}
+
+func sameWords(a, b string) bool { return a == b || slices.Equal(strings.Fields(a), strings.Fields(b)) }
+
+// useCompiled takes from a manifest of dbt the SQL of the models that have not changed since, and what is in packages that are not
+// installed.
+func (p *project) useCompiled(compiled *Manifest) {
+	m := &p.Manifest
+	preferSource := p.options.PreferSource || slices.ContainsFunc(compiled.macros, func(stored storedMacro) bool {
+		now := p.own.macros[stored.Name]
+		return stored.Package == p.own.name && now != nil && !sameWords(now.text, stored.SQL)
+	})
+	used := 0
+	for id, c := range compiled.Nodes {
+		n, ok := m.Nodes[id]
+		switch code := cmp.Or(c.CompiledCode, c.CompiledSQL); {
+		case !ok && c.PackageName != p.own.name && (p.shortNames || p.packageNamed(c.PackageName) == nil):
+			m.Nodes[id] = c
+		case ok && n.Rendered && code != "" && sameWords(c.RawCode, n.RawCode) && (!preferSource || n.Problem != ""):
+			n.CompiledCode, n.DependsOn, n.Lines, n.Problem, n.MissingMacros, n.Rendered = code, c.DependsOn, nil, "", nil, false
+			m.Nodes[id] = n
+			used++
 		}
-		m.Nodes[id] = n
 	}
-	for id, n := range m.Sources {
-		n.Database, n.Schema = cmp.Or(literal(n.Database), database), cmp.Or(literal(n.Schema), n.SourceName)
-		n.Identifier = cmp.Or(literal(n.Identifier), n.Name)
-		m.Sources[id] = n
-	}
-	for id, n := range compiled.Sources {
-		if _, ok := m.Sources[id]; ok || n.PackageName != m.Metadata.ProjectName {
-			m.Sources[id] = n
+	for id, c := range compiled.Sources {
+		if _, ok := m.Sources[id]; !ok && c.PackageName != p.own.name {
+			m.Sources[id] = c
 		}
 	}
 	m.placeDefinitions(compiled)
-	for id, n := range compiled.Nodes {
-		if n.PackageName != m.Metadata.ProjectName {
-			m.Nodes[id] = n
+	p.resolveExposures()
+	note := fmt.Sprintf("the dbt project %s has the names in %smanifest.json", p.own.name, p.targetFolder)
+	if used > 0 {
+		note += fmt.Sprintf(", and its SQL for %d of the models", used)
+	}
+	p.Notes = append(p.Notes, note+" (dbt compile renews it)")
+}
+
+// expandHooks sets the hooks of the nodes in a manifest of dbt, which has only their templates.
+func (m *Manifest) expandHooks() {
+	var p *project
+	for id, n := range m.Nodes {
+		for _, setting := range hookSettings {
+			var hooks []jinja.Value
+			for _, hook := range n.hookTemplates[setting] {
+				if members, ok := hook.(map[string]any); ok {
+					hook = members["sql"]
+				}
+				hooks = append(hooks, textOf(hook))
+			}
+			if hooks != nil && p == nil {
+				p = m.asProject()
+			}
+			if hooks != nil {
+				n.hooks = append(n.hooks, p.expandHooks(p.storedNode(id, &n), setting, hooks)...)
+			}
+		}
+		n.hookTemplates = nil
+		m.Nodes[id] = n
+	}
+}
+
+// asProject returns a project with the macros and the tables of a manifest of dbt. It lacks the variables.
+func (m *Manifest) asProject() *project {
+	p := newProject(context.Background(), Files{}, "", Options{})
+	p.own = p.storedPackage(m.Metadata.ProjectName)
+	for _, stored := range m.macros {
+		if blocks, _ := jinja.Blocks(stored.SQL, "macro"); len(blocks) > 0 && stored.Package != "dbt" {
+			p.storedPackage(stored.Package).macros[stored.Name] = newMacro(stored.Package, "", blocks[0])
 		}
 	}
-	m.resolveExposures()
-}
-
-// StoredColumns returns the columns of a node's table in order, with their documentation, or nil if they are not all known. t
-// is the table in the catalog, which may be empty.
-func (n *Node) StoredColumns(t Table) (columns []TableColumn) {
-	inOrder := func(a, b TableColumn) int { return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Name, b.Name)) }
-	if columns = slices.SortedFunc(maps.Values(t.Columns), inOrder); columns == nil {
-		for _, name := range SeedColumns(n.Header) {
-			columns = append(columns, TableColumn{Name: name})
+	p.Target.Type = m.Metadata.AdapterType
+	for _, nodes := range []map[string]Node{m.Nodes, m.Sources} {
+		for id, n := range nodes {
+			if isTable(&n) || n.ResourceType == "source" {
+				p.add(p.storedNode(id, &n))
+			}
+			if n.ResourceType == "model" && (p.Target.Schema == "" || n.Schema < p.Target.Schema) { // others extend it
+				p.Target.Database, p.Target.Schema = n.Database, n.Schema
+			}
 		}
 	}
-	documented := map[string]string{}
-	for name, c := range n.Columns {
-		documented[strings.ToLower(name)] = c.Description
-	}
-	for i := range columns {
-		columns[i].Comment = cmp.Or(documented[strings.ToLower(columns[i].Name)], columns[i].Comment)
-	}
-	return columns
+	p.setTarget(p.Target)
+	return p
 }
 
-// profiles are the contents of a profiles.yml, by name.
-type profiles map[string]profile
-
-type profile struct {
-	Target  string                    `yaml:"target"`
-	Outputs map[string]map[string]any `yaml:"outputs"`
+func (p *project) storedPackage(name string) *pkg {
+	if p.packageNamed(name) == nil {
+		p.packages = append(p.packages, &pkg{name: name, macros: map[string]*macro{}})
+	}
+	return p.packageNamed(name)
 }
 
-// output returns the settings of a target, or nil.
-func (p profile) output(name string) (settings map[string]string) {
-	if p.Outputs[name] != nil {
-		settings = map[string]string{}
-	}
-	for k, v := range p.Outputs[name] {
-		settings[k] = fmt.Sprint(v)
-	}
-	return settings
-}
-
-// SourceName returns a name for the project in one place, which differs between the builds of developers and of production.
-func (a *Artifacts) SourceName(namespace, jobs string) string {
-	var configured struct {
-		Nodes map[string]struct{ Config struct{ Schema string } }
-	}
-	_ = json.Unmarshal(a.manifest, &configured) // it has been decoded before
-	var schemas []string
-	for id, n := range a.Manifest.Nodes {
-		// A custom schema extends that of the target, unless the project has its own rule.
-		custom := configured.Nodes[id].Config.Schema
-		schema, extends := strings.CutSuffix(n.Schema, "_"+custom)
-		if isTable(&n) && (extends || custom == "") {
-			schemas = append(schemas, join(n.Database, schema))
-		}
-	}
-	name := fmt.Sprintf("%s %s in %s", jobs, a.Manifest.Metadata.ProjectName, namespace)
-	if len(schemas) > 0 {
-		name += " " + slices.Min(schemas)
-	}
-	return name
+func (p *project) storedNode(id string, n *Node) *node {
+	return &node{Node: *n, id: id, project: p, pkg: p.storedPackage(n.PackageName), config: new(jinja.Dict), isPlaced: true, progress: rendered}
 }

@@ -2,13 +2,19 @@ package dbt
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
 
 	"headwater/ingest/naming"
+	"headwater/internal/budget"
 	"headwater/internal/usertext"
 )
 
@@ -122,4 +128,64 @@ func namespaceOf(target map[string]string) (string, error) {
 	default:
 		return "", fmt.Errorf("the namespace of databases of type %q is not known; name it with --namespace", kind)
 	}
+}
+
+// unmarshalYAML parses a file of dbt, in which env_var is the only template that is expanded.
+func unmarshalYAML(b []byte, env func(string) (string, bool), to any) (err error) {
+	defer budget.Catch(&err)
+	added := 0
+	text := envVar.ReplaceAllStringFunc(string(b), func(ref string) string {
+		m := envVar.FindStringSubmatch(ref)
+		if v, ok := env(m[1]); ok {
+			added += len(v)
+			budget.YAMLText.Enforce(added)
+			return v
+		}
+		return m[2]
+	})
+	if err := budget.YAML(text); err != nil {
+		return err
+	}
+	return plainYAMLError(yaml.Unmarshal([]byte(text), to))
+}
+
+// profiles are the contents of a profiles.yml, by name.
+type profiles map[string]profile
+
+type profile struct {
+	Target  string                    `yaml:"target"`
+	Outputs map[string]map[string]any `yaml:"outputs"`
+}
+
+// output returns the settings of a target, or nil.
+func (p profile) output(name string) (settings map[string]string) {
+	if p.Outputs[name] != nil {
+		settings = map[string]string{}
+	}
+	for k, v := range p.Outputs[name] {
+		settings[k] = fmt.Sprint(v)
+	}
+	return settings
+}
+
+// SourceName returns a name for the project in one place, which differs between the builds of developers and of production.
+func (a *Artifacts) SourceName(namespace, jobs string) string {
+	var configured struct {
+		Nodes map[string]struct{ Config struct{ Schema string } }
+	}
+	_ = json.Unmarshal(a.manifest, &configured) // it has been decoded before
+	var schemas []string
+	for id, n := range a.Manifest.Nodes {
+		// A custom schema extends that of the target, unless the project has its own rule.
+		custom := configured.Nodes[id].Config.Schema
+		schema, extends := strings.CutSuffix(n.Schema, "_"+custom)
+		if isTable(&n) && (extends || custom == "") {
+			schemas = append(schemas, join(n.Database, schema))
+		}
+	}
+	name := fmt.Sprintf("%s %s in %s", jobs, a.Manifest.Metadata.ProjectName, namespace)
+	if len(schemas) > 0 {
+		name += " " + slices.Min(schemas)
+	}
+	return name
 }

@@ -2,290 +2,273 @@ package dbt
 
 import (
 	"cmp"
-	_ "embed"
-	"errors"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
-	"github.com/nikolalohinski/gonja/v2/builtins"
-	"github.com/nikolalohinski/gonja/v2/config"
-	"github.com/nikolalohinski/gonja/v2/exec"
-
+	"headwater/ingest/internal/jinja"
+	"headwater/ingest/internal/models"
+	"headwater/ingest/sql"
 	"headwater/internal/budget"
 )
 
-// A renderer expands the templates of a project without a database. Models become tables with the names that ref has for them.
-//
-// A macro that is not available, such as those of dbt itself, is rendered as a SQL function of its arguments, which keeps the columns
-// that it reads: dbt_utils.generate_surrogate_key(['a', 'b']) becomes generate_surrogate_key(a, b). The file packages.sql has those for
-// which that would be wrong.
-type renderer struct {
-	environment *exec.Environment
-	vars        map[string]any
-	// macros are those of the project, of packages.sql and of packages. They also have names with their package: dbt_utils__star, or
-	// __euros for one of the project.
-	macros map[string]exec.Macro
-	// packages has the project, its installed packages, and those whose macros are functions of their arguments or in packages.sql.
-	packages map[string]bool
-	// current is the result for the template that is being rendered.
-	current *rendered
-	// returned is what return() was called with, while its error ends the macro.
-	returned *exec.Value
-	depth    int // of calls of macros
-	// budget is that of the current model, or of the macro that is being defined.
-	budget *budget.Budget
-	// columns returns the columns of a table, or nil.
-	columns func(table string) []string
-}
+// progress says how far the SQL of a node is.
+type progress uint8
 
-// A rendered template.
-type rendered struct {
-	sql string
-	// lines has the line of the template for each line of sql.
-	lines   []int
-	config  map[string]any
-	missing []missing
-	sources []string
-	// standIns has the macros that were not available, by the SQL in their place. failed is set if that would not do.
-	standIns map[string]string
-	failed   error
-	// unsetEnv is an environment variable that was read, and has neither a value nor a default.
-	unsetEnv string
-}
-
-// A missing value is one that could not be known.
-type missing struct {
-	what string
-	list *exec.ValuesList // the empty list that the template got instead, or nil
-}
-
-// target is the connection to the database that templates see.
-var target = map[string]any{"name": "prod", "schema": "prod", "type": "postgres", "database": "prod", "profile_name": "prod", "threads": 1}
-
-//go:embed packages.sql
-var packageMacros string
-
-// globalMacros are macros of dbt that templates call without a package.
-const globalMacros = `current_timestamp date_trunc dateadd datediff last_day concat hash safe_cast split_part replace right position length
-	type_string type_timestamp type_int type_bigint type_float type_numeric type_boolean any_value bool_or listagg string_literal
-	escape_single_quotes array_construct array_append array_concat cast_bool_to_text`
-
-// databaseMacros return what only the database knows.
-var databaseMacros = map[string]bool{
-	"run_query": true, "load_result": true, "get_column_values": true, "get_query_results_as_dict": true,
-	"get_relations_by_pattern": true, "get_relations_by_prefix": true,
-}
-
-var (
-	macroBlock  = regexp.MustCompile(`(?s)\{%-?\s*macro\s+(\w+).*?\{%-?\s*endmacro\s*-?%\}`)
-	packageCall = regexp.MustCompile(`\b([a-zA-Z_]\w*)\.[a-zA-Z_]\w*\s*\(`)
+const (
+	waiting progress = iota
+	rendering
+	rendered
 )
 
-// newRenderer returns a renderer for templates of a project. env looks up environment variables, and columns those of tables.
-func newRenderer(vars map[string]any, env func(string) (string, bool), columns func(table string) []string) *renderer {
-	r := &renderer{vars: vars, columns: columns, macros: make(map[string]exec.Macro), current: &rendered{}}
-	r.packages = map[string]bool{"dbt": true, "dbt_utils": true}
-	r.budget = &budget.Budget{Limits: &budget.Template}
-	r.environment = &exec.Environment{
-		Context: exec.EmptyContext().Update(builtins.GlobalFunctions).Update(builtins.GlobalVariables),
-		Filters: r.filters(), Tests: builtins.Tests, ControlStructures: statements, Methods: r.methods(),
+// finish renders all nodes, and fills the manifest.
+func (p *project) finish() {
+	for _, n := range p.nodes {
+		p.byTable[strings.ToLower(p.relationOf(n).path())] = n
+		p.document(n)
 	}
-	set := r.environment.Context.Set
-	set(rendererVariable, r)
-	set("namespace", newNamespace)
-	set("range", r.rangeOf)
-	set("lipsum", r.function("", "lipsum")) // that of the engine writes any amount
-	set("ref", func(a *exec.VarArgs) relation {
-		if len(a.Args) == 0 {
-			return ""
+	for _, n := range p.nodes {
+		p.render(n)
+	}
+	m := &p.Manifest
+	for _, n := range p.nodes {
+		if p.shortNames && n.Version != "" {
+			n.Name, n.Version = n.VersionedName(), ""
+			n.id = join(n.ResourceType, n.PackageName, n.Name)
 		}
-		name := a.Args[len(a.Args)-1].String()
-		for _, k := range []string{"v", "version"} {
-			if v, ok := a.KwArgs[k]; ok {
-				name += "_v" + v.String()
+	}
+	for _, n := range p.nodes {
+		for _, parent := range n.parents {
+			n.DependsOn.Nodes = append(n.DependsOn.Nodes, parent.id)
+			if parent.project != p {
+				m.addForeign(parent)
 			}
 		}
-		return relation(name)
-	})
-	set("source", func(source, table string) relation {
-		r.current.sources = append(r.current.sources, source+"."+table)
-		return relation(source + "." + table)
-	})
-	set("config", func(a *exec.VarArgs) string {
-		for k, v := range a.KwArgs {
-			r.current.config[k] = v.ToGoSimpleType(false)
+		switch {
+		case n.ResourceType == "source":
+			m.Sources[n.id] = n.Node
+		case !p.shortNames || n.pkg == p.own:
+			m.Nodes[n.id] = n.Node
 		}
-		return ""
-	})
-	set("var", func(a *exec.VarArgs) any {
-		if len(a.Args) > 0 {
-			if v, ok := r.vars[a.Args[0].String()]; ok {
-				return r.expandVariable(a.Args[0].String(), v)
-			}
+		if !p.shortNames {
+			p.addTests(n)
 		}
-		if len(a.Args) > 1 {
-			return a.Args[1].Interface()
-		}
-		return r.unknown("a variable without a value", "")
-	})
-	set("env_var", func(a *exec.VarArgs) string {
-		if len(a.Args) > 0 {
-			if v, ok := env(a.Args[0].String()); ok {
-				return v
-			}
-		}
-		if len(a.Args) > 1 {
-			return a.Args[1].String()
-		}
-		if v, ok := a.KwArgs["default"]; ok {
-			return v.String()
-		}
-		if len(a.Args) > 0 {
-			r.current.unsetEnv = a.Args[0].String()
-		}
-		return ""
-	})
-	// A project can replace these, and then calls the originals.
-	originals := make(map[string]any)
-	for _, name := range []string{"ref", "source", "config", "var"} {
-		originals[name], _ = r.environment.Context.Get(name)
 	}
-	set("builtins", originals)
-	// The SQL of an incremental run also has the rules for which rows are new.
-	set("is_incremental", func() bool { return true })
-	set("execute", true)
-	set("return", func(a *exec.VarArgs) *exec.Value {
-		r.returned = exec.AsValue(nil)
-		if len(a.Args) > 0 {
-			r.returned = a.Args[0]
+	for _, k := range p.packages {
+		if k.builtBy == nil {
+			p.addSingularTests(k)
 		}
-		return exec.AsValue(errors.New("return"))
-	})
-	set("log", func(*exec.VarArgs) string { return "" })
-	set("print", func(*exec.VarArgs) string { return "" })
-	set("target", target)
-	set("flags", map[string]any{"FULL_REFRESH": false})
-	set("modules", map[string]any{"datetime": unknownValue(unknown)})
-	set("invocation_id", "")
-	set("run_started_at", unknownValue(unknown))
-	set("api", map[string]any{
-		"Relation": map[string]any{"create": newRelation},
-		"Column":   map[string]any{"translate_type": func(name string) string { return name }},
-	})
-	set("load_relation", func(t *exec.Value) *exec.Value { return t })
-	set("statement", func(*exec.VarArgs) string { return "" })
-	set("adapter", packageObject{r, ""})
-	// A macro in packages.sql calls assume with a list that does not matter to it, even if it is not known.
-	set("assume", func(list *exec.VarArgs) string {
-		r.current.missing = slices.DeleteFunc(r.current.missing, func(m missing) bool { return m.list != nil && list.Args[0].Interface() == any(m.list) })
-		return ""
-	})
-	set("exceptions", packageObject{r, ""})
-	for _, name := range append(strings.Fields(globalMacros), slices.Collect(maps.Keys(databaseMacros))...) {
-		set(name, r.function("", name))
 	}
-	if errs := r.addMacros("", packageMacros); len(errs) > 0 {
-		panic("packages.sql: " + errs[0].Error())
+	p.addProjectHooks()
+	p.resolveExposures()
+	if p.compiled != nil {
+		p.useCompiled(p.compiled)
 	}
-	return r
 }
 
-// enablingVariable matches the setting enabled up to its first variable.
-var enablingVariable = regexp.MustCompile(`\benabled\s*=[^,]*?\bvar\(\s*['"](\w+)`)
+func (m *Manifest) addForeign(n *node) {
+	if m.foreign == nil {
+		m.foreign = map[string]string{}
+	}
+	m.foreign[n.id] = n.Table()
+}
 
-// unsetSwitch returns the variable that enables a model, if it has no value. Runs of dbt may well give it one.
-func (r *renderer) unsetSwitch(template string) string {
-	if m := enablingVariable.FindStringSubmatch(template); m != nil && r.vars[m[1]] == nil {
-		return m[1]
+// render sets the SQL, the parents and the hooks of a node, unless that has begun. A template that needs the columns of another
+// model renders that one first.
+func (p *project) render(n *node) {
+	if n.progress != waiting || p.ctx.Err() != nil {
+		return
+	}
+	n.progress = rendering
+	defer func() { n.progress = rendered }()
+	e := p.newEvaluation(n, true)
+	var err error
+	switch {
+	case n.Language == "python":
+		n.Problem = "the model is written in Python"
+	case n.ResourceType == "model" || n.ResourceType == "snapshot":
+		n.CompiledCode, n.Lines, err = e.renderSQL(n.template)
+		n.Rendered = true
+	}
+	if exceeded := budget.ProjectSQL.Check(p.sqlBytes + len(n.CompiledCode)); exceeded != nil {
+		n.CompiledCode, n.Lines, err = "", nil, exceeded
+	}
+	p.sqlBytes += len(n.CompiledCode)
+
+	// What the template refers to only after an error can still be seen in its text.
+	references := slices.Concat(n.references, e.references)
+	if err != nil || len(e.needs) > 0 {
+		references = append(references, referencesIn(n.text)...)
+	}
+	for _, r := range references {
+		if parent := p.resolve(n.pkg, r); parent != nil && parent != n && !slices.Contains(n.parents, parent) {
+			n.parents = append(n.parents, parent)
+		}
+	}
+	n.Problem = cmp.Or(n.Problem, e.problem(err))
+	n.MissingMacros = slices.Compact(slices.Sorted(slices.Values(e.missingMacros)))
+	n.Settings = p.settingsOf(n, references)
+	n.hooks = p.writing("run_query", e.statements, nil)
+	for _, setting := range hookSettings {
+		n.hooks = append(n.hooks, p.expandHooks(n, setting, listOf(n.config.At(setting)))...)
+	}
+	n.template = parsed{}
+}
+
+// problem returns Node.Problem for an evaluation that has ended with an error, or with nil.
+func (e *evaluation) problem(err error) string {
+	if exceeded, ok := err.(*budget.Error); ok {
+		return "the template could not be expanded: it " + exceeded.Error()
+	}
+	switch {
+	case len(e.needs) > 0: // an error may only be a consequence
+		return "the template needs " + strings.Join(e.needs, ", and ")
+	case err != nil:
+		return "the template could not be expanded: " + err.Error()
 	}
 	return ""
 }
 
-// unknown records that a part of the template could not be known, and returns a value for it.
-func (r *renderer) unknown(what string, value any) any {
-	list, _ := value.(*exec.ValuesList)
-	r.current.missing = append(r.current.missing, missing{what, list})
-	return value
+func (e *evaluation) render(t parsed) (text string, lines []int, err error) {
+	if t.template == nil {
+		return "", nil, t.err
+	}
+	return e.state.Render(t.template)
 }
 
-// columnsOf returns the columns of a table.
-func (r *renderer) columnsOf(table string) any {
-	var list []column
-	for _, name := range r.columns(table) {
-		list = append(list, column{r, name})
-	}
-	if list == nil {
-		return r.unknown("the columns of "+table, new(exec.ValuesList))
-	}
-	return list
+// renderSQL returns the SQL of a template, with the line of the template for each of its lines.
+func (e *evaluation) renderSQL(t parsed) (sql string, lines []int, err error) {
+	text, lines, err := e.render(t)
+	return e.settle(text), lines, err
 }
 
-// argument returns a value as SQL. Strings are SQL already.
-func argument(v *exec.Value) string {
-	if v.IsList() {
-		var items []string
-		v.Iterate(func(_, _ int, item, _ *exec.Value) bool {
-			items = append(items, argument(item))
-			return true
-		}, func() {})
-		return strings.Join(items, ", ")
+// An unknown value is written as a mark: its index in evaluation.unknowns, and its text. Where it ends up decides whether it matters.
+const markStart, markMiddle, markEnd = "\x01", "\x02", "\x03"
+
+var mark = regexp.MustCompile(markStart + `(\d+)` + markMiddle + `([^` + markEnd + `]*)` + markEnd)
+
+// Spell implements jinja.Host.
+func (e *evaluation) Spell(u *jinja.Unknown) string {
+	if u == columnType {
+		return u.Text
 	}
-	if v.IsNil() {
-		return "null"
-	}
-	return v.String()
+	e.unknowns = append(e.unknowns, u)
+	return markStart + strconv.Itoa(len(e.unknowns)-1) + markMiddle + u.Text + markEnd
 }
 
-// render expands the template of a model or snapshot. name is that of its table.
-func (r *renderer) render(name, text string) (*rendered, error) {
-	// A template that needs the columns of another model renders that one first.
-	outer, context := *r, r.environment.Context
-	this, _ := context.Get("this")
-	model, _ := context.Get("model")
-	defer func() {
-		r.current, r.returned, r.depth, r.budget = outer.current, outer.returned, outer.depth, outer.budget
-		context.Set("this", this)
-		context.Set("model", model)
-	}()
-	r.current, r.budget = &rendered{config: make(map[string]any)}, new(r.budget.Nested())
-	context.Set("this", relation(name))
-	context.Set("model", map[string]any{"name": name, "alias": name, "raw_code": text})
-	if err := budget.TemplateTokens.Check(budget.Tokens(text)); err != nil { // before anything searches the text
-		return r.current, fmt.Errorf("it %w", err)
+func withoutMarks(text string) string {
+	if !strings.Contains(text, markStart) {
+		return text
 	}
-	r.addPackages(text)
-	r.addMissing(text)
-	out, err := r.execute(text, true)
-	if err := cmp.Or(r.current.failed, err); err != nil {
-		return r.current, err
-	}
-	r.current.sql, r.current.lines = unmarkLines(out)
-	return r.current, nil
+	return mark.ReplaceAllString(text, "$2")
 }
 
-// execute runs a template within the current budget. mark is as for rewriteTags.
-func (r *renderer) execute(text string, mark bool) (out string, err error) {
-	defer func() {
-		switch fault := recover().(type) {
-		case nil:
-		case *budget.Error:
-			err = fmt.Errorf("it %w", fault)
-		default:
-			err = fmt.Errorf("the template engine failed: %v", fault)
+var (
+	// harmless matches strings and comments, and the marks of values that are compared or limit rows.
+	harmless = regexp.MustCompile(`(?is)'(?:[^'\\]|\\.)*'|--[^\n]*|/\*.*?\*/|"[^"\n]*"|(?:[<>=]|\blimit|\binterval)\s*` +
+		markStart + `\d+` + markMiddle + `(?:\?|\$\{[^}]*\})` + markEnd + `(?:[\s,;)]|$)`)
+	// ownDatabase matches the name of the target's database before a schema, if no profile has it.
+	ownDatabase = regexp.MustCompile("(?i)([`\"])" + regexp.QuoteMeta(databaseVariable) + "[`\"]\\.|" + regexp.QuoteMeta(databaseVariable) + `\.`)
+)
+
+// settle replaces the marks in SQL. The values that may be names, or more than one expression, are needed.
+func (e *evaluation) settle(sql string) string {
+	if strings.Contains(sql, databaseVariable) {
+		sql = ownDatabase.ReplaceAllString(sql, "")
+	}
+	if !strings.Contains(sql, markStart) {
+		return sql
+	}
+	rest := harmless.ReplaceAllStringFunc(sql, func(part string) string {
+		if part[0] == '"' {
+			return part
 		}
-	}()
-	budget.TemplateTokens.Enforce(budget.Tokens(text))
-	loader := &loneTemplate{strings.NewReader(rewriteTags(spaceLineBreaks(text), mark))}
-	t, err := exec.NewTemplate("template", config.New(), loader, r.environment)
-	if err == nil {
-		r.instrument(t.Root())
-		out, err = t.ExecuteToString(nil)
+		return " "
+	})
+	for _, m := range mark.FindAllStringSubmatch(rest, -1) {
+		if i, _ := strconv.Atoi(m[1]); i < len(e.unknowns) && strings.EqualFold(e.unknowns[i].Text, m[2]) {
+			e.need(e.unknowns[i].What)
+		} else {
+			e.need("the value of " + m[2]) // it comes from a setting
+		}
 	}
-	if err != nil {
-		return "", cause(err)
+	return withoutMarks(sql)
+}
+
+// settingsOf returns Node.Settings for a model with some references.
+func (p *project) settingsOf(n *node, references []reference) (list []string) {
+	config := plainMeta(n.config)
+	for _, key := range []string{"pre_hook", "post_hook", "unique_key", "incremental_strategy"} {
+		v := config[key]
+		if items, ok := v.([]any); ok && len(items) == 1 {
+			v = items[0]
+		}
+		if text := strings.Join(strings.Fields(fmt.Sprint(v)), " "); v != nil && text != "[]" {
+			list = append(list, key+" "+text)
+		}
 	}
-	return out, nil
+	var sources []string
+	for _, r := range references {
+		switch s := p.resolve(n.pkg, r); {
+		case r.function != "source":
+		case s == nil:
+			sources = append(sources, "source "+r.name+" is not declared")
+		case s.Table() != r.name:
+			sources = append(sources, "source "+r.name+" is "+s.Table())
+		}
+	}
+	slices.Sort(sources)
+	return append(list, slices.Compact(sources)...)
+}
+
+// expandHooks returns those of some that move data. Each is a template, or a dictionary with one.
+func (p *project) expandHooks(n *node, setting string, hooks []jinja.Value) []models.Hook {
+	if len(hooks) == 0 {
+		return nil
+	}
+	e := p.newEvaluation(n, true)
+	var problems []string
+	for _, hook := range hooks {
+		text := cmp.Or(textOf(hook), textOf(dictOf(hook).At("sql")))
+		e.needs = nil
+		var out string
+		err := e.state.Try(func() { out = e.state.Text(e.expand(text)) })
+		out = e.settle(out)
+		e.statements = append(e.statements, out)
+		if problem := e.problem(err); problem != "" && copying.MatchString(text+out) {
+			problems = append(problems, problem)
+		}
+	}
+	return p.writing(setting, e.statements, problems)
+}
+
+// copying matches SQL that may write rows of one table to another.
+var copying = regexp.MustCompile(`(?is)\b(insert|merge|create|update|delete|copy|unload|export)\b.*\b(select|from|using|clone)\b`)
+
+// writing returns a hook with those of some statements that write rows from other tables, or nothing if none does.
+func (p *project) writing(name string, statements, problems []string) []models.Hook {
+	statements = slices.DeleteFunc(statements, func(text string) bool {
+		return !copying.MatchString(text) || !slices.ContainsFunc(sql.Analyze(text, sql.Options{Dialect: p.dialect()}).Targets, func(t *sql.Target) bool {
+			return t.Table.Kind != sql.QueryTable && slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
+		})
+	})
+	if len(statements)+len(problems) == 0 {
+		return nil
+	}
+	hook := models.Hook{Name: name, SQL: strings.Join(statements, "\n;\n")}
+	if len(problems) > 0 {
+		hook.Problem = name + ": " + problems[0]
+	}
+	return []models.Hook{hook}
+}
+
+// addProjectHooks adds those that run before and after all models.
+func (p *project) addProjectHooks() {
+	for _, setting := range []string{"on-run-start", "on-run-end"} {
+		n := p.newNode(p.own, "operation", setting, resourceFile{path: p.Root + ProjectFile, relative: ProjectFile})
+		n.config = new(jinja.Dict)
+		p.Manifest.hooks = append(p.Manifest.hooks, p.expandHooks(n, setting, listOf(p.own.settings.At(setting)))...)
+	}
 }

@@ -288,16 +288,23 @@ func (m *contentBuilder) setSchema(w *graph.Dataset, f *sql.Target) {
 		w.Facts.Kind = "MATERIALIZED_VIEW"
 	}
 	var fields []graph.Field
-	seen := make(map[string]bool, len(f.Outputs))
+	seen, open := make(map[string]bool, len(f.Outputs)), false
 	for i := range f.Outputs {
 		out := &f.Outputs[i]
 		if out.Star || out.Name == "" || out.Name == "*" {
-			return
-		}
-		if key := strings.ToLower(out.Name); !seen[key] {
+			open = true
+		} else if key := strings.ToLower(out.Name); !seen[key] {
 			seen[key] = true
 			fields = append(fields, graph.Field{Path: out.Name, Ordinal: len(fields) + 1})
 		}
+	}
+
+	// The columns that are known of a model pass through the stars of further ones.
+	if open && (f.Mode != "QUERY" || !slices.Contains(modelKinds, m.names.kind)) {
+		return
+	}
+	for i := 0; open && i < len(fields); i++ {
+		fields[i].Ordinal = graph.Documented
 	}
 	w.Facts.Columns = fields
 }

@@ -47,6 +47,10 @@ type DataStore struct {
 	Owners      []string          `json:"owners,omitempty"`
 	Tags        map[string]string `json:"tags,omitempty"`
 	Columns     []Column          `json:"columns,omitempty"`
+	// Partial is set if Columns are only those that are documented, and so no schema.
+	Partial bool `json:"partial,omitzero"`
+	// Tests, unless nil, replace those that were reported before.
+	Tests []Test `json:"tests,omitzero"`
 	// Schema has the columns instead; see SchemaColumns.
 	Schema Text `json:"schema,omitempty"`
 	// Location is the URL of the folder with its files, which becomes an alias.
@@ -63,6 +67,17 @@ type Column struct {
 	Description string            `json:"description,omitempty"`
 	Tags        map[string]string `json:"tags,omitempty"`
 }
+
+// A Test is an assertion about a data store or one of its columns, whether or not it has run.
+type Test struct {
+	Name string `json:"name"`
+	// Kind is what it asserts, such as not_null.
+	Kind   string `json:"kind,omitempty"`
+	Column string `json:"column,omitempty"`
+}
+
+// TestsFacet is the name of the facet of a data store whose member tests has its Tests.
+const TestsFacet = "definedTests"
 
 // Message returns the message that reports the data store.
 func (s *DataStore) Message() []byte { return ingest.Marshal(Member, s) }
@@ -99,6 +114,8 @@ func Unmarshal(body []byte) (*DataStore, []ingest.Rejected) {
 		return reject(".reporter", "must be at most 64 letters, digits, dots, dashes and underscores")
 	case unnamed >= 0:
 		return reject(fmt.Sprintf(".columns[%d].name", unnamed), "is missing")
+	case slices.ContainsFunc(s.Tests, func(t Test) bool { return t.Name == "" }):
+		return reject(".tests", "has one without a name")
 	case s.Schema != "" && len(s.Columns) > 0:
 		return reject(".schema", "can't be combined with columns")
 	case s.Schema != "":
@@ -126,6 +143,9 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 	}}
 	for i, c := range s.Columns {
 		field := graph.Field{Path: c.Name, Type: c.Type, Description: c.Description, Ordinal: i + 1}
+		if s.Partial {
+			field.Ordinal = graph.Documented
+		}
 		w.Facts.Columns = append(w.Facts.Columns, field)
 		w.Facts.Tags = append(w.Facts.Tags, Tags(c.Tags, c.Name)...)
 	}
@@ -134,6 +154,9 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 	}
 	if len(s.Partitions) > 0 {
 		d.Observed = []graph.Observation{{Name: name, Partitions: s.Partitions}}
+	}
+	if s.Tests != nil {
+		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, map[string]any{"tests": s.Tests})})
 	}
 	d.Content.Writes = []graph.Dataset{w}
 	return d

@@ -16,11 +16,14 @@ func (e *event) datasetFacet(name []byte) {
 	switch string(name) {
 	case "schema":
 		e.r.schema.reset()
-		var read struct{} // the members go to e.r.schema
-		status, raw = readFacet(e, &read, schemaMember)
+		var partial bool // the other members go to e.r.schema
+		status, raw = readFacet(e, &partial, schemaMember)
 		d.facts.Columns = nil
 		if status == facetParsed || status == facetPartial {
 			d.facts.Columns = slices.Clone(e.r.schema.fields)
+		}
+		for i := 0; partial && i < len(d.facts.Columns); i++ {
+			d.facts.Columns[i].Ordinal = graph.Documented
 		}
 		d.recordDeletion(graph.FactSchema, status)
 	case "symlinks":
@@ -99,7 +102,11 @@ type schema struct {
 
 func (s *schema) reset() { s.fields, s.parents = s.fields[:0], s.parents[:0] }
 
-func schemaMember(r *reader, _ *struct{}) {
+// schemaMember reads a member of the facet schema. partial is headwater's own, for the documented columns in dbt's manifest.
+func schemaMember(r *reader, partial *bool) {
+	if string(r.name) == "partial" && r.d.PeekKind() == 't' {
+		*partial = true
+	}
 	if string(r.name) != "fields" {
 		r.skip()
 		return

@@ -94,7 +94,7 @@ func (s *scanner) analyzeJob(j *job) {
 		if !script.isWork(j) {
 			continue
 		}
-		a, names, derived := analyzeStep(&script.Step, s.catalog.allColumns)
+		a, names, derived := analyzeStep(&script.Step, s.catalog.knownColumns)
 		script.derived = derived
 		lineOf := script.LineFinder()
 		report := func(offset int32, reason string) {

@@ -24,7 +24,8 @@ type catalog struct {
 	// folders has the tables whose rows are in the files of a folder, by its path.
 	folders map[string]graph.Name
 	// derived has the columns of what is made by a query, or written to a file or a topic.
-	derived map[graph.Name][]string
+	// some has those that are known of a model whose query has a star over an unknown table.
+	derived, some map[graph.Name][]string
 	// byEnd has the declared tables by their name in lower case, with and without its first parts.
 	byEnd    map[string][]*table
 	problems []ingest.Problem
@@ -45,7 +46,7 @@ func newCatalog(outside parser.Catalog) *catalog {
 	if outside == nil {
 		outside = parser.NoCatalog{}
 	}
-	return &catalog{outside: outside, described: map[graph.Name]*table{}}
+	return &catalog{outside: outside, described: map[graph.Name]*table{}, some: map[graph.Name][]string{}}
 }
 
 // readDDL replaces the declared tables by those of the jobs.
@@ -102,15 +103,48 @@ func (c *catalog) addDerived(w *graph.Dataset, further []string) {
 	for _, f := range w.Facts.Columns {
 		columns = append(columns, f.Path)
 	}
-	if len(columns) == 0 {
-		return
+	whole := len(w.Facts.Schema()) > 0
+	if columns = append(columns, further...); whole {
+		c.derived[w.Name] = columns
+	} else {
+		c.some[w.Name] = columns
 	}
-	c.derived[w.Name] = append(columns, further...)
-	if t := c.described[w.Name]; t != nil && len(t.Columns) == 0 && len(further) > 0 {
-		for _, name := range c.derived[w.Name] {
-			t.Columns = append(t.Columns, metadata.Column{Name: name})
+	if t := c.described[w.Name]; t != nil && (t.Partial || len(t.Columns) == 0) && len(further) > 0 {
+		t.complete(columns, whole)
+	}
+}
+
+// complete adds columns to those that are documented. If they are the whole schema, they replace these.
+func (t *table) complete(names []string, whole bool) {
+	documented := t.Columns
+	t.Columns, t.Partial = nil, !whole
+	for _, name := range names {
+		c := metadata.Column{}
+		if i := slices.IndexFunc(documented, func(c metadata.Column) bool { return strings.EqualFold(c.Name, name) }); i >= 0 {
+			c, documented = documented[i], slices.Delete(documented, i, i+1)
+		}
+		c.Name = name
+		t.Columns = append(t.Columns, c)
+	}
+	if !whole {
+		t.Columns = append(t.Columns, documented...)
+	}
+}
+
+// knownColumns implements derive.Columns. Of a table without a schema it returns the columns that are known, and a star.
+func (c *catalog) knownColumns(n graph.Name) ([]string, bool) {
+	if columns, ok := c.allColumns(n); ok {
+		return columns, true
+	}
+	columns := slices.Clone(c.some[n.Normalized()])
+	if t := c.described[n.Normalized()]; t != nil {
+		for _, name := range t.names() {
+			if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
+				columns = append(columns, name)
+			}
 		}
 	}
+	return append(columns, "*"), len(columns) > 0
 }
 
 // migration matches the names of files that run once, in order.
@@ -199,7 +233,7 @@ func (t *table) names() (names []string) {
 	return names
 }
 
-// allColumns implements derive.Columns.
+// allColumns returns the schema of a data store, also if another source has it.
 func (c *catalog) allColumns(n graph.Name) ([]string, bool) {
 	columns, ok := c.columns(n)
 	if !ok {
@@ -217,7 +251,7 @@ func (c *catalog) columns(n graph.Name) ([]string, bool) {
 	}
 	for _, n := range names {
 		for _, t := range []*table{c.declared[n], c.described[n]} {
-			if t != nil && len(t.Columns) > 0 {
+			if t != nil && len(t.Columns) > 0 && !t.Partial {
 				return t.names(), true
 			}
 		}

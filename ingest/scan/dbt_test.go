@@ -24,7 +24,7 @@ func TestNamingMacroThatFailsIsAGuess(t *testing.T) {
 	for body, want := range map[string]string{
 		"{{ env_var('TEAM') }}_{{ node.name }}":  "it needs the environment variable TEAM",
 		"{{ target.user }}_{{ node.name }}":      "it needs target.user",
-		"{{ var('team') }}_{{ node.name }}":      "it needs a variable without a value",
+		"{{ var('team') }}_{{ node.name }}":      "it needs the variable team",
 		"{{ house.style(node.name) }}":           "it needs the package house",
 		"{{ run_query('select 1').rows[0][0] }}": "it needs run_query",
 		"{% if %}":                               "",

@@ -93,6 +93,7 @@ func defaultSchemaOf(namespace string) string {
 // analyzeStep analyzes the SQL of a step as a region does. columns may be nil.
 func analyzeStep(step *task.Step, columns derive.Columns) (*sql.Analysis, *derive.Names, *graph.Content) {
 	c := step.Content()
+	c.Facts.Kind = strings.ToUpper(step.Type)
 	for _, d := range step.Inputs {
 		c.Reads = append(c.Reads, graph.Dataset{Name: nameOf(d.Ref), SQLName: d.SQLName})
 	}

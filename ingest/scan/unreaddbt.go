@@ -16,7 +16,7 @@ func (s *scanner) addAliases(p *project) {
 	tables := map[mention.Word][]string{}
 	for _, nodes := range []map[string]dbt.Node{p.manifest.Nodes, p.manifest.Sources} {
 		for _, n := range nodes {
-			if word, table := mention.Hash(n.Name), p.ref(&n).Name; p.isTable(&n) && mention.Named(table, 0).Name != word {
+			if word, table := mention.Hash(n.Name), p.ref(n.Table()).Name; n.ResourceType != "test" && mention.Named(table, 0).Name != word {
 				tables[word] = append(tables[word], table)
 			}
 		}
@@ -49,10 +49,10 @@ func (s *scanner) listDisabled(p *project) {
 	}
 	var silent []string
 	for _, file := range slices.Sorted(maps.Keys(p.manifest.Disabled)) {
-		i, ok := listed[p.root+file]
+		i, ok := listed[p.file(file)]
 		if !ok {
-			i, silent = len(s.listing.Unread), append(silent, p.root+file)
-			s.listing.Unread = append(s.listing.Unread, ingest.Unread{Where: p.root + file, Reason: unreadOff})
+			i, silent = len(s.listing.Unread), append(silent, p.file(file))
+			s.listing.Unread = append(s.listing.Unread, ingest.Unread{Where: p.file(file), Reason: unreadOff})
 		}
 		for _, name := range []string{p.manifest.Disabled[file], strings.TrimSuffix(path.Base(file), path.Ext(file))} {
 			s.listing.Unread[i].Mentions.Add(mention.Table{Name: mention.Hash(name), Use: mention.Defines})

@@ -33,7 +33,8 @@ type Catalog interface {
 	// Columns returns the columns of a table in order. A nested field is listed after its struct as
 	// a dotted path: address, address.city. The parts of the table name start with the most general
 	// one, as many as are known. The result may be retained, but is never modified. If known is
-	// false, the schema of the table is not known.
+	// false, the schema of the table is not known. If the last column is a star, the table has
+	// the others, in any order, and may have more.
 	Columns(table []string) (columns []string, known bool)
 }
 

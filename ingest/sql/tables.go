@@ -161,6 +161,10 @@ func (r *resolver) loadSchema(id int32) *tableInfo {
 	}
 	t := r.tables[id]
 	if names, known := r.schemas.Columns(t.Parts); known {
+		if last := len(names) - 1; last > 0 && names[last] == "*" {
+			info.names = names[:last:last]
+			return info
+		}
 		info.names, info.known = names, true
 		t.Columns, t.Known = names, true
 	}

@@ -141,6 +141,9 @@ func (b *Budget) Enter(n int) {
 // Leave returns the levels that Enter has charged.
 func (b *Budget) Leave(n int) { b.depth -= n }
 
+// Depth returns the levels that are charged now.
+func (b *Budget) Depth() int { return b.depth }
+
 // Nested returns a new budget for an evaluation that runs within this one. They share only the stack, and so the depth.
 func (b *Budget) Nested() Budget { return Budget{Limits: b.Limits, depth: b.depth} }
 

@@ -97,14 +97,13 @@ var (
 	}
 )
 
-// Templates of dbt, each with all macros that it calls.
+// Templates of Jinja, each with all macros that it calls.
 var (
 	TemplateTokens  = count(2_000_000, "tokens of a template")
 	TemplateNesting = count(200, "levels of brackets, blocks or lists in a template")
-	TemplateChain   = count(5000, "tokens in a row without a comma in a tag")
 	MacroDepth      = count(200, "levels of macros")
 	Template        = Limits{
-		Steps:  count(1_000_000, "steps of a template"),
+		Steps:  count(10_000_000, "steps of a template"),
 		Depth:  count(20_000, "levels of evaluation in a template"),
 		Memory: mebibytes(256, "of values that a template builds"),
 		Value:  mebibytes(8, "of one value in a template"),

@@ -231,6 +231,6 @@ func (t *timeline) addOutput(x *use, c *graph.Content, w graph.Dataset) {
 		}
 	})
 	if x.datasets = append(x.datasets, w); len(x.columns) == 0 {
-		x.columns = w.Facts.Columns
+		x.columns = w.Facts.Schema()
 	}
 }

@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/metadata"
 )
 
 // The lengths of pages that have no argument first, which schema.graphql documents.
@@ -34,6 +37,15 @@ func (d dataStore) Aliases() []string {
 		names = append(names, a.Namespace+" "+a.Name)
 	}
 	return names
+}
+
+// Tests implements the GraphQL field DataStore.tests.
+func (d dataStore) Tests() []*DefinedTest {
+	var facet struct{ Tests []*DefinedTest }
+	if json.Unmarshal(d.Node.Observed[metadata.TestsFacet], &facet) != nil { // there is none, or a producer has its own of that name
+		return nil
+	}
+	return slices.DeleteFunc(facet.Tests, func(t *DefinedTest) bool { return t == nil })
 }
 
 // Partitions implements the GraphQL field DataStore.partitions.

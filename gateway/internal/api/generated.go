@@ -813,6 +813,8 @@ type DataStore implements Node {
   platform: String @filtered
   "A page about the data store for people, if known."
   url: String @filtered
+  "The tests that its definition has, such as those of a dbt project. ` + "`" + `runs` + "`" + ` has their results."
+  tests: [DefinedTest!]! @filtered
   "Other names of the data store, each written as ` + "`" + `namespace name` + "`" + `, sorted."
   aliases: [String!]! @filtered
   "The tags that any of its columns has, one for each name, sorted."
@@ -1838,6 +1840,16 @@ type WriteRecord {
   partitions: [String!]! @filtered
   "The number of rows, if reported."
   rows: Float @filtered
+}
+
+"A test of quality as it is defined, whether or not it has run."
+type DefinedTest {
+  "The name of the test, which its results have too."
+  name: String! @filtered
+  "What it asserts, such as ` + "`" + `not_null` + "`" + `, if that is known."
+  kind: String @filtered
+  "The column that it tests, if any."
+  column: String @filtered
 }
 
 "The result of a test of quality."
@@ -4667,6 +4679,8 @@ func (ec *executionContext) childFields_DataStore(ctx context.Context, field gra
 		return ec.fieldContext_DataStore_platform(ctx, field)
 	case "url":
 		return ec.fieldContext_DataStore_url(ctx, field)
+	case "tests":
+		return ec.fieldContext_DataStore_tests(ctx, field)
 	case "aliases":
 		return ec.fieldContext_DataStore_aliases(ctx, field)
 	case "columnTags":
@@ -4791,6 +4805,18 @@ func (ec *executionContext) childFields_Declaration(ctx context.Context, field g
 		return ec.fieldContext_Declaration_why(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Declaration", field.Name)
+}
+
+func (ec *executionContext) childFields_DefinedTest(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_DefinedTest_name(ctx, field)
+	case "kind":
+		return ec.fieldContext_DefinedTest_kind(ctx, field)
+	case "column":
+		return ec.fieldContext_DefinedTest_column(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type DefinedTest", field.Name)
 }
 
 func (ec *executionContext) childFields_Disagreement(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -13834,6 +13860,38 @@ func (ec *executionContext) fieldContext_DataStore_url(_ context.Context, field 
 	return graphql.NewScalarFieldContext("DataStore", field, true, false, "String")
 }
 
+func (ec *executionContext) _DataStore_tests(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DataStore_tests(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Tests(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*DefinedTest) graphql.Marshaler {
+			return ec.marshalNDefinedTest2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDefinedTestᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DataStore_tests(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "DataStore",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DefinedTest(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _DataStore_aliases(ctx context.Context, field graphql.CollectedField, obj *dataStore) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -15085,6 +15143,75 @@ func (ec *executionContext) _Declaration_why(ctx context.Context, field graphql.
 }
 func (ec *executionContext) fieldContext_Declaration_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Declaration", field, true, false, "String")
+}
+
+func (ec *executionContext) _DefinedTest_name(ctx context.Context, field graphql.CollectedField, obj *DefinedTest) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DefinedTest_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_DefinedTest_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DefinedTest", field, false, false, "String")
+}
+
+func (ec *executionContext) _DefinedTest_kind(ctx context.Context, field graphql.CollectedField, obj *DefinedTest) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DefinedTest_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DefinedTest_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DefinedTest", field, false, false, "String")
+}
+
+func (ec *executionContext) _DefinedTest_column(ctx context.Context, field graphql.CollectedField, obj *DefinedTest) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DefinedTest_column(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Column, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DefinedTest_column(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DefinedTest", field, false, false, "String")
 }
 
 func (ec *executionContext) _Disagreement_kind(ctx context.Context, field graphql.CollectedField, obj *Disagreement) (ret graphql.Marshaler) {
@@ -37017,6 +37144,11 @@ func (ec *executionContext) _DataStore(ctx context.Context, sel ast.SelectionSet
 			if out.Values[i] == graphql.RequiredNull {
 				atomic.AddUint32(&out.Invalids, 1)
 			}
+		case "tests":
+			out.Values[i] = ec._DataStore_tests(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				atomic.AddUint32(&out.Invalids, 1)
+			}
 		case "aliases":
 			out.Values[i] = ec._DataStore_aliases(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -37386,6 +37518,49 @@ func (ec *executionContext) _Declaration(ctx context.Context, sel ast.SelectionS
 			}
 		case "why":
 			out.Values[i] = ec._Declaration_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var definedTestImplementors = []string{"DefinedTest"}
+
+func (ec *executionContext) _DefinedTest(ctx context.Context, sel ast.SelectionSet, obj *DefinedTest) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, definedTestImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("DefinedTest")
+		case "name":
+			out.Values[i] = ec._DefinedTest_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "kind":
+			out.Values[i] = ec._DefinedTest_kind(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "column":
+			out.Values[i] = ec._DefinedTest_column(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
@@ -45088,6 +45263,30 @@ var (
 		graph.JobDeclaration:         "JOB",
 	}
 )
+
+func (ec *executionContext) marshalNDefinedTest2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDefinedTestᚄ(ctx context.Context, sel ast.SelectionSet, v []*DefinedTest) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNDefinedTest2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDefinedTest(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNDefinedTest2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDefinedTest(ctx context.Context, sel ast.SelectionSet, v *DefinedTest) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "DefinedTest!")
+		return graphql.Null
+	}
+	return ec._DefinedTest(ctx, sel, v)
+}
 
 func (ec *executionContext) unmarshalNDependencyKind2headwaterᚋgraphᚐKinds(ctx context.Context, v any) (graph.Kinds, error) {
 	tmp, err := graphql.UnmarshalString(v)

@@ -219,6 +219,16 @@ type DeclarationInput struct {
 	Why *string `json:"why"`
 }
 
+// A test of quality as it is defined, whether or not it has run.
+type DefinedTest struct {
+	// The name of the test, which its results have too.
+	Name string `json:"name"`
+	// What it asserts, such as `not_null`, if that is known.
+	Kind *string `json:"kind"`
+	// The column that it tests, if any.
+	Column *string `json:"column"`
+}
+
 // A flow between tables that either the lineage or the audit log lacks.
 type Disagreement struct {
 	// Which of them.

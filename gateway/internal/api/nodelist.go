@@ -95,7 +95,7 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	if s.options.Tags != nil && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
 		gaps = append(gaps, l.loadTags(ctx)...)
 	}
-	if sel.has("lastRun", "partitions", "facets") {
+	if sel.has("lastRun", "partitions", "facets", "tests") {
 		s.preventCaching() // runs change them without a new revision
 	}
 	if sel.has("sql", "dialect", "plan", "unresolved", "overruled", "parent", "lastRun", "provisional") {

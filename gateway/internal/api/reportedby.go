@@ -120,7 +120,7 @@ func (s *NodeSource) addFacts(reported, merged *graph.Facts) {
 	// A column without an ordinal is in no schema: only flows name it.
 	samePath := func(a, merged graph.Field) bool { return merged.Ordinal > 0 && strings.EqualFold(a.Path, merged.Path) }
 	s.add(FactKind, reported.Kind != "", reported.Kind == merged.Kind)
-	s.add(FactColumns, len(reported.Columns) > 0, !slices.ContainsFunc(reported.Columns, func(c graph.Field) bool {
+	s.add(FactColumns, len(reported.Schema()) > 0, !slices.ContainsFunc(reported.Columns, func(c graph.Field) bool {
 		return !slices.ContainsFunc(merged.Columns, func(m graph.Field) bool { return samePath(c, m) })
 	}))
 	s.add(FactDescription, reported.Description != "", reported.Description == merged.Description)

@@ -621,6 +621,8 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return func(w *jsonWriter, v *dataStore) { w.optionalString(v.Platform()) }
 	case "url":
 		return func(w *jsonWriter, v *dataStore) { w.optionalString(v.URL()) }
+	case "tests":
+		return writeField(f, (*dataStore).Tests, each(newDefinedTestWriter(ctx, f.Selections).write))
 	case "aliases":
 		return func(w *jsonWriter, v *dataStore) { w.strings(v.Aliases()) }
 	case "columnTags":
@@ -771,6 +773,24 @@ func declarationField(ctx context.Context, f graphql.CollectedField) fieldWriter
 		return func(w *jsonWriter, v *declaration) { w.optionalString(v.Why()) }
 	}
 	panic("no field Declaration." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDefinedTestWriter returns a writer of the selected fields of DefinedTest.
+func newDefinedTestWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DefinedTest] {
+	return newObjectWriter(ctx, selected, definedTestImplementors, definedTestField)
+}
+
+// definedTestField returns the writer of one selected field of DefinedTest.
+func definedTestField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DefinedTest] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *DefinedTest) { w.string(v.Name) }
+	case "kind":
+		return func(w *jsonWriter, v *DefinedTest) { w.optionalString(v.Kind) }
+	case "column":
+		return func(w *jsonWriter, v *DefinedTest) { w.optionalString(v.Column) }
+	}
+	panic("no field DefinedTest." + f.Name) // unreachable: such a query is invalid
 }
 
 // newDoubtWriter returns a writer of the selected fields of Doubt.

@@ -53,7 +53,7 @@ func (v *Survey) AddStore(store snapshot.Node, versions []plan.Version) {
 		case isContract:
 			v.compareSchemas(store, brokenContract, c.Writes[0].Facts.Columns, real)
 		case len(real) > 0 && !slices.ContainsFunc(s.Writers(store), func(n snapshot.Node) bool { return s.Kind(n) == "DBT" }):
-			v.compareSchemas(store, otherSchema, c.Writes[0].Facts.Columns, real)
+			v.compareSchemas(store, otherSchema, c.Writes[0].Facts.Schema(), real)
 		}
 	}
 }

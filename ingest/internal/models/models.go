@@ -61,7 +61,7 @@ type Model struct {
 	// Template is the text from which dbt has compiled the SQL.
 	Template string
 	// Parents are the tables that the tool knows the model to depend on.
-	Parents []Parent
+	Parents []string
 	Hooks   []Hook
 	// Problem is why the SQL is missing or may be wrong, or empty.
 	Problem string
@@ -79,15 +79,10 @@ type Test struct {
 	Name, Kind, Column string
 }
 
-// A Parent is a table that a model depends on.
-type Parent struct {
-	Table string
-	// Name is what the template calls it, or empty.
-	Name string
-}
-
 // A Hook has statements that run before or after a model, and that move data.
 type Hook struct {
 	// Name is that of the setting, such as post_hook.
 	Name, SQL string
+	// Problem is why the SQL may lack some, or empty.
+	Problem string
 }

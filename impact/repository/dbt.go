@@ -1,0 +1,182 @@
+package repository
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"headwater/impact"
+	"headwater/ingest/dbt"
+)
+
+// addProjects adds the projects of dbt in a revision. other are the files of the revision that it is compared with.
+func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]string, o Options) error {
+	if len(r.projects) == 0 {
+		return nil
+	}
+	paths := slices.Collect(maps.Keys(r.texts))
+	for _, root := range r.projects {
+		installed, err := g.installed(root)
+		if err != nil {
+			return err
+		}
+		paths = append(paths, installed...)
+	}
+	slices.Sort(paths)
+	files := dbt.Files{Paths: paths, Text: func(file string) (string, error) {
+		if text, ok := r.texts[file]; ok {
+			return text, nil
+		}
+		b, err := os.ReadFile(filepath.Join(g.Folder, filepath.FromSlash(file)))
+		return content(path.Ext(file), b), err
+	}}
+	options := dbt.Options{Env: o.Env, Variables: o.Variables, Checks: true}
+	if o.SQL.Dialect != "auto" {
+		options.Adapter = o.SQL.Dialect
+	}
+	all := dbt.Build(ctx, files, func(string) dbt.Options { return options })
+
+	// Reports call a model by its name. One that several projects have also gets that of its package.
+	packages := map[string]string{}
+	for _, b := range all {
+		for _, n := range b.Manifest.Nodes {
+			if name := n.VersionedName(); n.ResourceType != "test" && (packages[name] == "" || n.PackageName < packages[name]) {
+				packages[name] = n.PackageName
+			}
+		}
+	}
+	for _, b := range all {
+		if b.Err != nil {
+			return b.Err
+		}
+		first := len(r.Files)
+		p := project{Revision: r, Built: b, other: other, compiled: o.Compiled, packages: packages, names: map[string]string{}}
+		p.add()
+		if o.SQL.Dialect == "auto" {
+			dialect := b.Project().Dialect
+			if dialect == "" {
+				dialect = guess(b.Root, r.texts, other)
+			}
+			for i := range r.Files[first:] {
+				r.Files[first+i].Dialect = dialect
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+// installed returns the files of the packages of a project in the working tree. Packages are usually not in the repository.
+func (g *Git) installed(root string) (files []string, err error) {
+	folder := os.DirFS(g.Folder)
+	err = fs.WalkDir(folder, root+dbt.PackageFolder, func(file string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || !slices.Contains([]string{".sql", ".yml", ".yaml", ".csv"}, path.Ext(file)) {
+			return err
+		}
+		if info, err := fs.Stat(folder, file); err == nil && info.Mode().IsRegular() { // reading a named pipe would never end
+			files = append(files, file)
+		}
+		return nil
+	})
+	if errors.Is(err, fs.ErrNotExist) {
+		err = nil
+	}
+	return files, err
+}
+
+// A project of dbt is being added to a revision.
+type project struct {
+	*Revision
+	*dbt.Built
+	// other has the files of the other revision. compiled may be nil.
+	other    map[string]string
+	compiled *dbt.Artifacts
+	// packages has the one whose model gets the plain name. names has what reports call the nodes, by their ID.
+	packages, names map[string]string
+}
+
+// add adds the models, seeds, snapshots and exposures.
+func (p *project) add() {
+	m := &p.Manifest
+	for _, id := range slices.Sorted(maps.Keys(m.Sources)) {
+		n := m.Sources[id]
+		p.name(id, &n, n.SourceName+"."+n.Name)
+	}
+	for name, latest := range m.Latest {
+		p.Names[strings.ToLower(name)] = latest
+	}
+	for _, model := range p.Project().Models {
+		n, ok := m.Nodes[model.ID]
+		if !ok {
+			continue
+		}
+		name, file := n.VersionedName(), path.Join(p.Root, model.File)
+		if p.packages[name] != n.PackageName {
+			name = n.PackageName + "." + name
+		}
+		p.name(model.ID, &n, name)
+		if n.ResourceType != "model" {
+			p.Tables = append(p.Tables, impact.Table{Name: name, Path: file, Owners: model.Owners, Columns: append(dbt.SeedColumns(n.Header), model.Added...)})
+		}
+		if n.ResourceType == "seed" {
+			continue
+		}
+
+		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem, MissingMacros: n.MissingMacros}
+		f.Settings = append([]string{"stored as " + n.Table(), "materialized " + cmp.Or(n.Config.Materialized, "view")}, n.Settings...)
+		_, existed := p.other[file]
+		f.Same = p.other[file] == p.texts[file]
+		if p.compiled != nil && (f.Same || !existed) {
+			if c := p.compiled.Manifest.Nodes[model.ID]; strings.TrimSpace(c.RawCode) == strings.TrimSpace(n.RawCode) {
+				if code := cmp.Or(c.CompiledCode, c.CompiledSQL); code != "" {
+					f.SQL, f.Lines, f.Problem = code, nil, ""
+				}
+			}
+		}
+		p.Files = append(p.Files, f)
+	}
+
+	problems := slices.Clone(m.Problems)
+	for _, id := range slices.Sorted(maps.Keys(m.Exposures)) {
+		x := m.Exposures[id]
+		use := impact.Use{Kind: cmp.Or(x.Type, "exposure"), Name: cmp.Or(x.Label, x.Name), URL: x.URL, Owners: x.Owner.Names()}
+		for _, on := range x.DependsOn.Nodes {
+			// A model that is gone has no name, but its ID has it after the kind and the package.
+			parts := strings.SplitN(on, ".", 3)
+			use.Tables = append(use.Tables, cmp.Or(p.names[on], parts[len(parts)-1]))
+		}
+		p.Uses, problems = append(p.Uses, use), append(problems, x.Problems...)
+	}
+	for _, c := range m.Checks {
+		p.Files = append(p.Files, impact.File{Path: path.Join(p.Root, c.Path), SQL: c.SQL, Lines: []int{c.Line}, Table: c.Name, Check: true})
+	}
+	for _, problem := range problems {
+		file := path.Join(p.Root, problem.Path)
+		p.Files = append(p.Files, impact.File{Path: file, Problem: problem.Reason, Same: p.other[file] == p.texts[file]})
+	}
+}
+
+// name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.
+func (p *project) name(id string, n *dbt.Node, name string) {
+	p.names[id], p.Stored[name] = name, n.Table()
+	for _, other := range []string{name, n.Table()} {
+		if other = strings.ToLower(other); n.ResourceType != "source" || p.Names[other] == "" { // a source may be another project's model
+			p.Names[other] = name
+		}
+	}
+	if p.compiled == nil {
+		return
+	}
+	for _, nodes := range []map[string]dbt.Node{p.compiled.Manifest.Nodes, p.compiled.Manifest.Sources} {
+		if c, ok := nodes[id]; ok {
+			p.Stored[name] = c.Table()
+			p.Names[strings.ToLower(c.Table())] = name
+		}
+	}
+}

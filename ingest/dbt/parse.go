@@ -1,0 +1,261 @@
+package dbt
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest/internal/jinja"
+)
+
+// A node is a model, a seed, a snapshot or a source while its project is being built.
+type node struct {
+	Node
+	id      string
+	project *project
+	pkg     *pkg
+	// file is its path in the repository. fqn has its package, its folders and its name, by which the ProjectFile configures it.
+	file resourceFile
+	fqn  []string
+	// text is its template. properties are its entries in YAML files, of which later ones take precedence.
+	text       string
+	properties []*jinja.Dict
+	// isLatest is set unless ref needs a version to find it.
+	isLatest bool
+
+	// These are set by parsing. enabledBy is the last template that has set enabled.
+	template   parsed
+	config     *jinja.Dict
+	enabledBy  string
+	references []reference
+
+	// isPlaced is set once it has the name of its table.
+	isPlaced bool
+	// parents are the nodes that it refers to. progress is that of its SQL.
+	parents  []*node
+	progress progress
+	// columns are those of its table, once hasColumns is set. They are nil if they are not all known.
+	columns    []string
+	hasColumns bool
+}
+
+// parse adds the macros and the nodes of all packages.
+func (p *project) parse() {
+	for _, k := range p.packages {
+		p.addMacros(k)
+		p.addDocs(k)
+	}
+	var all []*node
+	described := map[string]*jinja.Dict{}
+	for _, k := range p.packages {
+		if k.builtBy == nil {
+			all = append(all, p.readProperties(k, described)...)
+			all = append(all, p.findNodes(k)...)
+		}
+	}
+	applyProperties(all, described)
+	for _, n := range all {
+		if p.ctx.Err() != nil {
+			return
+		}
+		if p.parseNode(n); !isOff(n.config.At("enabled")) {
+			p.add(n)
+		} else if n.pkg == p.own && n.ResourceType != "source" {
+			p.disable(n)
+		}
+	}
+}
+
+func (p *project) newNode(k *pkg, kind, name string, file resourceFile) *node {
+	n := &node{project: p, pkg: k, file: file, isLatest: true}
+	n.ResourceType, n.Name, n.PackageName, n.OriginalFilePath = kind, name, k.name, relativeTo(k.root, file.path)
+	n.path = relativeTo(p.Root, file.path)
+	n.fqn = []string{k.name}
+	if folder := path.Dir(file.relative); folder != "." {
+		n.fqn = append(n.fqn, strings.Split(folder, "/")...)
+	}
+	n.fqn = append(n.fqn, name)
+	return n
+}
+
+// findNodes returns those that have a file of their own, or a block in one.
+func (p *project) findNodes(k *pkg) (nodes []*node) {
+	for _, file := range p.filesOf(k, "models", ".sql", ".py") {
+		text, ok := p.read(file.path)
+		n := p.newNode(k, "model", stem(file.path), file)
+		n.RawCode, n.text, n.Language = text, text, "sql"
+		if extension(file.path) == ".py" {
+			n.text, n.Language = callsInPython(text), "python"
+			ok = ok && strings.Contains(text, "def model")
+		}
+		if ok {
+			nodes = append(nodes, n)
+		}
+	}
+	for _, file := range p.filesOf(k, "seeds", ".csv") {
+		if header, ok := p.read(file.path); ok {
+			n := p.newNode(k, "seed", stem(file.path), file)
+			n.Header = header
+			nodes = append(nodes, n)
+		}
+	}
+	for _, file := range p.filesOf(k, "snapshots", ".sql") {
+		text, _ := p.read(file.path)
+		blocks, err := jinja.Blocks(text, "snapshot")
+		if err != nil {
+			p.report(file.path, err)
+		}
+		for _, b := range blocks {
+			n := p.newNode(k, "snapshot", b.Name, file)
+			n.fqn = slices.Insert(n.fqn, len(n.fqn)-1, stem(file.path))
+			n.RawCode, n.text = b.Body, atLine(b.BodyLine, b.Body)
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
+}
+
+// atLine returns a template that begins with a comment, so that a text has the lines that it has in its file.
+func atLine(line int, text string) string { return "{#" + strings.Repeat("\n", line-1) + "#}" + text }
+
+var (
+	pythonComment = regexp.MustCompile(`(?m)(^|\s)#.*`)
+	pythonCall    = regexp.MustCompile(`\bdbt\.((?:ref|source|config)\((?:[^()]|\([^()]*\))*\))`)
+)
+
+// callsInPython returns a template with the calls of ref, source and config in a model of Python. dbt requires literals in them.
+func callsInPython(program string) string {
+	var b strings.Builder
+	for _, m := range pythonCall.FindAllStringSubmatch(pythonComment.ReplaceAllString(program, ""), -1) {
+		if call := "{{ " + m[1] + " }}"; parse(call).err == nil {
+			b.WriteString(call)
+		}
+	}
+	return b.String()
+}
+
+// parseNode sets the configuration and the references of a node. Errors are left to the evaluation for its SQL.
+func (p *project) parseNode(n *node) {
+	n.id = join(n.ResourceType, n.PackageName, n.SourceName, n.Name)
+	if n.Version != "" {
+		n.id += ".v" + n.Version
+	}
+	e := p.newEvaluation(n, false)
+	if n.text != "" {
+		n.template = parse(n.text)
+		_, _, _ = e.render(n.template)
+	}
+	n.config, n.references = p.configOf(n, e.config), e.references
+	if e.config.At("enabled") != nil {
+		n.enabledBy = enabledSetting.FindString(n.text)
+	}
+
+	config := n.config
+	n.Alias, n.Group = cmp.Or(literal(config.At("alias")), n.VersionedName()), textOf(config.At("group"))
+	n.Database, n.Schema = literal(config.At("database")), literal(config.At("schema"))
+	n.Tags, n.Meta = tagsIn(config.At("tags")), plainMeta(dictOf(config.At("meta")))
+	n.Config.Materialized = textOf(config.At("materialized"))
+	switch n.ResourceType {
+	case "source":
+		n.Alias, n.Config.Materialized = "", ""
+		n.Database, n.Schema = literal(p.property(n, "database", "project")), cmp.Or(literal(p.property(n, "schema", "dataset")), n.SourceName)
+		n.Identifier = cmp.Or(literal(p.property(n, "identifier")), n.Name)
+	case "seed":
+		n.Header = strings.ReplaceAll(n.Header, cmp.Or(textOf(config.At("delimiter")), ","), ",")
+	case "snapshot":
+		n.Database = cmp.Or(literal(config.At("target_database")), n.Database)
+		n.TargetSchema, n.added = textOf(config.At("target_schema")), snapshotColumns(plainMeta(config))
+	}
+}
+
+// tagsIn returns the tags in a setting, each once.
+func tagsIn(v jinja.Value) (tags []string) {
+	for _, tag := range textsOf(v) {
+		if !slices.Contains(tags, tag) {
+			tags = append(tags, tag)
+		}
+	}
+	return tags
+}
+
+// add makes a node one that others can refer to.
+func (p *project) add(n *node) {
+	names := []string{n.VersionedName()}
+	if n.ResourceType == "source" {
+		names = []string{sourceKey(n.SourceName, n.Name)}
+	} else if n.isLatest && n.Version != "" {
+		names, p.Manifest.Latest[n.Name] = append(names, n.Name), names[0]
+	}
+	if i := slices.IndexFunc(p.byName[names[0]], func(other *node) bool { return other.id == n.id }); i >= 0 {
+		p.report(n.file.path, fmt.Errorf("the %s %s is defined in %s too, which counts", n.ResourceType, n.Name, p.byName[names[0]][i].OriginalFilePath))
+		return
+	}
+	for _, name := range names {
+		p.byName[name] = append(p.byName[name], n)
+	}
+	p.nodes = append(p.nodes, n)
+}
+
+func sourceKey(source, table string) string { return "source " + source + "." + table }
+
+var (
+	enabledSetting = regexp.MustCompile(`\benabled\s*=[^,]*?\bvar\(\s*['"]\w+`)
+	firstVariable  = regexp.MustCompile(`\bvar\(\s*['"](\w+)`)
+)
+
+// disable records a node that is switched off. If that is for want of a variable, runs of dbt may well give it one.
+func (p *project) disable(n *node) {
+	p.Manifest.Disabled[n.path] = n.Alias
+	if m := firstVariable.FindStringSubmatch(n.enabledBy); m != nil {
+		if _, ok := p.variable(n.pkg, m[1]); !ok {
+			p.report(n.file.path, fmt.Errorf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", m[1]))
+		}
+	}
+}
+
+// describe returns what templates see of a node.
+func (n *node) describe() *jinja.Dict {
+	var version jinja.Value
+	if n.Version != "" {
+		version = n.Version
+	}
+	config, columns, parents := n.config, new(jinja.Dict), jinja.NewList()
+	if config == nil {
+		config = n.project.configOf(n, nil)
+	}
+	for _, c := range n.documentedColumns() {
+		columns.Set(textOf(c.At("name")), merged(jinja.NewDict("description", "", "meta", new(jinja.Dict), "tags", jinja.NewList(), "data_type", nil), c))
+	}
+	for _, r := range n.references {
+		if parent := n.project.resolve(n.pkg, r); parent != nil {
+			parents.Items = append(parents.Items, parent.id)
+		}
+	}
+	return jinja.NewDict(
+		"name", n.Name, "alias", cmp.Or(n.Alias, n.Name), "identifier", cmp.Or(n.Identifier, n.Alias, n.Name), "schema", n.Schema,
+		"database", cmp.Or(n.Database, databaseVariable), "source_name", n.SourceName, "version", version, "fqn", jinja.Strings(n.fqn),
+		"path", n.file.relative, "original_file_path", n.OriginalFilePath, "resource_type", n.ResourceType, "package_name", n.PackageName,
+		"unique_id", n.id, "config", config.Clone(), "unrendered_config", config.Clone(), "meta", merged(config.At("meta")),
+		"tags", jinja.Strings(n.Tags), "group", config.At("group"), "description", n.Description, "columns", columns, "language", n.Language,
+		"raw_code", n.RawCode, "raw_sql", n.RawCode, "depends_on", jinja.NewDict("nodes", parents, "macros", jinja.NewList()),
+	)
+}
+
+// graphOf returns the variable graph, which has all nodes once they have been parsed.
+func (p *project) graphOf() *jinja.Dict {
+	if p.graph == nil {
+		nodes, sources := new(jinja.Dict), new(jinja.Dict)
+		for _, n := range p.nodes {
+			if n.ResourceType == "source" {
+				sources.Set(n.id, n.describe())
+			} else {
+				nodes.Set(n.id, n.describe())
+			}
+		}
+		p.graph = jinja.NewDict("nodes", nodes, "sources", sources, "exposures", new(jinja.Dict), "metrics", new(jinja.Dict), "groups", new(jinja.Dict))
+	}
+	return p.graph
+}
