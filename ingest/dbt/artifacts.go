@@ -127,6 +127,8 @@ type Node struct {
 	// path is that of its file, relative to the root project. added are the columns that dbt adds to those of its query.
 	path  string
 	added []string
+	// external is the setting that has the location of a source which is files.
+	external string
 	// hooks are those that move data. hookTemplates has all in a manifest of dbt, by their setting.
 	hooks         []models.Hook
 	hookTemplates map[string][]any

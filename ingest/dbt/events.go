@@ -110,6 +110,9 @@ func (c *converter) addDataset(m *models.Model) {
 	if len(m.Owners) > 0 {
 		d.Facets["ownership"] = ownership(m.Owners)
 	}
+	if at := metadata.At(m.Location); m.Location != "" {
+		d.Facets["symlinks"] = object{"identifiers": []object{{"namespace": at.Namespace, "name": at.Name, "type": "LOCATION"}}}
+	}
 	var fields, assertions []object
 	tags, tests := tagFacet(m.Tags, ""), []metadata.Test{}
 	for _, column := range m.Columns {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"headwater/ingest/internal/models"
+	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 )
 
@@ -56,12 +57,16 @@ func compareWithDbt(t *testing.T, built *Built, judge *Artifacts) {
 	for _, m := range built.Project().Models {
 		own[m.ID] = m
 	}
-	tables := &judgedTables{sql: map[string]string{}, columns: map[string][]string{}, dialect: judge.Manifest.Metadata.AdapterType, cte: map[string]string{}}
+	tables := &judgedTables{sql: map[string]string{}, columns: map[string][]string{}, dialect: judge.Manifest.Metadata.AdapterType, other: map[string]string{}}
 	for id, n := range judge.Manifest.Nodes {
-		tables.sql[strings.ToLower(n.Table())], tables.cte["__dbt__cte__"+strings.ToLower(n.Alias)] = ownQuery(n.CompiledCode), strings.ToLower(n.Table())
+		tables.sql[strings.ToLower(n.Table())], tables.other["__dbt__cte__"+strings.ToLower(n.Alias)] = ownQuery(n.CompiledCode), strings.ToLower(n.Table())
 		if n.ResourceType == "seed" {
 			tables.columns[strings.ToLower(n.Table())] = SeedColumns(built.Manifest.Nodes[id].Header)
 		}
+	}
+
+	for _, m := range own {
+		tables.other[strings.ToLower(m.Location)] = strings.ToLower(m.Table)
 	}
 
 	var all, equal, compiled, sameLineage, doubted int
@@ -139,16 +144,16 @@ func documented(m models.Model) (list []string) {
 	return list
 }
 
-// judgedTables has the columns that follow from dbt's SQL. cte has the tables of ephemeral models by their names in it.
+// judgedTables has the columns that follow from dbt's SQL. other has the tables that it names otherwise: ephemeral models and files.
 type judgedTables struct {
-	sql, cte map[string]string
-	columns  map[string][]string
-	dialect  string
+	sql, other map[string]string
+	columns    map[string][]string
+	dialect    string
 }
 
 func (j *judgedTables) name(table string) string {
-	if table = strings.ToLower(table); j.cte[table] != "" {
-		return j.cte[table]
+	if table = strings.ToLower(naming.DataSet(table)); j.other[table] != "" {
+		return j.other[table]
 	}
 	return table
 }
@@ -178,7 +183,7 @@ func (j *judgedTables) lineage(query string) (lines []string) {
 		for _, o := range target.Outputs {
 			lines = append(lines, strings.ToLower(o.Name))
 			for _, s := range o.Sources {
-				if s.Table != nil && s.Table.Kind == sql.BaseTable {
+				if s.Table != nil && s.Table.Kind != sql.FunctionTable {
 					lines = append(lines, strings.ToLower(j.name(s.Table.String())+"#"+s.Column+"→"+o.Name))
 				}
 			}

@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/internal/models"
 	"headwater/ingest/metadata"
+	"headwater/ingest/naming"
 )
 
 // Project returns the tables of the project with their documentation and their SQL. It is the one place that decides what a node
@@ -68,7 +69,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 	}
 	switch {
 	case n.ResourceType == "source":
-		model.Kind = models.Source
+		model.Kind, model.Location = models.Source, n.location()
 	case n.ResourceType == "seed":
 		model.Kind = models.Seed
 	case n.Config.Materialized == "ephemeral":
@@ -95,6 +96,23 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 		}
 	}
 	return model
+}
+
+// externalOf returns where the files of a source are, as dbt-duckdb or the package dbt_external_tables have it.
+func externalOf(config, meta, external map[string]any) string {
+	return cmp.Or(textOf(config["external_location"]), textOf(meta["external_location"]), textOf(external["location"]))
+}
+
+// location returns the path or the URL of the files of a source. The setting may be a pattern, or a call that reads them.
+func (n *Node) location() string {
+	location := strings.NewReplacer("{name}", n.Name, "{identifier}", n.Identifier, "{schema}", n.Schema).Replace(n.external)
+	if parts := strings.Split(location, "'"); len(parts) > 2 {
+		location = parts[1]
+	}
+	if location == "" || strings.ContainsAny(location, "{($@") {
+		return ""
+	}
+	return naming.DataSet(location)
 }
 
 // columnsWith returns the columns of a node with their documentation, and whether they are all. t is its table in the catalog.
@@ -128,7 +146,7 @@ func tagsOf(names []string, meta map[string]any) map[string]string {
 	}
 	for name, v := range meta {
 		switch text := textOf(v); {
-		case name == "owner" || text == "" || len(text) > longest:
+		case name == "owner" || name == "external_location" || text == "" || len(text) > longest:
 		case v == true:
 			tags[name] = ""
 		default:

@@ -162,6 +162,7 @@ func (p *project) parseNode(n *node) {
 	case "source":
 		n.Alias, n.Config.Materialized = "", ""
 		n.Database, n.Schema = literal(p.property(n, "database", "project")), cmp.Or(literal(p.property(n, "schema", "dataset")), n.SourceName)
+		n.external = externalOf(plainMeta(config), n.Meta, plainMeta(dictOf(p.property(n, "external"))))
 		n.Identifier = cmp.Or(literal(p.property(n, "identifier")), n.Name)
 	case "seed":
 		n.Header = strings.ReplaceAll(n.Header, cmp.Or(textOf(config.At("delimiter")), ","), ",")

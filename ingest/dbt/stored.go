@@ -14,6 +14,7 @@ type storedNode struct {
 	Version    any            `json:"version"`
 	SourceMeta map[string]any `json:"source_meta"`
 	Config     map[string]any `json:"config"`
+	External   map[string]any `json:"external"`
 	RawSQL     string         `json:"raw_sql"` // before dbt 1.3
 	Columns    map[string]struct {
 		Column
@@ -29,6 +30,7 @@ func (s *storedNode) node() Node {
 	n.Version, n.Config.Materialized, n.RawCode = textOf(s.Version), textOf(s.Config["materialized"]), cmp.Or(n.RawCode, s.RawSQL)
 	configured, _ := s.Config["meta"].(map[string]any)
 	n.Meta = joinMeta(s.SourceMeta, n.Meta, configured)
+	n.external = externalOf(s.Config, n.Meta, s.External)
 	n.Columns = make(map[string]Column, len(s.Columns))
 	for name, c := range s.Columns {
 		c.Meta, c.Tags = joinMeta(c.Meta, c.Config.Meta), append(c.Tags, slices.DeleteFunc(c.Config.Tags, func(t string) bool { return slices.Contains(c.Tags, t) })...)

@@ -111,7 +111,7 @@ func (p *modelSet) tableOf(m *models.Model) *table {
 	t := &table{file: p.file(m.File)}
 	t.DataStore = metadata.DataStore{
 		Ref: p.ref(m.Table), Kind: string(m.Kind), Description: m.Description, Owners: m.Owners, Tags: m.Tags, Tests: []metadata.Test{},
-		Partial: !m.Complete && len(m.Columns) > 0,
+		Location: m.Location, Partial: !m.Complete && len(m.Columns) > 0,
 	}
 	switch m.Kind {
 	case models.Seed: // no task builds it, so nothing else tells it from a source

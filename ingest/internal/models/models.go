@@ -41,6 +41,8 @@ type Model struct {
 	// Table is the name in the database, as far as it is known: shop.mart.orders.
 	Table string
 	Kind  Kind
+	// Location is the path or the URL of its files, or empty. It becomes another name of the table.
+	Location string
 
 	Description string
 	Owners      []string
