@@ -12,7 +12,8 @@ import (
 func Compare(before, after *Revision) *Report {
 	before = followMoves(before, after)
 	e := editsBetween(before, after)
-	c := comparison{changes: []Change{}, old: analyze(before, e), new: analyze(after, e), renamed: make(map[string]string), tableWas: make(map[string]*table)}
+	old := analyze(before, e, nil)
+	c := comparison{changes: []Change{}, old: old, new: analyze(after, e, old), renamed: make(map[string]string), tableWas: make(map[string]*table)}
 	c.readers = c.new.readers()
 	for _, r := range []*revision{c.old, c.new} { // from here on, checks are only readers
 		r.order = slices.DeleteFunc(r.order, func(t *table) bool { return t.check })

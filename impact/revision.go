@@ -29,6 +29,8 @@ type analyzed struct {
 	*sql.Analysis
 	// The names of the tables that it reads, that it writes or creates, and that its DDL creates and alters.
 	inputs, outputs, created, altered []string
+	// schemas are those that the analysis has used, or nil.
+	schemas *usedSchemas
 }
 
 // A table at one revision.
@@ -70,8 +72,8 @@ type output struct {
 	write, column int // positions in table.writes and Target.Outputs
 }
 
-// analyze analyzes the SQL of a revision.
-func analyze(rev *Revision, e edits) *revision {
+// analyze analyzes the SQL of a revision. other, unless nil, is one whose results count for the same SQL over the same columns.
+func analyze(rev *Revision, e edits, other *revision) *revision {
 	r := &revision{Revision: rev, edits: e, tables: make(map[string]*table), byLast: make(map[string][]string)}
 	for i := range rev.Tables {
 		t := &rev.Tables[i]
@@ -86,12 +88,21 @@ func analyze(rev *Revision, e edits) *revision {
 	// Without schemas, the files can be analyzed in any order. Most of them need no schema.
 	options := rev.Options
 	options.Catalog, options.Definitions = nil, true
+	known := map[[2]string]*analyzed{}
+	for i := 0; other != nil && other.Options.Dialect == rev.Options.Dialect && i < len(other.files); i++ {
+		known[[2]string{other.files[i].File.Dialect, other.files[i].SQL}] = other.files[i]
+	}
 	var wait sync.WaitGroup
 	for worker := range runtime.GOMAXPROCS(0) {
 		wait.Go(func() {
 			for i := worker; i < len(rev.Files); i += runtime.GOMAXPROCS(0) {
-				r.files[i] = &analyzed{File: &rev.Files[i]}
-				r.files[i].analyze(options)
+				f := &analyzed{File: &rev.Files[i]}
+				if same := known[[2]string{f.File.Dialect, f.SQL}]; same != nil && f.Table != "" {
+					f.Analysis, f.schemas = same.Analysis, same.schemas
+				} else {
+					f.analyze(options)
+				}
+				r.files[i] = f
 			}
 		})
 	}
@@ -144,7 +155,11 @@ func analyze(rev *Revision, e edits) *revision {
 	options.Catalog = r
 	for _, f := range inOrder(r.files) {
 		// Values go to the columns of a table by their position.
-		if len(f.Unresolved) > 0 || slices.ContainsFunc(f.outputs, func(o string) bool { return r.tables[o] != nil && r.tables[o].creator != "" }) ||
+		if f.schemas != nil {
+			if !f.schemas.areIn(r) {
+				f.analyze(options)
+			}
+		} else if len(f.Unresolved) > 0 || slices.ContainsFunc(f.outputs, func(o string) bool { return r.tables[o] != nil && r.tables[o].creator != "" }) ||
 			r.Options.Catalog != nil {
 			f.analyze(options)
 		}
@@ -156,6 +171,10 @@ func analyze(rev *Revision, e edits) *revision {
 // analyze analyzes the SQL of a file in its dialect.
 func (f *analyzed) analyze(o sql.Options) {
 	o.Dialect = cmp.Or(f.File.Dialect, o.Dialect)
+	if o.Catalog != nil {
+		f.schemas = &usedSchemas{catalog: o.Catalog}
+		o.Catalog = f.schemas
+	}
 	f.Analysis = sql.Analyze(f.SQL, o)
 }
 

@@ -43,7 +43,7 @@ func (c *comparison) compareSettings() {
 	}
 	for _, f := range c.new.files {
 		old := before[[2]string{f.Path, f.Table}]
-		if old != nil && old.SQL == f.SQL && slices.Equal(old.Settings, f.Settings) || f.Problem != "" {
+		if old != nil && old.SQL == f.SQL && slices.Equal(old.Settings, f.Settings) || f.Problem != "" && (f.Table == "" || f.SQL == "") {
 			continue
 		}
 		if old == nil && slices.ContainsFunc(c.old.files, func(moved *analyzed) bool { return moved.SQL == f.SQL && moved.Table == f.Table }) {

@@ -60,7 +60,11 @@ func (p *project) addMacros(k *pkg) {
 		}
 		for _, b := range blocks {
 			m := newMacro(k.name, file.path, b)
-			if k.macros[b.Name] = m; k != p.own {
+			k.macros[b.Name], p.implementations[b.Name] = m, append(p.implementations[b.Name], m)
+			if _, dispatched, ok := strings.Cut(b.Name, "__"); ok {
+				p.implementations[dispatched] = append(p.implementations[dispatched], m)
+			}
+			if k != p.own {
 				continue
 			}
 			if _, err := m.parse(); err != nil {

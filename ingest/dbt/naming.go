@@ -78,8 +78,7 @@ func (p *project) guessName(n *node, file, reason string) {
 
 // placeModel names a model, a seed or a snapshot by dbt's rules, and then by the project's macros that replace them.
 func (p *project) placeModel(n *node) {
-	described := n.describe()
-	described.Set("alias", n.Name)
+	var described *jinja.Dict
 	custom, schema := n.Schema, textOf(p.target.At("schema"))
 	n.Database, n.Schema = cmp.Or(n.Database, literal(p.target.At("database"))), schema
 	switch {
@@ -104,6 +103,10 @@ func (p *project) placeModel(n *node) {
 		}
 		if m == nil {
 			continue
+		}
+		if described == nil {
+			described = n.describe()
+			described.Set("alias", n.Name)
 		}
 		name, err := p.callNamingMacro(n, m, setting, described)
 		switch isNone := name == "" || name == "None" || name == databaseVariable; {

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"headwater/ingest/internal/jinja"
 )
@@ -146,7 +147,9 @@ func (p *project) parseNode(n *node) {
 	e := p.newEvaluation(n, false)
 	if n.text != "" {
 		n.template = parse(n.text)
-		_, _, _ = e.render(n.template)
+		if t := n.template.template; t != nil {
+			_, _, _ = e.state.Render(t.Until(p.lastLineToParse(n.text, "")))
+		}
 	}
 	n.config, n.references = p.configOf(n, e.config), e.references
 	if e.config.At("enabled") != nil {
@@ -170,6 +173,38 @@ func (p *project) parseNode(n *node) {
 		n.Database = cmp.Or(literal(config.At("target_database")), n.Database)
 		n.TargetSchema, n.added = textOf(config.At("target_schema")), snapshotColumns(plainMeta(config))
 	}
+}
+
+// parsingWords are those that can make a template set its configuration, or refer to other nodes than in its SQL.
+var parsingWords = []string{"config", "execute", "is_incremental", "context", "render", "builtins"}
+
+// lastLineToParse returns the last line of a template that has one of parsingWords, or the name of a macro that leads to one. What
+// follows is only evaluated once, for the SQL, which saves a third of the time. own is the name of the macro that the text is of.
+func (p *project) lastLineToParse(text, own string) (last int) {
+	number := 0
+	for line := range strings.Lines(text) {
+		number++
+		for word := range strings.FieldsFuncSeq(line, func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
+			if last < number && word != own && p.mattersToParsing(word) {
+				last = number
+			}
+		}
+	}
+	return last
+}
+
+func (p *project) mattersToParsing(word string) bool {
+	matters, known := p.matters[word]
+	if known || p.implementations[word] == nil {
+		return matters || slices.Contains(parsingWords, word)
+	}
+	p.matters[word] = true // for macros that call each other
+	matters = slices.Contains(parsingWords, word)
+	for _, m := range p.implementations[word] {
+		matters = matters || p.lastLineToParse(m.text, word) > 0
+	}
+	p.matters[word] = matters
+	return matters
 }
 
 // tagsIn returns the tags in a setting, each once.
@@ -215,48 +250,4 @@ func (p *project) disable(n *node) {
 			p.report(n.file.path, fmt.Errorf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", m[1]))
 		}
 	}
-}
-
-// describe returns what templates see of a node.
-func (n *node) describe() *jinja.Dict {
-	var version jinja.Value
-	if n.Version != "" {
-		version = n.Version
-	}
-	config, columns, parents := n.config, new(jinja.Dict), jinja.NewList()
-	if config == nil {
-		config = n.project.configOf(n, nil)
-	}
-	for _, c := range n.documentedColumns() {
-		columns.Set(textOf(c.At("name")), merged(jinja.NewDict("description", "", "meta", new(jinja.Dict), "tags", jinja.NewList(), "data_type", nil), c))
-	}
-	for _, r := range n.references {
-		if parent := n.project.resolve(n.pkg, r); parent != nil {
-			parents.Items = append(parents.Items, parent.id)
-		}
-	}
-	return jinja.NewDict(
-		"name", n.Name, "alias", cmp.Or(n.Alias, n.Name), "identifier", cmp.Or(n.Identifier, n.Alias, n.Name), "schema", n.Schema,
-		"database", cmp.Or(n.Database, databaseVariable), "source_name", n.SourceName, "version", version, "fqn", jinja.Strings(n.fqn),
-		"path", n.file.relative, "original_file_path", n.OriginalFilePath, "resource_type", n.ResourceType, "package_name", n.PackageName,
-		"unique_id", n.id, "config", config.Clone(), "unrendered_config", config.Clone(), "meta", merged(config.At("meta")),
-		"tags", jinja.Strings(n.Tags), "group", config.At("group"), "description", n.Description, "columns", columns, "language", n.Language,
-		"raw_code", n.RawCode, "raw_sql", n.RawCode, "depends_on", jinja.NewDict("nodes", parents, "macros", jinja.NewList()),
-	)
-}
-
-// graphOf returns the variable graph, which has all nodes once they have been parsed.
-func (p *project) graphOf() *jinja.Dict {
-	if p.graph == nil {
-		nodes, sources := new(jinja.Dict), new(jinja.Dict)
-		for _, n := range p.nodes {
-			if n.ResourceType == "source" {
-				sources.Set(n.id, n.describe())
-			} else {
-				nodes.Set(n.id, n.describe())
-			}
-		}
-		p.graph = jinja.NewDict("nodes", nodes, "sources", sources, "exposures", new(jinja.Dict), "metrics", new(jinja.Dict), "groups", new(jinja.Dict))
-	}
-	return p.graph
 }

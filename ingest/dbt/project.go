@@ -50,6 +50,9 @@ type project struct {
 	nodes   []*node
 	byName  map[string][]*node
 	byTable map[string]*node
+	// implementations has the macros of all packages that a name may mean. matters caches mattersToParsing.
+	implementations map[string][]*macro
+	matters         map[string]bool
 	// graph is the variable of that name, once a template has used it.
 	graph *jinja.Dict
 	// templates caches those in settings and variables.
@@ -71,7 +74,7 @@ type pkg struct {
 
 func newProject(ctx context.Context, files Files, root string, o Options) *project {
 	p := &project{ctx: ctx, files: files, options: o, byName: map[string][]*node{}, byTable: map[string]*node{}, templates: map[string]parsed{}}
-	p.Root, p.variables = root, new(jinja.Dict)
+	p.Root, p.variables, p.implementations, p.matters = root, new(jinja.Dict), map[string][]*macro{}, map[string]bool{}
 	if o.Env == nil {
 		p.options.Env = func(string) (string, bool) { return "", false }
 	}

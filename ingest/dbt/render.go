@@ -87,6 +87,7 @@ func (p *project) render(n *node) {
 	var err error
 	switch {
 	case n.Language == "python":
+		_, _, _ = e.render(n.template) // for its references
 		n.Problem = "the model is written in Python"
 	case n.ResourceType == "model" || n.ResourceType == "snapshot":
 		n.CompiledCode, n.Lines, err = e.renderSQL(n.template)

@@ -118,7 +118,9 @@ func (p *project) addSingularTests(k *pkg) {
 
 		// dbt disables a test whose model is.
 		t, whole := Node{ResourceType: "test", Name: n.Name, PackageName: k.name}, true
-		for _, r := range n.references {
+		e := p.newEvaluation(n, true)
+		sql, _, err := e.renderSQL(n.template)
+		for _, r := range slices.Concat(n.references, e.references) {
 			if parent := p.resolve(k, r); parent != nil {
 				t.DependsOn.Nodes = append(t.DependsOn.Nodes, parent.id)
 			} else {
@@ -128,10 +130,7 @@ func (p *project) addSingularTests(k *pkg) {
 		if whole {
 			p.Manifest.Nodes[n.id] = t
 		}
-		if k != p.own || !p.options.Checks {
-			continue
-		}
-		if sql, _, err := p.newEvaluation(n, true).renderSQL(n.template); err == nil {
+		if k == p.own && p.options.Checks && err == nil {
 			p.Manifest.Checks = append(p.Manifest.Checks, Check{Name: "the test " + n.Name, SQL: sql, Path: n.path, Line: 1})
 		}
 	}

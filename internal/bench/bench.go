@@ -58,6 +58,7 @@ var benchmarks = []benchmark{
 	{"ingest", "events per second, new and unchanged, and events per fsync", (*suite).ingest},
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
+	{"dbt", "a scan of 5,000 models beside dbt parse, and the impact of one file there", (*suite).dbt},
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
 	{"doubts", "what doubts add to lineage, with 5,000 unread files", (*suite).doubts},
 	{"sources", "intake, lineage and impact if one source reports each job, and if three do (20 minutes)", (*suite).sources},

@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"time"
 )
@@ -105,11 +104,5 @@ func writeScripts(folder string, scripts int) error {
 		}
 		files[fmt.Sprintf("tables/l%d.sql", layer)] = ddl.String()
 	}
-	for name, text := range files {
-		name = filepath.Join(folder, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(text), 0o644)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return writeFiles(folder, files)
 }

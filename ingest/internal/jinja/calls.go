@@ -118,6 +118,8 @@ type macroStatement struct {
 	name       string
 	parameters []parameter
 	body       []statement
+	// variadic is set if it reads varargs or kwargs.
+	variadic bool
 }
 
 // A parameter may lack a fallback.
@@ -154,7 +156,7 @@ func (s *State) enterCall(m *Macro) {
 func (m *Macro) Call(s *State, a Args) (result Value) {
 	outer, caller := s.scope, s.macro
 	s.enterCall(m)
-	s.scope = &scope{parent: m.closure, variables: make([]Keyword, 0, len(m.definition.parameters)+6)}
+	s.scope = &scope{parent: m.closure, variables: make([]Keyword, 0, len(m.definition.parameters)+2)}
 	m.bind(s, a)
 	if returned, ok := s.untilReturn(func() { result = s.capture(m.definition.body) }); ok {
 		result = returned
@@ -177,13 +179,15 @@ func (m *Macro) bind(s *State, a Args) {
 		}
 		s.set(p.name, v)
 	}
+	if caller := a.Get(-1, "caller", nil); caller != nil {
+		s.set("caller", caller)
+	}
+	if !m.definition.variadic {
+		return
+	}
 	further := new(Dict)
 	for _, k := range a.Keywords {
-		switch {
-		case slices.ContainsFunc(parameters, func(p parameter) bool { return p.name == k.Name }):
-		case k.Name == "caller":
-			s.set(k.Name, k.Value)
-		default:
+		if k.Name != "caller" && !slices.ContainsFunc(parameters, func(p parameter) bool { return p.name == k.Name }) {
 			s.put(further, k.Name, k.Value)
 		}
 	}

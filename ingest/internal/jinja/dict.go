@@ -16,14 +16,15 @@ type Dict struct {
 // An entry has a key as templates see it, and in a form that Go can compare.
 type entry struct{ hash, key, value Value }
 
-const maxUnindexed = 8
+const maxUnindexed = 32
 
-// NewDict returns a dictionary with keys and values in turn. Keys must be strings.
+// NewDict returns a dictionary with keys and values in turn. Keys must be different strings.
 func NewDict(pairs ...Value) *Dict {
-	d := new(Dict)
-	for i := 0; i < len(pairs); i += 2 {
-		d.Set(pairs[i].(string), pairs[i+1])
+	d := &Dict{entries: make([]entry, 0, len(pairs)/2)}
+	for pair := range slices.Chunk(pairs, 2) {
+		d.entries = append(d.entries, entry{pair[0], pair[0], pair[1]})
 	}
+	d.reindex()
 	return d
 }
 

@@ -130,7 +130,9 @@ func (p *parser) parseStatement(at position, keyword string) statement {
 	case "macro":
 		m := &macroStatement{position: at, template: p.template, name: p.name()}
 		p.parseParameters(m)
+		first := p.at
 		m.body, _ = p.parseBlock("endmacro")
+		m.variadic = slices.ContainsFunc(p.tokens[first:p.at], func(t token) bool { return t.text == "varargs" || t.text == "kwargs" })
 		return m
 	case "call":
 		return p.parseCallBlock(at)

@@ -71,6 +71,15 @@ func catch(err *error) {
 	}
 }
 
+// Until returns the part of the template whose outermost statements begin in a line or before it.
+func (t *Template) Until(line int) *Template {
+	n := len(t.body)
+	for n > 0 && t.body[n-1].firstLine() > line {
+		n--
+	}
+	return &Template{Package: t.Package, body: t.body[:n]}
+}
+
 // Macro returns the first macro that the template defines at its top level, or nil.
 func (t *Template) Macro() *Macro {
 	for _, st := range t.body {
