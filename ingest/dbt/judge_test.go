@@ -1,6 +1,7 @@
 package dbt
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -17,16 +18,14 @@ import (
 )
 
 // TestBuild_likeDbt compares what Build makes of the projects in some folders with what dbt has left in their target folders. The
-// variable HEADWATER_DBT_PROJECTS lists the folders. Lineage is compared for the models that dbt has compiled.
+// variable HEADWATER_DBT_PROJECTS lists others than that in testdata, whose manifest is shortened from that of dbt 1.10.
+// Lineage is compared for the models that dbt has compiled.
 func TestBuild_likeDbt(t *testing.T) {
-	folders := filepath.SplitList(os.Getenv("HEADWATER_DBT_PROJECTS"))
-	if len(folders) == 0 {
-		t.Skip("skipped: no projects")
-	}
-	for _, folder := range folders {
+	for _, folder := range filepath.SplitList(cmp.Or(os.Getenv("HEADWATER_DBT_PROJECTS"), "testdata/ferry")) {
 		for _, built := range Build(t.Context(), filesIn(t, folder), func(string) Options { return Options{} }) {
 			judge, err := Read(filepath.Join(folder, built.Root, "target"))
 			if err != nil {
+				t.Logf("%s has no artifacts: %v", built.Root, err)
 				continue
 			}
 			t.Run(judge.Manifest.Metadata.ProjectName, func(t *testing.T) { compareWithDbt(t, built, judge) })

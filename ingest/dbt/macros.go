@@ -157,6 +157,7 @@ func (e *evaluation) Missing(s *jinja.State, name string, a jinja.Args) jinja.Va
 
 // standIn returns the result of a macro that is not available. In SQL it is a function without arguments.
 func (e *evaluation) standIn(name, what string) jinja.Value {
+	name = "macro_" + name // convert() would be no SQL
 	e.missingMacros = append(e.missingMacros, name)
 	return &jinja.Unknown{What: what, Text: name + "()"}
 }

@@ -63,7 +63,7 @@ func TestCompile(t *testing.T) {
 		{"slug", "select a as {{ dbt_utils.slugify('1 Big-Name!') }}", "select a as _1_big_name", ""},
 		{"relation", "{% set r = adapter.get_relation(database='d', schema='s', identifier='t') %}{{ r }} {{ ref('a').identifier }} {{ source('raw', 'c').schema }}", "s.t a raw", ""},
 		{"quotes", "select {{ adapter.quote('a') }}, {{ adapter.quote('order') }}", "select a, \"order\"", ""},
-		{"macro_that_fails", "select {{ tools.broken('x') }}", "select broken()", "the template needs the macro broken, which failed: "},
+		{"macro_that_fails", "select {{ tools.broken('x') }}", "select macro_broken()", "the template needs the macro broken, which failed: "},
 		{"default_argument", "select {{ named('x') }}, {{ named('x', 'y') }}, {{ count(1, 2) }}", "select x as x, x as y, 2", ""},
 		{"execute", "{% if execute %}{% set v = run_query('select a').columns[0].values() %}{% endif %}select {% for x in v %}{{ x }}{% endfor %}1", "select 1", "the template needs run_query, which queries the database"},
 		{"list_in_a_loop", "{% set l = [] %}{% for x in [1, 2] %}{% do l.append(x) if x > 1 %}{% endfor %}{{ l | join }}", "2", ""},

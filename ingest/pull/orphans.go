@@ -99,8 +99,8 @@ func (t *Tracker) findOrphans(ctx context.Context, candidates, gone map[graph.ID
 }
 
 // commit appends events, and then marks the data stores as deleted that have vanished with them. The catalog of a database
-// has the last word on its tables: they are deleted even if jobs still name them.
-func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind string, at time.Time) (ingest.Receipt, error) {
+// has the last word on its tables: they are deleted even if jobs still name them. r may be nil.
+func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind string, at time.Time, r *renaming) (ingest.Receipt, error) {
 	candidates, gone, err := t.madeBy(ctx, events)
 	if err != nil {
 		return ingest.Receipt{}, err
@@ -113,9 +113,16 @@ func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind strin
 	if err != nil {
 		return receipt, err
 	}
+	renamed, err := r.finish(ctx, at)
+	if err != nil {
+		return receipt, err
+	}
+	for _, id := range renamed {
+		delete(candidates, id)
+	}
 	drops, err := t.findOrphans(ctx, candidates, gone, at)
 	drops = slices.DeleteFunc(drops, func(e []graph.Delta) bool { return t.options.Admit(ctx, [][]graph.Delta{e}) != nil })
-	if err != nil || len(drops) == 0 {
+	if err != nil || len(drops)+len(renamed) == 0 {
 		return receipt, err
 	}
 	return t.append(ctx, drops)

@@ -65,14 +65,15 @@ func (s *state) record(deltas []graph.Delta, where string, listed map[key]bool) 
 	}
 }
 
-// lacking returns the reports that are not listed, but for those from parts of the source that could not be read.
+// lacking returns the reports that are not listed, but for those from parts of the source that could not be read. Old names
+// of tables only count if nothing is listed.
 func (s *state) lacking(listed map[key]bool, problems []ingest.Problem) (keys []key) {
 	unread := map[string]bool{}
 	for _, p := range problems {
 		unread[p.Where] = unread[p.Where] || p.Unread
 	}
 	for k, where := range s.Reports {
-		if _, ok := listed[k]; !ok && !isWithin(where, unread) {
+		if _, ok := listed[k]; !ok && !isWithin(where, unread) && (k.Origin != renamedOrigin || listed == nil) {
 			keys = append(keys, k)
 		}
 	}

@@ -171,7 +171,11 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 			return result, err
 		}
 	}
-	if result.Receipt, err = t.commit(ctx, events, u.Kind, u.Began); err != nil {
+	renames, err := t.beginRenaming(ctx, name, u.Kind, old, next, listed)
+	if err != nil {
+		return result, err
+	}
+	if result.Receipt, err = t.commit(ctx, events, u.Kind, u.Began, renames); err != nil {
 		return result, err
 	}
 	for k, exists := range listed {
@@ -206,7 +210,7 @@ func (t *Tracker) Remove(ctx context.Context, name string) (result ingest.Applie
 	if err := t.options.Admit(ctx, events); err != nil {
 		return result, err
 	}
-	if result.Receipt, err = t.commit(ctx, events, "", now); err != nil {
+	if result.Receipt, err = t.commit(ctx, events, "", now, nil); err != nil {
 		return result, err
 	}
 	result.Deleted = len(events)

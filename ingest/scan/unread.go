@@ -110,6 +110,8 @@ type account struct {
 	// problem is the first of those that may hide tables, and ofColumns the first of the others.
 	problem, ofColumns ingest.Problem
 	isTask, isModel    bool
+	// isMacro is set for a file of macros, which read for the models that call them.
+	isMacro bool
 	// hasTarget is set unless it is only queries.
 	hasTarget bool
 	// writesOnlyItself is set for a model of dbt, also one that has no job.
@@ -190,10 +192,16 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 	for _, f := range s.files {
 		texts[f.path] = f
 	}
-	for _, file := range s.all.Paths { // macros may write tables, too
+	hooks := account{used: map[mention.Word]mention.Use{}}
+	for _, j := range s.jobs {
+		if j.Type == "dbt" && len(j.steps[0].Outputs) == 0 {
+			hooks.addJob(j)
+		}
+	}
+	for _, file := range s.all.Paths { // macros may write tables, too, unless a hook has shown it
 		isOwn := func(p *project) bool { return p.has(file) && !strings.HasPrefix(file, p.root+dbt.PackageFolder+"/") }
 		if accounts[file] == nil && IsSQL(file) && strings.Contains("/"+file, "/macros/") && slices.ContainsFunc(projects, isOwn) {
-			accounts[file] = &account{isModel: true, hasTarget: true}
+			accounts[file] = &account{isModel: true, hasTarget: true, isMacro: true, used: hooks.used}
 		}
 	}
 	paths := slices.Sorted(maps.Keys(accounts))
@@ -307,8 +315,7 @@ func (a *account) arguments(name string, found mention.Set) []ingest.Unread {
 // leftOver returns the tables in the text of a file that was understood for which its lineage does not account, if there are any.
 func (a *account) leftOver(name string, found mention.Set) []ingest.Unread {
 	found.Tables = slices.DeleteFunc(found.Tables, func(t mention.Table) bool {
-		isMacro := a.used == nil // it reads for the models that call it
-		return !t.Sure || a.used[t.Name]&t.Use != 0 || t.Use == mention.Reads && (a.used[t.Name] != 0 || isMacro)
+		return !t.Sure || a.used[t.Name]&t.Use != 0 || t.Use == mention.Reads && (a.used[t.Name] != 0 || a.isMacro)
 	})
 	if a.isModel { // the template computes names, and has been rendered
 		found.Unnamed, found.UnnamedLine = 0, 0

@@ -1,0 +1,2 @@
+name: tides
+vars: {unit: feet}

@@ -1,0 +1,1 @@
+select {{ var('unit') }} as height from raw.gauges

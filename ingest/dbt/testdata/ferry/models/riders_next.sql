@@ -1,0 +1,1 @@
+select pier from {{ source('app', 'riders') }}

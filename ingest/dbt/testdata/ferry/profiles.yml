@@ -1,0 +1,1 @@
+ferry: {target: prod, outputs: {prod: {type: duckdb, path: port.duckdb, schema: core}}}
