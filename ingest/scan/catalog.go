@@ -121,7 +121,8 @@ func (t *table) complete(names []string, whole bool) {
 	for _, name := range names {
 		c := metadata.Column{}
 		if i := slices.IndexFunc(documented, func(c metadata.Column) bool { return strings.EqualFold(c.Name, name) }); i >= 0 {
-			c, documented = documented[i], slices.Delete(documented, i, i+1)
+			c = documented[i]
+			documented = slices.Delete(documented, i, i+1)
 		}
 		c.Name = name
 		t.Columns = append(t.Columns, c)
