@@ -109,7 +109,21 @@ var (
 		Value:  mebibytes(8, "of one value in a template"),
 		Output: mebibytes(32, "that a template writes"),
 	}
-	ProjectSQL = mebibytes(512, "of SQL in a dbt project")
+	ProjectSQL = mebibytes(512, "of SQL in a project")
+)
+
+// Projects of SQLMesh and Dataform. The macros of SQLMesh have the limits of templates.
+var (
+	// ModelParts is needed since each is compared with all others.
+	ModelParts        = count(10_000, "columns or audits of a model")
+	JavaScriptSeconds = count(10, "seconds of a file of JavaScript")
+	JavaScriptTotal   = count(300, "seconds of all JavaScript in a project")
+	JavaScriptCalls   = count(2000, "levels of calls in JavaScript")
+	JavaScriptStack   = mebibytes(64, "of stack for JavaScript")
+	JavaScriptMemory  = mebibytes(512, "of memory for JavaScript")
+	JavaScriptResult  = mebibytes(128, "that JavaScript returns")
+	// JavaScriptFailures bounds how often a project is run again.
+	JavaScriptFailures = count(10, "files of JavaScript beyond a limit")
 )
 
 // SQL.
