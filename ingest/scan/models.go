@@ -42,7 +42,7 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 			jobs = append(jobs, p.jobOf(s.name, m))
 		}
 		for _, h := range m.Hooks {
-			hook := p.jobOf(s.name, &models.Model{File: m.File, Job: m.Job + "/" + h.Name, Kind: models.Script, Owners: m.Owners, SQL: h.SQL, Problem: h.Problem})
+			hook := p.jobOf(s.name, &models.Model{File: m.File, Job: m.Job + "/" + h.Name, Kind: models.Script, Owners: m.Owners, Dialect: m.Dialect, SQL: h.SQL, Problem: h.Problem})
 			hook.steps[0].Lines = []int{1}
 			if m.Kind != models.Seed {
 				hook.Parent = task.Name{Namespace: s.name, ID: p.root + m.Job}
@@ -92,11 +92,17 @@ func (s *scanner) locate(p *modelSet, r rule) {
 		s.guess("the dialect of the %s project %s is %s (--dialect)", p.Tool, p.Name, p.Dialect)
 	}
 	r.Dialect, p.database = p.Dialect, task.Database{Namespace: p.Namespace, Schema: p.Schema}
-	if given, ok := s.given(&r, schemeOf(p.Dialect)); ok {
+	if p.Database != "" {
+		p.database.Schema = p.Database + "." + p.Schema
+	}
+	if syntax.Lookup(p.Platform) != nil {
+		r.Dialect = p.Platform
+	}
+	if given, ok := s.given(&r, schemeOf(r.Dialect)); ok {
 		p.database.Namespace = given.Namespace
 	} else if p.database.Namespace == "" {
-		p.database.Namespace = parser.StandIn(schemeOf(p.Dialect), s.name)
-		s.guess("no file names the server of %s, so it is called %s (--namespace)", schemeOf(p.Dialect), p.database.Namespace)
+		p.database.Namespace = parser.StandIn(schemeOf(r.Dialect), s.name)
+		s.guess("no file names the server of %s, so it is called %s (--namespace)", schemeOf(r.Dialect), p.database.Namespace)
 	}
 }
 
@@ -135,7 +141,7 @@ func (p *modelSet) tableOf(m *models.Model) *table {
 func (p *modelSet) jobOf(namespace string, m *models.Model) *job {
 	j := &job{Task: task.Task{Namespace: namespace, ID: p.root + m.Job, Type: p.Tool, Description: m.Description, Owners: m.Owners}, added: m.Added}
 	j.File, j.Template, j.Schedule = p.file(m.File), m.Template, m.Schedule
-	step := task.Step{File: j.File, Type: p.Tool, SQL: m.SQL, Dialect: p.Dialect, Database: p.database, Lines: m.Lines}
+	step := task.Step{File: j.File, Type: p.Tool, SQL: m.SQL, Dialect: cmp.Or(m.Dialect, p.Dialect), Database: p.database, Lines: m.Lines}
 	if strings.TrimSpace(m.SQL) == "" {
 		step.SQL = ""
 	}

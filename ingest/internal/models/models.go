@@ -10,7 +10,11 @@ type Project struct {
 	Dialect, Namespace string
 	// Schema precedes the names of tables that the SQL does not qualify, or is empty.
 	Schema string
-	Models []Model
+	// Database precedes the names that have only a schema, or is empty.
+	Database string
+	// Platform is the kind of database, if the tool translates the SQL for it. It has the name of its dialect.
+	Platform string
+	Models   []Model
 	// Problems are the files that could not be read. Guesses are sentences for the summary, each with what would settle it.
 	Problems []Problem
 	Guesses  []string
@@ -60,8 +64,12 @@ type Model struct {
 	// SQL is the query, with the tables as the database has them. Lines has the line of File for each of its lines, or is nil.
 	SQL   string
 	Lines []int
+	// Dialect is that of the SQL if it is not that of the project.
+	Dialect string
 	// Template is the text from which dbt has compiled the SQL.
 	Template string
+	// MissingMacros are functions in the SQL that stand for macros which could not be expanded.
+	MissingMacros []string
 	// Parents are the tables that the tool knows the model to depend on.
 	Parents []string
 	Hooks   []Hook

@@ -1,0 +1,10 @@
+package models
+
+// Files are those of a project. Their paths are below its root folder, and have slashes.
+type Files struct {
+	// Paths are sorted. They lack hidden folders and installed software.
+	Paths []string
+	// Read returns the text of a file in UTF-8, with the line breaks of Unix. The file need not be among Paths. If there is none,
+	// the error is fs.ErrNotExist.
+	Read func(path string) (string, error)
+}

@@ -1,0 +1,28 @@
+package models
+
+import (
+	"regexp"
+	"slices"
+
+	"headwater/ingest/sql"
+)
+
+// declaration matches a statement whose effect ends with its session, after any comments.
+var declaration = regexp.MustCompile(`(?i)\A(\s|(--|#).*|/\*(?s:.*?)\*/)*(declare|set|create\s+(or\s+replace\s+)?temp(orary)?)\s`)
+
+// Declares reports whether a statement defines a variable, or a temporary table or function. If it runs before the query of a
+// model, the query can't be understood without it.
+func Declares(statement string) bool { return declaration.MatchString(statement) }
+
+// hidden matches SQL that the analysis does not look into.
+var hidden = regexp.MustCompile(`(?i)\b(execute\s+immediate|call\s+[\w.` + "`" + `-]+\s*\()`)
+
+// MovesData reports whether statements fill a table from another, or may do so. Grants, indexes and the like are no hooks.
+func MovesData(statements, dialect string) bool {
+	if statements == "" {
+		return false
+	}
+	return hidden.MatchString(statements) || slices.ContainsFunc(sql.Analyze(statements, sql.Options{Dialect: dialect}).Flows, func(t *sql.Target) bool {
+		return t.Table != nil && t.Mode != "QUERY" && !t.Table.Temporary && slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
+	})
+}
