@@ -52,7 +52,7 @@ var layout = map[string][]string{
 	"ingest/task/parser/config": {"internal/budget"},
 	"ingest/task/shell":         {"ingest/redact", "internal/budget"},
 	"ingest/declared":           {"graph"},
-	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/internal/routines", "ingest/internal/models", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
+	"ingest/scan":               {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
 	"ingest/dbcatalog":          {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "internal/mention"},
 	"ingest/internal/routines":  {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
 	"ingest/pull":               {"ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
@@ -165,11 +165,16 @@ var layout = map[string][]string{
 	"gateway/internal/writergen": {},
 
 	// What one input may cost.
-	"internal/budget":           {},
-	"ingest/internal/jinja":     {"internal/budget"},
-	"ingest/internal/models":    {},
-	"ingest/internal/footprint": {"graph", "ingest", "internal/budget"},
-	"internal/scanprocess":      {"ingest", "ingest/scan", "ingest/task", "internal/budget"},
+	"internal/budget":        {},
+	"ingest/internal/jinja":  {"internal/budget"},
+	"ingest/internal/models": {"ingest/sql"},
+
+	"ingest/internal/models/modelstest": {"ingest/internal/models"},
+	"ingest/internal/javascript":        {"internal/budget"},
+	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget"},
+	"ingest/internal/sqlmesh":           {"ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
+	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget"},
+	"internal/scanprocess":              {"ingest", "ingest/scan", "ingest/task", "internal/budget"},
 
 	// Why an answer may be short or wrong.
 	"internal/mention": {},
@@ -218,7 +223,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
@@ -233,7 +238,8 @@ var homes = map[string][]string{
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},
 	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
-	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
+	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
+	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/writergen", "internal/apiclient"},

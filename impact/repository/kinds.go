@@ -17,6 +17,7 @@ var otherExtensions = []string{
 // wanted reports whether a file may matter.
 func wanted(file string) bool {
 	extension := strings.ToLower(path.Ext(file))
-	return (scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains(otherExtensions, extension)) &&
+	isDescription := extension == ".md" && strings.Contains("/"+file, "/definitions/") // Dataform can include it
+	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains(otherExtensions, extension)) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }

@@ -35,6 +35,8 @@ type Revision struct {
 	// texts has the files by their paths, and projects the folders of dbt, each with a slash at the end.
 	texts    map[string]string
 	projects []string
+	// modelFiles are the files that package scan has read. They may be programs, such as those of Dataform.
+	modelFiles map[string]bool
 }
 
 // Read reads two revisions. An empty revision is the working tree.
@@ -65,7 +67,7 @@ func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, a
 
 // readRevision returns the revision with the given files. other are those of the revision that it is compared with.
 func (g *Git) readRevision(ctx context.Context, files, other map[string]string, o Options) (*Revision, error) {
-	r := &Revision{Stored: make(map[string]string)}
+	r := &Revision{Stored: make(map[string]string), modelFiles: make(map[string]bool)}
 	r.Options, r.Names = o.SQL, make(map[string]string)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)
@@ -73,14 +75,14 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 	if err := g.addProjects(ctx, r, other, o); err != nil {
 		return nil, err
 	}
+	if err := r.addScripts(ctx, g.Folder, files, other, o); err != nil {
+		return nil, err
+	}
 	for _, file := range paths {
 		inProject := slices.ContainsFunc(projects, func(root string) bool { return strings.HasPrefix(file, root) })
-		if !inProject && scan.IsProgram(file) && files[file] != other[file] && scan.HasSQL(files[file]) {
+		if !inProject && scan.IsProgram(file) && files[file] != other[file] && scan.HasSQL(files[file]) && !r.modelFiles[file] {
 			r.Files = append(r.Files, impact.File{Path: file, Problem: "the file has SQL, but files of this kind are not read"})
 		}
-	}
-	if err := r.addScripts(ctx, files, other, o); err != nil {
-		return nil, err
 	}
 	owners := scan.Owners(scanned(files))
 	for i := range r.Files {

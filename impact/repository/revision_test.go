@@ -13,10 +13,14 @@ import (
 
 // The command files sets up a repository, with a line "== path" before each file. edit reports what replacing some of them
 // does, and replace what replacing all does. Rewrite the answers with -rewrite, and review the diff.
-func TestEdits(t *testing.T) {
+func TestEdits(t *testing.T) { runEdits(t, "testdata/edits.txt") }
+
+func TestTools(t *testing.T) { runEdits(t, "testdata/tools.txt") }
+
+func runEdits(t *testing.T, file string) {
 	var before map[string]string
 	var dialect string
-	datadriven.RunTest(t, "testdata/edits.txt", func(t *testing.T, d *datadriven.TestData) string {
+	datadriven.RunTest(t, file, func(t *testing.T, d *datadriven.TestData) string {
 		files := map[string]string{}
 		if d.Cmd == "edit" {
 			files = maps.Clone(before)

@@ -30,11 +30,22 @@ func (o Options) ofScan() scan.Options {
 }
 
 // addScripts adds the files outside of dbt projects. other are those of the other revision.
-func (r *Revision) addScripts(ctx context.Context, files, other map[string]string, o Options) error {
-	scripts, err := scan.Scripts(ctx, scanned(files), o.ofScan())
+// folder is the working tree, which has the packages of Dataform.
+func (r *Revision) addScripts(ctx context.Context, folder string, files, other map[string]string, o Options) error {
+	scripts, err := scan.Scripts(ctx, scan.WithPackages(scanned(files), folder), o.ofScan())
 	for _, s := range scripts {
-		r.Files = append(r.Files, impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem,
-			Copies: s.Copies, Same: files[s.Path] == other[s.Path]})
+		f := impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem, Copies: s.Copies,
+			Same: files[s.Path] == other[s.Path], Table: s.Table, Owners: s.Owners, MissingMacros: s.MissingMacros}
+		r.modelFiles[s.Path] = true
+		if s.Kind != "" {
+			f.Settings = []string{"materialized " + s.Kind}
+		}
+		if len(s.Columns) > 0 {
+			r.Tables = append(r.Tables, impact.Table{Name: s.Table, Path: s.Path, Owners: s.Owners, Columns: s.Columns})
+		}
+		if s.Table == "" || s.SQL != "" || s.Problem != "" {
+			r.Files = append(r.Files, f)
+		}
 	}
 	return err
 }

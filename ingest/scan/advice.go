@@ -54,6 +54,8 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 	switch {
 	case u.Reason == unreadWords || u.Reason == unreadOff || u.Reason == unreadArgument || u.Extent == ingest.UnreadNames:
 		return ""
+	case stepForTool(u.Reason) != "":
+		return stepForTool(u.Reason)
 	case u.Extent == ingest.UnreadColumns:
 		return "Scan the database together with the folder, so that the columns of its tables are known"
 	case u.Reason == unreadSQL || u.Reason == unreadNames || u.Reason == unreadString:

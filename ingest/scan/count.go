@@ -51,7 +51,7 @@ func (s *scanner) countFiles(projects []*project) {
 		used[j.File] = true
 	}
 	for _, p := range s.all.Paths {
-		if used[p] || slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) }) {
+		if used[p] || s.ofTools[p] || slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) }) {
 			l.Counts.Used++
 		} else {
 			l.Counts.Skipped[cmp.Or(strings.ToLower(path.Ext(p)), "no extension")]++

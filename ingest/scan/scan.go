@@ -52,6 +52,9 @@ type scanner struct {
 	// defined are the tasks that files have as messages. messages describe data stores that the catalog has from another file.
 	defined  []*root
 	messages []ingest.Item
+	// tools are the projects of SQLMesh and Dataform, and ofTools has their files.
+	tools   []*toolProject
+	ofTools map[string]bool
 	// reports are the messages with dashboards, charts and metrics.
 	reports []ingest.Item
 	// unread has the files of kinds that are not read. guessedNames has the tables whose names are a guess, by the reason.
@@ -97,11 +100,12 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 // read fills the listing.
 func (s *scanner) read() {
 	projects := s.findProjects()
+	s.readTools()
 	s.recognizeFiles(projects)
 	s.readMetadata()
 	s.readContracts()
 	s.readExports()
-	s.readJobs(s.readProjects(projects))
+	s.readJobs(append(s.readProjects(projects), s.addTools()...))
 	s.analyze()
 	s.list(projects)
 }
@@ -133,10 +137,10 @@ func ownersIn(files *Files) codeOwners {
 	})
 }
 
-// recognizeFiles reads all files but those of dbt projects, and keeps those that define something.
+// recognizeFiles reads all files but those of projects, and keeps those that define something.
 func (s *scanner) recognizeFiles(projects []*project) {
 	paths := slices.DeleteFunc(slices.Clone(s.all.Paths), func(p string) bool {
-		return slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) })
+		return s.ofTools[p] || slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) })
 	})
 	files, problems := make([]file, len(paths)), make([]ingest.Problem, len(paths))
 	unread := make([]ingest.Unread, len(paths))

@@ -19,6 +19,13 @@ type Script struct {
 	Problem string
 	// Copies is set if SQL was made for the jobs of the file that copy data.
 	Copies bool
+
+	// The other fields are for the models of SQLMesh and Dataform. Table is the one that the query makes, and Kind says how it is
+	// stored. Columns are those of the table that no SQL defines.
+	Table, Kind     string
+	Columns, Owners []string
+	// MissingMacros are functions in SQL that stand for macros which could not be expanded.
+	MissingMacros []string
 }
 
 // Scripts reads files as Folder does, but those of dbt, and returns what each does as SQL, for the comparison of revisions. A job
@@ -29,6 +36,10 @@ func Scripts(ctx context.Context, files Files, o Options) (scripts []Script, err
 		return nil, err
 	}
 	s.keepSchemas = true
+	s.readTools()
+	for _, p := range s.tools {
+		scripts = append(scripts, p.scripts()...)
+	}
 	s.recognizeFiles(s.findProjects())
 	s.readMetadata()
 	s.readJobs(nil)

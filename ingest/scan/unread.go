@@ -116,6 +116,8 @@ type account struct {
 	hasTarget bool
 	// writesOnlyItself is set for a model of dbt, also one that has no job.
 	writesOnlyItself bool
+	// expanded are the steps of a file of SQLMesh or Dataform.
+	expanded []task.Step
 }
 
 // accounts returns one for each file that has a job or is unread.
@@ -132,6 +134,9 @@ func (s *scanner) accounts(tasks map[*job]bool) map[string]*account {
 		a.isTask, a.isModel = a.isTask || tasks[j], j.Type == "dbt"
 		a.hasTarget = a.hasTarget || j.defined || len(j.callers) > 0 || j.Type != sqlKind
 		a.addJob(j)
+		if j.isOfTool() {
+			a.expanded = append(a.expanded, j.steps...)
+		}
 		for _, p := range j.problems {
 			if at := of(p.Where); j.ofColumns[p] {
 				at.ofColumns = cmp.Or(at.ofColumns, p)
@@ -263,6 +268,8 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 		list[0].Mentions.Add(a.flows...)
 	}
 	switch {
+	case a.expanded != nil:
+		list = append(list, a.leftOverOf(name, a.expanded)...)
 	case a.isModel && IsSQL(name) || f != nil && f.kind == sqlKind:
 		list = append(list, a.leftOver(name, mention.Find(text(), mention.SQL))...)
 	case f != nil && f.kind == shellKind:
