@@ -55,12 +55,17 @@ func lex(text string, line int, d *syntax.Dialect) (tokens []token) {
 	}
 }
 
+// noBreakSpace gets into SQL that is copied from a web page.
+const noBreakSpace = "\u00a0"
+
 func spaceLength(text string, d *syntax.Dialect) (n int) {
 	for n < len(text) {
 		if comment := commentLength(text[n:], d); comment > 0 {
 			n += comment
 		} else if text[n] <= ' ' {
 			n++
+		} else if strings.HasPrefix(text[n:], noBreakSpace) {
+			n += len(noBreakSpace)
 		} else {
 			break
 		}
@@ -121,6 +126,8 @@ func wordLength(text string) (n int) {
 	}
 	for n < len(text) {
 		switch rest := text[n:]; {
+		case strings.HasPrefix(rest, noBreakSpace):
+			return n
 		case strings.HasPrefix(rest[1:], "{") && bracedName.MatchString(rest):
 			n += strings.IndexByte(rest, '}') + 1
 		case isLetter(n), rest[0] == '@' && isLetter(n+1), rest[0] == '.' && isDigit(0) && isDigit(n+1):
