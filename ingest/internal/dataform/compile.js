@@ -14,6 +14,15 @@
   // current is the file that is being run. The actions that a package defines belong to the file that calls it.
   let current = "";
 
+  // A release often sets variables that the settings lack. unset has the first of those that each file has asked for.
+  const unset = new Map();
+  settings.vars = new Proxy(settings.vars, {
+    get(vars, name) {
+      if (typeof name === "string" && !(name in vars) && name !== "toJSON" && !unset.has(current)) unset.set(current, name);
+      return vars[name];
+    },
+  });
+
   // attempt calls f for a file, and records its exception.
   function attempt(fileName, actionTarget, f) {
     current = fileName;
@@ -99,12 +108,12 @@
   // targetOf returns what the arguments of ref mean: a name, a name after its schema and its database, or an object.
   function targetOf(...args) {
     const parts = args.flat();
-    if (typeof parts[0] === "object" && parts[0] !== null) {
-      const t = parts[0];
-      return { database: t.database || t.project, schema: t.schema || t.dataset, name: t.name };
+    const t = typeof parts[0] === "object" && parts[0] !== null ? parts[0] : undefined;
+    const [name, schema, database] = t ? [t.name, t.schema || t.dataset, t.database || t.project] : parts.reverse();
+    if (!name || [name, schema, database].some((part) => part && typeof part !== "string")) {
+      throw new Error("a reference does not name a table with strings");
     }
-    const [name, schema, database] = parts.reverse();
-    return { database, schema, name };
+    return { database: database || undefined, schema: schema || undefined, name };
   }
 
   // columnsOf flattens the documentation of columns, which is an object by name, or a list with paths.
@@ -167,6 +176,7 @@
     // stored returns the name in the database. That of a declaration gets no prefix and no suffixes.
     stored() {
       const t = this.getTarget();
+      if (!t.name) throw new Error("an action has no name");
       if (this.settings.type === "declaration") return t;
       const joined = (a, b) => (a && b ? a + "_" + b : undefined);
       return {
@@ -279,6 +289,9 @@
         result.where = evaluate(s.where, true)[0];
       }
       evaluated = true;
+      if (unset.size > 0 && stringify(result).includes("undefined")) {
+        complain("${" + (unset.get(action.file) || [...unset.values()][0]) + "} has no value");
+      }
     } finally {
       for (const d of s.dependencies) depend(targetOf(typeof d === "string" ? d.split(".") : d));
       for (const parts of evaluated ? [] : list(action.literalRefs)) {

@@ -91,7 +91,7 @@ func (g *graph) project() *models.Project {
 		p.Guesses = append(p.Guesses, "the Dataform project runs without what its settings disable in "+some(slices.Compact(disabled))+" (--var)")
 	}
 	if len(g.UsingClock) > 0 {
-		p.Guesses = append(p.Guesses, "the date is the first of January for "+some(g.UsingClock)+", so tables that are named by the date may be missing")
+		p.Guesses = append(p.Guesses, "the date is the first of the month for "+some(g.UsingClock)+", so tables that are named by the date may be missing")
 	}
 	nameJobs(p.Models)
 	return p
@@ -109,7 +109,9 @@ func (g *graph) problems(p *models.Project) map[target]string {
 		if len(reason) > longest {
 			reason = strings.ToValidUTF8(reason[:longest], "") + "…"
 		}
-		reason = "the file could not be compiled: " + reason
+		if !strings.HasSuffix(reason, "} has no value") {
+			reason = "the file could not be compiled: " + reason
+		}
 		if e.ActionTarget.Name != "" {
 			ofActions[e.ActionTarget] = cmp.Or(ofActions[e.ActionTarget], reason)
 		} else if !listed[e.FileName] {

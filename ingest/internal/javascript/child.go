@@ -53,9 +53,10 @@ func serve() {
 	}
 	go watch()
 
-	// The clock shows the start of the year, as that of templates does.
+	// The clock shows the start of the month. So a script gives the same text each day, and one that lists months gives the right ones.
 	time.Local = time.UTC
-	now := time.Date(time.Now().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
+	year, month, _ := time.Now().Date()
+	now := time.Date(year, month, 1, 0, 0, 0, 0, time.UTC)
 	h.vm.SetTimeSource(func() time.Time {
 		h.clockReads++
 		return now

@@ -77,12 +77,12 @@ func TestTooManyFailures(t *testing.T) {
 func TestIsolation(t *testing.T) {
 	scripts := []string{
 		`[typeof require, typeof process, typeof fetch, typeof host].join()`,
-		`new Date().toString().slice(4, 10) + " " + new Date().getTimezoneOffset()`,
+		`new Date().toISOString().slice(8) + " " + new Date().getTimezoneOffset()`,
 		"1\n//# sourceMappingURL=missing.map",
 		`Math.random() + " " + Date.now()`,
 	}
 	first, err := run(t, 0, scripts...)
-	if want := "undefined,undefined,undefined,undefined|Jan 01 0|1"; err != nil || strings.Join(first[:3], "|") != want {
+	if want := "undefined,undefined,undefined,undefined|01T00:00:00.000Z 0|1"; err != nil || strings.Join(first[:3], "|") != want {
 		t.Fatalf("got %q, %v; want %q", first, err, want)
 	}
 	if second, _ := run(t, 0, scripts...); second[3] != first[3] {
