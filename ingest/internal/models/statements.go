@@ -3,6 +3,7 @@ package models
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"headwater/ingest/sql"
 )
@@ -17,12 +18,22 @@ func Declares(statement string) bool { return declaration.MatchString(statement)
 // hidden matches SQL that the analysis does not look into.
 var hidden = regexp.MustCompile(`(?i)\b(execute\s+immediate|call\s+[\w.` + "`" + `-]+\s*\()`)
 
-// MovesData reports whether statements fill a table from another, or may do so. Grants, indexes and the like are no hooks.
+// MovesData reports whether statements fill a table or a column from another, or may do so. Grants, indexes and the like are no hooks.
 func MovesData(statements, dialect string) bool {
 	if statements == "" {
 		return false
 	}
-	return hidden.MatchString(statements) || slices.ContainsFunc(sql.Analyze(statements, sql.Options{Dialect: dialect}).Flows, func(t *sql.Target) bool {
-		return t.Table != nil && t.Mode != "QUERY" && !t.Table.Temporary && slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
-	})
+	return hidden.MatchString(statements) || slices.ContainsFunc(sql.Analyze(statements, sql.Options{Dialect: dialect}).Flows, moves)
+}
+
+func moves(t *sql.Target) bool {
+	if t.Table == nil || t.Mode == "QUERY" || t.Table.Temporary {
+		return false
+	}
+	for _, out := range t.Outputs {
+		if slices.ContainsFunc(out.Sources, func(s sql.Source) bool { return !strings.EqualFold(s.Column, out.Name) }) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
 }
