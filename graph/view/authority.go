@@ -169,6 +169,14 @@ func documentColumns(columns, documented []graph.Field) {
 	}
 }
 
+// fieldsWithin returns those of some documented columns that are nested in a column of a schema. SQL does not tell them.
+func fieldsWithin(schema, documented []graph.Field) []graph.Field {
+	return slices.DeleteFunc(documented, func(d graph.Field) bool {
+		outer, _, nested := strings.Cut(d.Path, ".")
+		return !nested || !slices.ContainsFunc(schema, func(c graph.Field) bool { return strings.EqualFold(c.Path, outer) })
+	})
+}
+
 // withMissingMembers returns a facet of a job with the members that only another of its names has: a view in a catalog has no file.
 func withMissingMembers(facet, other []byte) []byte {
 	var members, others map[string]json.RawMessage

@@ -33,7 +33,7 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 	return f, updated
 }
 
-// mergeFacts is MergeFacts. It also returns the columns that are documented, if nothing reports all.
+// mergeFacts is MergeFacts. It also returns the documented columns that may exist although the schema lacks them.
 func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field, updated int64) {
 	pieces = withoutStatements(pieces)
 	slices.SortFunc(pieces, compareFacts)
@@ -86,7 +86,7 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field
 	}
 	applyAuthorities(&f, pieces)
 	if documentColumns(f.Columns, documented); whole {
-		documented = nil
+		documented = fieldsWithin(f.Columns, documented)
 	}
 	for i := range pieces {
 		if p := &pieces[i]; isDropped(p.Contribution.Origin) {
@@ -141,7 +141,7 @@ type nodeFacts struct {
 	facts            graph.Facts
 	declared         []DeclaredFacts
 	updated, deleted int64
-	// documented are those of a table without a schema. columns are the schema, sorted by position and path, followed by these, and
+	// documented are those that the schema, if any, does not rule out. columns are the schema, sorted by position and path, followed by these, and
 	// by the columns that only flows refer to.
 	documented, columns []graph.Field
 	index               map[uint64]int32       // index in columns, by ID.ColumnHash

@@ -97,6 +97,10 @@ func compareWithDbt(t *testing.T, built *Built, judge *Artifacts) {
 			continue
 		}
 		compiled++
+		for _, id := range n.DependsOn.Nodes { // several may have one alias
+			parent := judge.Manifest.Nodes[id]
+			tables.other["__dbt__cte__"+strings.ToLower(parent.Alias)] = strings.ToLower(parent.Table())
+		}
 		switch got, want, problem := tables.lineage(got.SQL), tables.lineage(ownQuery(want.SQL)), got.Problem; {
 		case slices.Equal(got, want):
 			if sameLineage++; problem != "" {

@@ -58,7 +58,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 	m, stored := &a.Manifest, a.Catalog.tableOf(id)
 	model := models.Model{
 		ID: id, File: cmp.Or(n.path, n.OriginalFilePath), Job: cmp.Or(n.OriginalFilePath, n.Name), Table: n.Table(), Kind: models.Table,
-		Description: n.Description, Owners: m.Owners(n), Tags: tagsOf(n.Tags, n.Meta), Added: n.added, Hooks: n.hooks, Problem: n.Problem,
+		Description: strings.TrimSpace(n.Description), Owners: m.Owners(n), Tags: tagsOf(n.Tags, n.Meta), Added: n.added, Hooks: n.hooks, Problem: n.Problem,
 	}
 	if n.PackageName != m.Metadata.ProjectName && m.Metadata.ProjectName != "" {
 		model.Job = PackageFolder + "/" + n.PackageName + "/" + model.Job
@@ -131,7 +131,7 @@ func (n *Node) columnsWith(t Table) (columns []models.Column, complete bool) {
 	for _, s := range stored {
 		c := documented[strings.ToLower(s.Name)]
 		columns = append(columns, models.Column{
-			Name: s.Name, Type: cmp.Or(s.Type, c.DataType), Description: cmp.Or(c.Description, s.Comment), Tags: tagsOf(c.Tags, c.Meta),
+			Name: s.Name, Type: cmp.Or(s.Type, c.DataType), Description: strings.TrimSpace(cmp.Or(c.Description, s.Comment)), Tags: tagsOf(c.Tags, c.Meta),
 		})
 	}
 	return columns, complete

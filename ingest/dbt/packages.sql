@@ -66,7 +66,7 @@ select * from {{ relation }} qualify row_number() over (partition by {{ partitio
 {% macro dbt_utils__pivot(column, values, alias=true, agg='sum', cmp='=', prefix='', suffix='', then_value=1, else_value=0, quote_identifiers=true, distinct=false) %}
 {%- for v in values %}
 {{ agg }}({% if distinct %}distinct {% endif %}case when {{ column }} {{ cmp }} '{{ v }}' then {{ then_value }} else {{ else_value }} end)
-{%- if alias %} as "{{ prefix }}{{ v }}{{ suffix }}"{% endif %}{% if not loop.last %},{% endif %}
+{%- if alias %} as {{ adapter.quote(prefix ~ v ~ suffix) if quote_identifiers else dbt_utils.slugify(prefix ~ v ~ suffix) }}{% endif %}{% if not loop.last %},{% endif %}
 {%- endfor %}
 {%- endmacro %}
 

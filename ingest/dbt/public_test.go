@@ -158,7 +158,7 @@ func (t publicTables) lineage(query string) string {
 	return strings.ToLower(strings.Join(slices.Compact(lines), "\n"))
 }
 
-var ephemeral = regexp.MustCompile(`^(?:\s|--.*\n)*(?:with|,)\s+__dbt__cte__\w+ as \(`)
+var ephemeral = regexp.MustCompile(`^(?:\s|--.*\n|/\*(?s:.*?)\*/)*(?:(?i)with|,)\s+__dbt__cte__\w+ as \(`)
 
 // ownQuery returns compiled SQL without the ephemeral models that dbt has added at its start.
 func ownQuery(query string) string {

@@ -11,12 +11,16 @@ import (
 // A storedNode is a Node with the members of a manifest that this has in another form.
 type storedNode struct {
 	Node
-	Version    any            `json:"version"`
-	SourceMeta map[string]any `json:"source_meta"`
-	Config     map[string]any `json:"config"`
-	External   map[string]any `json:"external"`
-	RawSQL     string         `json:"raw_sql"` // before dbt 1.3
-	Columns    map[string]struct {
+	Version      any            `json:"version"`
+	SourceMeta   map[string]any `json:"source_meta"`
+	Config       map[string]any `json:"config"`
+	External     map[string]any `json:"external"`
+	TestMetadata struct {
+		Name      string         `json:"name"`
+		Arguments map[string]any `json:"kwargs"`
+	} `json:"test_metadata"`
+	RawSQL  string `json:"raw_sql"` // before dbt 1.3
+	Columns map[string]struct {
 		Column
 		Config struct {
 			Tags []string       `json:"tags"`
@@ -30,6 +34,7 @@ func (s *storedNode) node() Node {
 	n.Version, n.Config.Materialized, n.RawCode = textOf(s.Version), textOf(s.Config["materialized"]), cmp.Or(n.RawCode, s.RawSQL)
 	configured, _ := s.Config["meta"].(map[string]any)
 	n.Meta = joinMeta(s.SourceMeta, n.Meta, configured)
+	n.TestMetadata.Name, n.ColumnName = s.TestMetadata.Name, cmp.Or(n.ColumnName, textOf(s.TestMetadata.Arguments["column_name"]))
 	n.external = externalOf(s.Config, n.Meta, s.External)
 	n.Columns = make(map[string]Column, len(s.Columns))
 	for name, c := range s.Columns {
