@@ -3,6 +3,7 @@ package derive
 import (
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -266,6 +267,10 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 		if r.Catalog != "" && !strings.EqualFold(r.Catalog, catalog) {
 			continue
 		}
+		if server, there, ok := linked(r.Namespace, table); ok && r.Name == "" && r.Catalog == "" {
+			name.Namespace, name.Name = server, strings.Join(x.storedCase(server, there), ".")
+			return folded(name), true
+		}
 		name.Namespace, name.Name = r.Namespace, strings.Join(x.storedCase(r.Namespace, table), ".")
 		if r.Name != "" {
 			name.Name = strings.NewReplacer("{catalog}", catalog, "{database}", database, "{table}", table[len(table)-1]).Replace(r.Name)
@@ -315,6 +320,31 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 	}
 	return folded(name), true
 }
+
+// linked returns the namespace and the name of a table that the SQL of a namespace reaches through another server: SQL Server's
+// server.database.schema.table, or Oracle's table@link. The name of the link is taken for that of the host.
+func linked(namespace string, table []string) (server string, there []string, ok bool) {
+	last := len(table) - 1
+	name, link, hasLink := strings.Cut(table[last], "@")
+	if len(table) != 4 && !hasLink {
+		return "", nil, false
+	}
+	scheme := naming.PlatformOf(namespace).Scheme
+	switch {
+	case scheme == "mssql" && len(table) == 4:
+		link, there = table[0], slices.DeleteFunc(slices.Clone(table[1:]), func(part string) bool { return part == "" })
+	case scheme == "oracle" && hasLink && name != "":
+		there = append(slices.Clip(table[:last]), name)
+	}
+	if len(there) == 0 || !hostName.MatchString(link) {
+		return "", nil, false
+	}
+	server, _ = naming.Namespace(scheme + "://" + strings.Replace(link, ",", ":", 1))
+	return server, there, true
+}
+
+// hostName matches a host, with an instance or a port as SQL Server writes them.
+var hostName = regexp.MustCompile(`^[\w.-]+(\\\w+)?(,\d+)?$`)
 
 // Unresolved returns the tables that may be any data store, or none. The names of views are not among them if the process
 // reports what it reads through these.

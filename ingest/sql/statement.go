@@ -196,8 +196,12 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	if x.Kind == "EXECUTE IMMEDIATE" && len(x.Statements) == 0 {
 		r.addUnresolved(Unresolved{Span: x.Span, Name: "EXECUTE", Reason: "the statement is only known when the script runs"})
 	}
+	catalog, database := r.currentCatalog, r.currentDatabase
 	for _, st := range x.Statements {
 		r.resolveStatement(st)
+	}
+	if x.Kind == "EXECUTE IMMEDIATE" && r.rules.name == "tsql" { // a USE ends with the text
+		r.currentCatalog, r.currentDatabase = catalog, database
 	}
 	if branch {
 		r.branches--
@@ -235,6 +239,9 @@ func (r *resolver) resolveUse(x *syntax.Use) {
 		// In these dialects, a database contains schemas.
 		if n == 1 && r.rules.databaseHasSchemas {
 			r.currentCatalog, r.currentDatabase = database, ""
+			if r.rules.name == "tsql" {
+				r.currentDatabase = r.rules.defaultSchema
+			}
 			return
 		}
 		if strings.EqualFold(database, "DEFAULT") && !last.Quoted && n == 1 {

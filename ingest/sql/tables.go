@@ -108,7 +108,7 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 	}
 	parts := make([]string, 0, 4)
 	quoted := make([]bool, 0, 4)
-	if !t.Stage {
+	if !t.Stage && !strings.Contains(strings.TrimLeft(lastPart(t.Name), "@"), "@") { // t@link is in another database
 		n := len(t.Name.Parts)
 		schema, searched := r.searchSchema(t)
 		if !searched {
@@ -123,9 +123,11 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 			parts, quoted = append(parts, r.currentCatalog), append(quoted, r.defaultsQuoted)
 		}
 	}
-	for _, p := range t.Name.Parts {
+	for i, p := range t.Name.Parts {
 		text := p.Text
-		if text == "" && p.Start == p.End { // db..t
+		// In server..schema.t, the linked server chooses the database.
+		onServer := len(t.Name.Parts) == 4 && t.Name.Parts[1].Text == "" && i > 0
+		if text == "" && p.Start == p.End && !onServer { // db..t
 			if text = r.rules.defaultSchema; text == "" {
 				continue
 			}

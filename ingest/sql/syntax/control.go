@@ -124,8 +124,9 @@ func (p *parser) forLoop(b *Block) {
 		q := p.query()
 		b.add(&QueryStatement{Span: p.spanFrom(s), Query: q, Variables: row})
 	case p.take("EXECUTE"):
-		p.immediateText(b)
-		b.queryInto(row)
+		run := p.executeImmediate(s)
+		run.queryInto(row)
+		b.add(run)
 	case p.take("ARRAY"), p.identAhead(0) && p.cursorAhead():
 		x := &Set{Name: "FETCH"}
 		x.assign(row, p.expr())
@@ -202,17 +203,30 @@ func (p *parser) assignment(start int32) Body {
 
 // executeImmediate parses the rest of EXECUTE IMMEDIATE and EXEC ('…'). If the
 // text is a constant, it is parsed too.
-func (p *parser) executeImmediate(start int32) Body {
+func (p *parser) executeImmediate(start int32) *Block {
 	b := &Block{Kind: "EXECUTE IMMEDIATE"}
 	if p.at('(') {
-		p.inParens(func() { p.immediateText(b) })
+		p.inParens(func() {
+			p.immediateText(b)
+			for p.eat(',') { // the values for a linked server
+				p.exprItem()
+				p.takeOne("OUT", "OUTPUT")
+			}
+		})
 	} else {
 		p.immediateText(b)
 	}
 	for !p.failed && !p.atEnd() {
 		switch {
 		case p.take("BULK", "COLLECT"):
+		case p.is("AT") && p.identAhead(1):
+			p.next()
+			server := p.ident()
+			for _, s := range b.Statements {
+				moveToServer(s, server)
+			}
 		case p.take("INTO"):
+			p.take("STRICT")
 			first := p.i
 			p.list(func() { p.expr() })
 			b.queryInto(p.targets(first))
@@ -220,7 +234,8 @@ func (p *parser) executeImmediate(start int32) Body {
 			p.skipStatement()
 		case p.take("USING"), p.take("RETURNING", "INTO"):
 			p.list(func() {
-				p.takeOne("IN", "OUT")
+				p.take("IN")
+				p.take("OUT")
 				p.exprItem()
 			})
 		default:
@@ -261,7 +276,7 @@ func (p *parser) prepare() Body {
 // or an expression.
 func (p *parser) immediateText(b *Block) {
 	if t := p.tok(); t.kind == tString {
-		if n := p.ahead(1); n.kind != tSymbol || n.ch == ')' || n.ch == ',' {
+		if n := p.ahead(1); n.kind != tSymbol && n.kind != tString || n.ch == ')' || n.ch == ',' {
 			b.Statements = p.embeddedStatements(t)
 			p.next()
 			return

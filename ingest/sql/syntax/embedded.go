@@ -33,38 +33,46 @@ func (p *parser) embeddedStatements(t *token) []*Statement {
 // embeddedParser returns a parser for the content of a string, or nil if the
 // string is empty, nested too deeply or has unclosed quotes.
 func (p *parser) embeddedParser(t *token) *parser {
-	from, to := p.content(t)
-	return p.rangeParser(from, to, p.text[max(from-1, 0)] == '\'')
+	from, to, nesting := p.content(t)
+	return p.rangeParser(from, to, nesting)
 }
 
-// content returns the range of the text between the quotes of a string.
-func (p *parser) content(t *token) (from, to int) {
+// content returns the range of the text between the quotes of a string, and the
+// number of strings around it that double its quotes.
+func (p *parser) content(t *token) (from, to, nesting int) {
 	s := p.textOf(t)
 	quote := strings.IndexAny(s, "'\"$")
 	if quote < 0 {
-		return int(t.start), int(t.start)
+		return int(t.start), int(t.start), p.nesting
 	}
-	if s[quote] == '$' {
-		n := strings.IndexByte(s[quote+1:], '$') + 2
-		return int(t.start) + quote + n, int(t.end) - n
+	width, nesting := 1, p.nesting
+	switch q := s[quote]; {
+	case q == '$':
+		width = strings.IndexByte(s[quote+1:], '$') + 2
+	case p.d.TripleQuotes && strings.HasPrefix(s[quote:], triple(q)):
+		width = len(triple(q))
+	case quote > 0 && s[quote-1]|0x20 == 'q': // Oracle's q'[…]'
+		width = len("'[")
+	case strings.HasPrefix(s[quote:], quoteAt(nesting)):
+		width, nesting = len(quoteAt(nesting)), nesting+1
 	}
-	return int(t.start) + quote + 1, int(t.end) - 1
+	return int(t.start) + quote + width, int(t.end) - width, nesting
 }
 
 // rangeParser returns a parser for a part of the text, or nil if that is empty,
 // nested too deeply or has unclosed quotes.
-func (p *parser) rangeParser(from, to int, doubledQuotes bool) *parser {
-	if to <= from || p.depth > 50 {
+func (p *parser) rangeParser(from, to, nesting int) *parser {
+	if to <= from || p.depth > 50 || nesting > maxNesting {
 		return nil
 	}
-	l := lexer{text: p.text[:to], d: p.d, pos: from, doubledQuotes: doubledQuotes, embedded: true}
+	l := lexer{text: p.text[:to], d: p.d, pos: from, nesting: nesting, embedded: true}
 	l.tally.total = p.tokens
 	l.lex()
 	if len(l.errors) > 0 {
 		p.warnings = append(p.warnings, l.errors[0])
 		return nil
 	}
-	return &parser{text: p.text, d: p.d, toks: l.toks, depth: p.depth + 1, blocks: 1, doubledQuotes: l.doubledQuotes, tokens: p.tokens}
+	return &parser{text: p.text, d: p.d, toks: l.toks, depth: p.depth + 1, blocks: 1, nesting: nesting, tokens: p.tokens}
 }
 
 // embeddedExpr parses the content of a string as an expression, or returns nil

@@ -261,24 +261,22 @@ func (p *parser) insertSource(in *Insert) {
 }
 
 // executedQuery parses T-SQL's INSERT … EXEC. A procedure becomes a function that
-// returns its rows.
+// returns its rows, and so does a computed text, which is the argument.
 func (p *parser) executedQuery() *Query {
 	start := p.pos()
-	p.next()
-	p.take("SP_EXECUTESQL")
-	open := p.eat('(')
-	if p.tok().kind == tString {
-		q := p.embeddedQuery()
-		if open {
-			p.eat(')')
-		}
-		p.skipStatement()
+	var text []Expr
+	if b, ok := p.execute(start).(*Block); !ok {
+		p.next()
+	} else if q := b.onlyQuery(); q != nil {
+		p.warnings = append(p.warnings, b.Statements[0].Warnings...)
 		return q
+	} else {
+		text = b.Conditions
 	}
 	p.skipStatement()
 	at := p.spanFrom(start)
 	star := SelectItem{Span: Span{start, start}, Expr: &Star{Span: Span{start, start}}}
-	f := &TableFunc{Span: at, Call: &Call{Span: at, Func: "EXEC"}}
+	f := &TableFunc{Span: at, Call: &Call{Span: at, Func: "EXEC", Args: text}}
 	return &Query{Span: at, Body: &Select{Span: at, Items: []SelectItem{star}, From: []TableRef{f}}}
 }
 

@@ -7,17 +7,17 @@ import (
 
 // A lexer splits a text into tokens.
 type lexer struct {
-	text          string
-	d             *Dialect
-	toks          []token
-	pos           int
-	delimiter     string // set by MySQL's DELIMITER; empty for the semicolon
-	doubledQuotes bool   // the text is inside a string, so its quotes are doubled
-	inCDATA       bool   // the text is inside <![CDATA[ … ]]>
-	embedded      bool   // the text is inside a string, where no client reads it
-	inBlock       bool   // PL/SQL has begun, and no slash has ended it
-	brackets      brackets
-	errors        []Warning
+	text      string
+	d         *Dialect
+	toks      []token
+	pos       int
+	delimiter string // set by MySQL's DELIMITER; empty for the semicolon
+	nesting   int    // number of strings around the text, each of which doubles its quotes
+	inCDATA   bool   // the text is inside <![CDATA[ … ]]>
+	embedded  bool   // the text is inside a string, where no client reads it
+	inBlock   bool   // PL/SQL has begun, and no slash has ended it
+	brackets  brackets
+	errors    []Warning
 	// searchesLeft limits how often find may fail, because each failure scans
 	// to the end of the text.
 	searchesLeft int

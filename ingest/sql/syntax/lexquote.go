@@ -62,7 +62,7 @@ func (l *lexer) oracleQuoted(quote int) bool {
 // at quote. A doubled quote is part of the string.
 func (l *lexer) quoted(quote int, q byte, k kind, backslash bool) {
 	i := quote + 1
-	if l.doubledQuotes && q == '\'' && quote+1 < len(l.text) && l.text[quote+1] == q {
+	if l.nesting > 0 && strings.HasPrefix(l.text[quote:], quoteAt(l.nesting)) {
 		l.nestedQuoted(quote, k)
 		return
 	}
@@ -93,18 +93,25 @@ func (l *lexer) quoted(quote int, q byte, k kind, backslash bool) {
 	l.unclosed(k)
 }
 
+// maxNesting is how many strings with doubled quotes may be around a text that is parsed.
+const maxNesting = 3
+
+// quoteAt returns how a quote is written within a number of strings, up to maxNesting.
+func quoteAt(nesting int) string { return "''''''''"[:1<<nesting] }
+
 // nestedQuoted emits a string inside another one, whose quotes are therefore
 // doubled.
 func (l *lexer) nestedQuoted(quote int, k kind) {
-	for i := quote + 2; ; {
-		n := strings.Index(l.text[i:], "''")
+	mark := quoteAt(l.nesting)
+	for i := quote + len(mark); ; {
+		n := strings.Index(l.text[i:], mark)
 		if n < 0 {
 			l.unclosed(k)
 			return
 		}
-		i += n + 2
-		if strings.HasPrefix(l.text[i:], "''") {
-			i += 2
+		i += n + len(mark)
+		if strings.HasPrefix(l.text[i:], mark) {
+			i += len(mark)
 			continue
 		}
 		l.emit(k, i-l.pos)

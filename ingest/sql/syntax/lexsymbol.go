@@ -66,7 +66,7 @@ func (l *lexer) punctuation(c byte) {
 			l.operator(c)
 		}
 	case '\\':
-		if l.doubledQuotes && l.peek(1) == '\'' {
+		if l.nesting > 0 && l.peek(1) == '\'' {
 			l.escapedQuoted()
 			return
 		}

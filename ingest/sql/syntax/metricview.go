@@ -29,7 +29,7 @@ type metricItem struct{ Name, Expr yaml.Node }
 // metricQuery parses the string that defines a metric view. The query has an
 // item for each dimension and measure. It returns nil if there is no source.
 func (p *parser) metricQuery(t *token) *Query {
-	from, to := p.content(t)
+	from, to, _ := p.content(t)
 	if err := budget.YAML(p.text[from:to]); err != nil {
 		p.warn(Span{t.start, t.end}, "the metric view "+err.Error())
 		return nil
@@ -104,7 +104,7 @@ func (m *metricParser) parser(n *yaml.Node) *parser {
 		return nil
 	}
 	s := m.span(n)
-	inner := m.p.rangeParser(int(s.Start), int(s.End), false)
+	inner := m.p.rangeParser(int(s.Start), int(s.End), 0)
 	if inner == nil {
 		m.p.warn(Span{int32(m.lines[0]), int32(m.end)}, "a part of the metric view was not understood")
 	}

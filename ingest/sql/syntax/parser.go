@@ -11,23 +11,23 @@ import (
 // words and symbols if they match.
 type parser struct {
 	// castType is the index of the token after the last ::, where a < after the type may be a comparison.
-	castType      int
-	text          string
-	d             *Dialect
-	toks          []token
-	i             int
-	depth         int
-	doubledQuotes bool   // the text is inside a string, so its quotes are doubled
-	colonEnds     bool   // a colon ends the current expression, as in a[i:j]
-	work          int    // number of tokens looked at or consumed
-	idleSince     int    // value of i when idleLooks was last reset
-	idleLooks     int    // number of looks since i last changed
-	failed        bool   // the rest of the statement is skipped without further warnings
-	blocks        int    // number of open BEGIN … END blocks
-	whenBlocks    int    // number of those in which WHEN starts a part
-	outfile       string // path of the last INTO OUTFILE
-	into          []Name // variables of the last SELECT … INTO
-	warnings      []Warning
+	castType   int
+	text       string
+	d          *Dialect
+	toks       []token
+	i          int
+	depth      int
+	nesting    int    // number of strings around the text, each of which doubles its quotes
+	colonEnds  bool   // a colon ends the current expression, as in a[i:j]
+	work       int    // number of tokens looked at or consumed
+	idleSince  int    // value of i when idleLooks was last reset
+	idleLooks  int    // number of looks since i last changed
+	failed     bool   // the rest of the statement is skipped without further warnings
+	blocks     int    // number of open BEGIN … END blocks
+	whenBlocks int    // number of those in which WHEN starts a part
+	outfile    string // path of the last INTO OUTFILE
+	into       []Name // variables of the last SELECT … INTO
+	warnings   []Warning
 	// references collects the tables that foreign keys refer to.
 	references []*Table
 	// tokens is tally.total of the whole text, or nil.

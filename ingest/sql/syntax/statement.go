@@ -86,6 +86,15 @@ func (p *parser) body() Body {
 			q := p.query()
 			return &QueryStatement{Span: p.spanFrom(start), Query: q, Variables: cursor}
 		}
+		if p.identAhead(1) && p.isAhead(2, "FOR") && (p.d.Name == "oracle" || p.isAhead(3, "EXECUTE")) { // a text
+			p.step(2)
+			cursor := p.targets(p.i - 1)
+			p.next()
+			p.take("EXECUTE")
+			b := p.executeImmediate(start)
+			b.queryInto(cursor)
+			return b
+		}
 	case "FETCH":
 		return p.fetch(start)
 	case "PREPARE":
@@ -167,10 +176,10 @@ func (p *parser) execute(start int32) Body {
 		return p.beginBody(start, "STATEMENT SET")
 	case p.is("STATEMENT"):
 		return nil
-	case (p.is("EXECUTE") || p.is("EXEC")) &&
-		(p.atAhead(1, '(') || p.ahead(1).kind == tString || p.isAhead(1, "SP_EXECUTESQL")):
+	case p.takeExecuteSQL():
+		return p.executeImmediate(start)
+	case p.atAhead(1, '(') || p.ahead(1).kind == tString:
 		p.next()
-		p.take("SP_EXECUTESQL")
 		return p.executeImmediate(start)
 	case p.is("EXECUTE") && (p.isAhead(1, "INSERT") || p.isAhead(1, "SELECT")):
 		p.next()

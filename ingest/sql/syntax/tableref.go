@@ -155,6 +155,14 @@ func (p *parser) tableFunc(start int32, n Name, lateral bool) TableRef {
 	switch funcName(n) {
 	case "JSON_TABLE", "XMLTABLE":
 		f.Call = p.columnsCall(n, f)
+	case "OPENQUERY":
+		if q := p.openQuery(); q != nil {
+			d := &Derived{Query: q}
+			p.derivedTail(d)
+			d.Span = p.spanFrom(start)
+			return d
+		}
+		f.Call, _ = p.call(n).(*Call)
 	case "GRAPH_TABLE":
 		f.Call = p.graphTable(n)
 	case "SEMANTIC_VIEW":

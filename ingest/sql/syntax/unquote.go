@@ -25,11 +25,11 @@ func (p *parser) unquote(t *token) string {
 	case len(prefix) > 0 && prefix[len(prefix)-1]|0x20 == 'q' && len(s) >= 4:
 		return s[2 : len(s)-2]
 	}
-	if p.doubledQuotes && strings.HasSuffix(prefix, `\`) {
+	if p.nesting > 0 && strings.HasSuffix(prefix, `\`) {
 		return strings.TrimSuffix(s[1:], `\'`)
 	}
-	if p.doubledQuotes && q == '\'' && len(s) >= 4 && s[1] == q {
-		return s[2 : len(s)-2]
+	if mark := quoteAt(p.nesting); p.nesting > 0 && len(s) >= 2*len(mark) && strings.HasPrefix(s, mark) {
+		return s[len(mark) : len(s)-len(mark)]
 	}
 	if len(s) < 2 || s[len(s)-1] != q {
 		return s[1:]

@@ -48,6 +48,16 @@ func (b *Block) queryInto(to []Name) {
 	}
 }
 
+// onlyQuery returns the query that the block consists of, or nil.
+func (b *Block) onlyQuery() *Query {
+	if len(b.Statements) == 1 {
+		if q, ok := b.Statements[0].Body.(*QueryStatement); ok {
+			return q.Query
+		}
+	}
+	return nil
+}
+
 // intoVariables parses the variables after SELECT … INTO.
 func (p *parser) intoVariables() {
 	first := p.i
