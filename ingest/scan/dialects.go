@@ -95,6 +95,7 @@ func (s *scanner) guessDialects() {
 		texts[i] = files[i].text
 		votes[i], _ = syntax.Votes(texts[i])
 	})
+	s.readSQLProjects()
 	ballots := map[string]*ballot{".": {total: map[string]int{}}}
 	for i, f := range files {
 		for p := f.path; ; p = path.Dir(p) {
@@ -127,6 +128,9 @@ func (s *scanner) guessDialects() {
 		if f.dialect = r.Dialect; f.dialect == "" && mainNamespace(r.Namespaces) != mainNamespace(top.Namespaces) {
 			f.dialect = dialectAt(mainNamespace(r.Namespaces))
 		}
+		if f.dialect == "" && s.sqlProjectOf(f.path) != nil {
+			f.dialect = "tsql"
+		}
 		f.dialect = cmp.Or(f.dialect, dialectOf(f.path))
 	}
 }
@@ -135,6 +139,9 @@ func (s *scanner) guessDialects() {
 func namedDialect(p string, b *ballot) string {
 	name := strings.ToLower(path.Base(p))
 	if extension := path.Ext(name); IsSQL(name) && len(b.files) == 1 {
+		if hasExtension(name, plsqlExtensions...) {
+			return "oracle"
+		}
 		return map[string]string{".hql": "hive", ".hiveql": "hive", ".psql": "postgres", ".pgsql": "postgres", ".bqsql": "bigquery",
 			".tsql": "tsql"}[extension]
 	}

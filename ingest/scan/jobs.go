@@ -45,6 +45,7 @@ type job struct {
 
 // readJobs parses the files, and adds their jobs to those of dbt's models.
 func (s *scanner) readJobs(models []*job) {
+	s.setSQLCMDVariables()
 	roots := s.findRoots()
 	s.reportDialects(roots)
 	s.shareVariables(roots)
@@ -64,6 +65,7 @@ func (s *scanner) readJobs(models []*job) {
 func (s *scanner) arrange(roots []*root, models []*job) {
 	s.jobs = s.attribute(roots)
 	s.chooseServers()
+	s.linkProcedures()
 	s.joinScripts(s.jobs)
 	s.readDDL()
 	if !s.keepSchemas && s.chooseSchemas() {

@@ -24,8 +24,8 @@ var undoSection = regexp.MustCompile(`(?ims)^--\s*(\+goose\s+down|\+migrate\s+do
 var (
 	// atSchema matches a table whose schema is a parameter, as in FROM @cdm.person. With a parenthesis it is a method of a variable.
 	atSchema = regexp.MustCompile(`(?i)\b((?:from|join|into|update|table|view|exists|using)\s+)@(\w+)(\.\w+)(\s*\(\s*'|/)?`)
-	// stageWords match SQL of Snowflake, in which @db.name is a stage.
-	stageWords = regexp.MustCompile(`(?i)\b(copy\s+into|stage|file_format)\b|\$1\b`)
+	// stageWords match SQL of Snowflake, in which @db.name is a stage. The word alone may be a schema or a column.
+	stageWords = regexp.MustCompile(`(?i)\b(copy\s+into|(create|replace|temp|temporary|alter|drop|on)\s+stage\s+[\w"]|file_format\b)|\$1\b`)
 )
 
 // withSchemaVariables writes the parameters for schemas as other variables are, so that they can get values.
@@ -43,8 +43,12 @@ func withSchemaVariables(text string) string {
 
 // IsSQL reports whether the name of a file is that of a script of SQL that counts.
 func IsSQL(file string) bool {
-	return hasExtension(file, ".sql", ".hql", ".hive", ".hiveql", ".ddl", ".psql", ".pgsql", ".bqsql", ".tsql") && !undoing.MatchString(file)
+	isScript := hasExtension(file, ".sql", ".hql", ".hive", ".hiveql", ".ddl", ".psql", ".pgsql", ".bqsql", ".tsql")
+	return (isScript || hasExtension(file, plsqlExtensions...)) && !undoing.MatchString(file)
 }
+
+// plsqlExtensions are those that only Oracle's tools use. Files with others, such as .prc and .pls, are recognized by their content.
+var plsqlExtensions = []string{".pks", ".pkb", ".plsql", ".tpb"}
 
 // IsProgram reports whether a file is of a kind that is not read, but often has SQL in it.
 func IsProgram(file string) bool {
@@ -71,6 +75,9 @@ var (
 	// leadingSQL matches a text that begins with a statement.
 	leadingSQL = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(use|set|add\s+jar|(create|drop)\s+(database|schema|temporary\s+function))\s[^;]*;)*` +
 		`(insert\s+(into|overwrite)|merge\s+into|load\s+data|(create|drop)\s+(\w+\s+){0,3}(table|view)|with\s+\w+\s+as)\b`)
+	// leadingRoutine matches a text that begins with the definition of a routine or a synonym, after the settings that tools write.
+	leadingRoutine = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(set|use|prompt|rem)\s.*|go\b)*create\s+(or\s+(replace|alter)\s+)?` +
+		`((non)?editionable\s+|public\s+)?(proc|procedure|function|package|trigger|synonym|type\s+body)\s`)
 )
 
 // HasSQL reports whether a program has statements in it.
@@ -102,7 +109,7 @@ func recognize(file, text string) string {
 	if tool.Recognize(file, text) != "" {
 		return exportKind
 	}
-	if leadingSQL.MatchString(text[:min(len(text), head)]) {
+	if start := text[:min(len(text), head)]; leadingSQL.MatchString(start) || leadingRoutine.MatchString(start) {
 		return sqlKind
 	}
 	return ""

@@ -4,7 +4,7 @@
 //
 //  1. Files are recognized by name and content (kinds.go), and the dialects of SQL are guessed by folder (dialects.go).
 //  2. Package parser reads each file. What a file does counts as the files that run it make it do (jobs.go).
-//  3. Platforms that are used without a host get one (servers.go).
+//  3. Platforms that are used without a host get one (servers.go). Dynamic SQL, synonyms and calls are resolved (procedures.go).
 //  4. The DDL of all files makes a catalog (catalog.go). The files whose parsers asked for it are read again.
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
 //  6. Tables and tasks become the items of a listing (listing.go), with the dashboards in the exports of tools (dashboards.go). The
@@ -64,6 +64,10 @@ type scanner struct {
 	keepSchemas bool
 	// summaries caches what is known of scripts without schemas.
 	summaries sync.Map
+	// sqlProjects are those of SQL Server, and sqlProjectIn has them by folder. remainders are those of the steps of each file.
+	sqlProjects  []*sqlProject
+	sqlProjectIn map[string]*sqlProject
+	remainders   map[string][]remainder
 
 	listing ingest.Listing
 }

@@ -271,7 +271,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	case a.expanded != nil:
 		list = append(list, a.leftOverOf(name, a.expanded)...)
 	case a.isModel && IsSQL(name) || f != nil && f.kind == sqlKind:
-		list = append(list, a.leftOver(name, mention.Find(text(), mention.SQL))...)
+		list = append(list, a.leftOver(name, s.unfollowed(name, text()))...)
 	case f != nil && f.kind == shellKind:
 		found := mention.Find(f.text, mention.Script)
 		found.Unnamed, found.UnnamedLine = 0, 0 // the shell's variables have values

@@ -136,6 +136,12 @@ var (
 	SQLStars = count(300_000, "columns that stars expand to")
 	// SQLFlows can be the product of the columns that are read and those that are written. It also applies beyond an allowance.
 	SQLFlows = mebibytes(32, "of flows from a text of SQL")
+	// DynamicSQL applies to finding the statements that one text builds from constants.
+	DynamicSQL = Limits{
+		Steps:  count(2_000_000, "steps to compute dynamic SQL"),
+		Memory: mebibytes(64, "of strings that dynamic SQL is built from"),
+		Output: mebibytes(4, "of dynamic SQL in a text"),
+	}
 )
 
 // Folders.

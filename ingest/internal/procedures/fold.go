@@ -1,0 +1,243 @@
+package procedures
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+	"headwater/internal/budget"
+)
+
+// executeKind is the kind of the blocks that run a text.
+const executeKind = "EXECUTE IMMEDIATE"
+
+// Folded is what is known of the statements that a script builds at run time.
+type Folded struct {
+	// Edits put a literal with the statements in the place of each expression that computes them.
+	Edits []Edit
+	// Followed are the literals of the script that are wholly accounted for by the edits.
+	Followed []syntax.Span
+	// Open has the offsets of the expressions whose statements may use more tables or columns than the edits show.
+	Open []int32
+}
+
+// A folder evaluates the strings of one script.
+type folder struct {
+	text    string
+	dialect *syntax.Dialect
+	callsOf func(routine int32) []Call
+	budget  budget.Budget
+	// needed has the variables from which statements are built.
+	needed map[string]bool
+	// executions are by the offsets of their expressions.
+	executions map[int32]*execution
+}
+
+// An execution is a place that runs a computed text, with the values that this may have.
+type execution struct {
+	syntax.Span
+	values []value
+	// isQuery is set if an INSERT takes the rows, so that there is room for one query only.
+	isQuery bool
+}
+
+// Fold computes the dynamic SQL of a script, as far as it is built from constants. It follows each path through branches, and
+// takes what a loop changes for unknown.
+//
+// callsOf, unless nil, returns all calls of the routine whose name begins at an offset. Their constants are the values of its
+// parameters.
+func Fold(text string, d *syntax.Dialect, callsOf func(routine int32) []Call) (folded Folded) {
+	script := syntax.Parse(text, d)
+	f := folder{text: text, dialect: script.Dialect, callsOf: callsOf, budget: budget.Budget{Limits: &budget.DynamicSQL}}
+	f.executions = map[int32]*execution{}
+	f.findNeeded(script)
+	if len(f.executions) == 0 {
+		return Folded{}
+	}
+	if err := f.fold(script, &folded); err != nil {
+		return Folded{Open: slices.Sorted(maps.Keys(f.executions))}
+	}
+	return folded
+}
+
+func (f *folder) fold(script *syntax.Script, to *Folded) (err error) {
+	defer budget.Catch(&err)
+	f.run(script.Statements, []world{{}})
+	followed := map[syntax.Span]bool{}
+	for _, at := range slices.Sorted(maps.Keys(f.executions)) {
+		x := f.executions[at]
+		var texts []string
+		isOpen := len(x.values) == 0
+		for _, v := range x.values {
+			text, whole := f.statementsIn(v.text)
+			if text != "" && !slices.Contains(texts, text) {
+				texts = append(texts, text)
+			}
+			isOpen = isOpen || !whole
+		}
+		if x.isQuery && len(texts) > 1 {
+			texts = []string{strings.Join(texts, "\nUNION ALL\n")}
+		}
+		if len(texts) > 0 {
+			literal := f.literal(strings.Join(texts, "\n;\n"))
+			f.budget.Write(len(literal))
+			to.Edits = append(to.Edits, Edit{x.Span, literal})
+		}
+		if isOpen {
+			to.Open = append(to.Open, at)
+		}
+		for _, v := range x.values {
+			for _, span := range v.from {
+				before, seen := followed[span]
+				followed[span] = !isOpen && (before || !seen)
+			}
+		}
+	}
+	maps.DeleteFunc(followed, func(_ syntax.Span, is bool) bool { return !is })
+	to.Followed = slices.SortedFunc(maps.Keys(followed), func(a, b syntax.Span) int { return cmp.Compare(a.Start, b.Start) })
+	return nil
+}
+
+// findNeeded finds the executions, and the variables that their texts depend on.
+func (f *folder) findNeeded(script *syntax.Script) {
+	var queue []syntax.Expr
+	assigned := map[string][]syntax.Expr{}
+	for _, s := range script.Statements {
+		syntax.Inspect(s, func(n syntax.Node) bool {
+			body, ok := n.(syntax.Body)
+			if !ok {
+				return hasStatements(n)
+			}
+			text := insertedText(body)
+			b, isBlock := body.(*syntax.Block)
+			if isBlock && b.Kind == executeKind && len(b.Conditions) > 0 {
+				text = b.Conditions[0]
+			}
+			if text != nil {
+				queue = append(queue, text)
+				f.execute(text, nil)
+			}
+			eachAssignment(body, f.dialect, func(name string, e syntax.Expr) { assigned[name] = append(assigned[name], e) })
+			return isBlock
+		})
+	}
+	f.needed = map[string]bool{}
+	for ; len(queue) > 0; queue = queue[1:] {
+		syntax.Inspect(queue[0], func(n syntax.Node) bool {
+			if name := variableOf(n); name != "" && !f.needed[name] {
+				f.needed[name], queue = true, append(queue, assigned[name]...)
+			}
+			return true
+		})
+	}
+}
+
+// executedBy returns the EXEC whose rows an INSERT takes, or nil.
+func executedBy(body syntax.Body) *syntax.Call {
+	if insert, ok := body.(*syntax.Insert); ok && insert.Query != nil {
+		if s, ok := insert.Query.Body.(*syntax.Select); ok && len(s.From) == 1 {
+			if f, ok := s.From[0].(*syntax.TableFunc); ok && f.Call != nil && f.Call.Func == "EXEC" {
+				return f.Call
+			}
+		}
+	}
+	return nil
+}
+
+// insertedText returns the expression of INSERT … EXEC (expression), or nil.
+func insertedText(body syntax.Body) syntax.Expr {
+	if call := executedBy(body); call != nil && len(call.Args) > 0 {
+		return call.Args[0]
+	}
+	return nil
+}
+
+// execute records the values that an executed expression has on some paths.
+func (f *folder) execute(e syntax.Expr, worlds []world) *execution {
+	x := f.executions[e.Range().Start]
+	if x == nil {
+		x = &execution{Span: e.Range()}
+		f.executions[x.Start] = x
+	}
+	for _, w := range worlds {
+		v := f.evaluate(e, w)
+		f.budget.Step(len(x.values))
+		if strings.TrimSpace(v.text) != "" && !slices.ContainsFunc(x.values, func(o value) bool { return o.text == v.text }) {
+			f.budget.Retain(len(v.text))
+			x.values = append(x.values, v)
+		}
+	}
+	return x
+}
+
+var (
+	// upkeep matches the beginning of a statement that moves no data, whatever follows.
+	upkeep = regexp.MustCompile(`(?i)^\s*(grant|revoke|deny|kill|dbcc|backup|restore|analyze|vacuum|reindex|comment|lock|refresh|` +
+		`update\s+statistics|(create|alter|drop)\s+(unique\s+|(non)?clustered\s+|bitmap\s+|columnstore\s+|public\s+)*` +
+		`(index|session|system|sequence|user|login|role|database|schema|statistics|partition))\s[^;]*;?\s*$`)
+	// holeOrQuoted matches a hole, and the strings and comments in which one means nothing.
+	holeOrQuoted = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/|\$\{\?\}`)
+	// beforeValue matches the end of a text after which a hole is a value, and so hides neither a table nor a column.
+	beforeValue = regexp.MustCompile(`(?i)([=<>+/-]|\b(like|between|top|limit|interval)|\bbetween\s+\S+\s+and|\b(in|top|to_date)\s*\(|` +
+		`\b(values|dateadd)\s*\(([^()]*,)?)\s*$`)
+)
+
+// statementsIn returns the part of a computed text that can be analyzed, which may be nothing. whole is set if the rest can't use
+// tables or columns.
+func (f *folder) statementsIn(text string) (known string, whole bool) {
+	if upkeep.MatchString(text) && !strings.Contains(strings.ToLower(text), "select") {
+		return "", true
+	}
+	whole = true
+	for _, at := range holeOrQuoted.FindAllStringIndex(text, -1) {
+		const context = 200
+		f.budget.Step(1)
+		whole = whole && (text[at[0]] != hole[0] || beforeValue.MatchString(text[max(0, at[0]-context):at[0]]))
+	}
+	text = strings.TrimRight(text, "; \t\r\n")
+	if f.isUnderstood(text) {
+		return text, whole
+	}
+	if start, ok := strings.CutSuffix(text, hole); ok && strings.TrimRight(start, " \t\r\n") != start && f.isUnderstood(start) {
+		return start, false // further clauses may follow
+	}
+	return "", false
+}
+
+// isUnderstood reports whether a text can be parsed, and has no hole in a name.
+func (f *folder) isUnderstood(text string) bool {
+	statements := syntax.Parse(text, f.dialect).Statements
+	ok := len(statements) > 0
+	for _, s := range statements {
+		syntax.Inspect(s, func(n syntax.Node) bool {
+			switch n := n.(type) {
+			case *syntax.Statement:
+				ok = ok && n.Complete()
+			case *syntax.Ident:
+				ok = ok && !strings.Contains(n.Text, hole)
+			case *syntax.Block: // it runs a text in turn
+				ok = ok && (n.Kind != executeKind || len(n.Conditions) == 0)
+			case *syntax.Call:
+				ok = ok && n.Func != "OPENQUERY" && n.Func != "OPENROWSET"
+			}
+			return ok
+		})
+	}
+	return ok
+}
+
+// literal returns a string of the dialect with a text.
+func (f *folder) literal(text string) string {
+	switch d := f.dialect; {
+	case d.PostgresSyntax:
+		return "$folded$" + text + " $folded$"
+	case d.TripleQuotes:
+		return `"""` + text + ` """`
+	case d.TSQLSyntax:
+		return "N'" + strings.ReplaceAll(text, "'", "''") + "'"
+	}
+	return "'" + strings.ReplaceAll(text, "'", "''") + "'"
+}
