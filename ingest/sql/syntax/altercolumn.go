@@ -59,6 +59,10 @@ func (p *parser) alterAdd(act *AlterAction) {
 		p.skipAction()
 		return
 	}
+	if p.d.TSQLSyntax && p.is("DEFAULT") { // DEFAULT 0 FOR a
+		p.skipAction()
+		return
+	}
 	act.Verb = "ADD COLUMN"
 	p.takeOne("COLUMN", "COLUMNS")
 	p.take("IF", "NOT", "EXISTS")

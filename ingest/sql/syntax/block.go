@@ -55,7 +55,8 @@ func (p *parser) begin(start int32) Body {
 			return p.beginBody(start, "STATEMENT SET")
 		}
 	}
-	if next.kind == tEnd || next.kind == tSemi || next.kind == tDelimiter {
+	// In T-SQL, only BEGIN TRAN begins a transaction.
+	if next.kind == tEnd || next.kind == tSemi && !p.d.TSQLSyntax || next.kind == tDelimiter {
 		if p.blocks > 0 && next.kind == tSemi && !p.isAhead(2, "END") || !(next.kind == tSemi && p.isAhead(2, "END")) {
 			return p.knownStatement(start, "BEGIN")
 		}
@@ -140,7 +141,7 @@ func (p *parser) declare(start int32) Body {
 		return c
 	}
 	p.declarations(b)
-	if p.is("BEGIN") && !p.failed && !p.isAhead(1, "TRANSACTION") && !p.isAhead(1, "TRAN") {
+	if p.is("BEGIN") && !p.d.TSQLSyntax && !p.failed && !p.isAhead(1, "TRANSACTION") && !p.isAhead(1, "TRAN") {
 		p.next()
 		b.Kind = "BEGIN"
 		p.blockBody(b)
@@ -210,7 +211,7 @@ func (p *parser) declaration(b *Block) {
 		p.skipToEnd()
 		return
 	}
-	p.take("CURSOR")
+	isCursor := p.take("CURSOR")
 	p.takeOne("OR") // Spark's DECLARE OR REPLACE VARIABLE
 	p.take("REPLACE")
 	if p.is("VARIABLE") && p.identAhead(1) {
@@ -225,6 +226,10 @@ func (p *parser) declaration(b *Block) {
 		}
 	}
 	declared := p.targets(first)
+	if isCursor || p.is("CURSOR") && p.atAhead(1, '(') {
+		p.take("CURSOR")
+		p.params(b)
+	}
 	if p.is("EXCEPTION") || p.is("CONDITION") {
 		p.skipToEnd()
 		return
@@ -238,6 +243,10 @@ func (p *parser) declaration(b *Block) {
 			b.add(&QueryStatement{Span: p.spanFrom(s), Query: q, Variables: declared})
 		case p.op(":="), p.at('='), p.is("DEFAULT"):
 			p.next()
+			if run := p.executedRows(p.pos(), declared); run != nil {
+				b.add(run)
+				continue
+			}
 			value := p.expr()
 			if _, constant := value.(*Literal); constant {
 				b.Conditions = append(b.Conditions, value)

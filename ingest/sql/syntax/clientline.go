@@ -50,6 +50,7 @@ func (l *lexer) clientLine() bool {
 			return true
 		}
 	case isDotCommand(word, rest):
+	case l.d.Name == "snowflake" && len(word) > 1 && word[0] == '!' && wordStart[word[1]]: // SnowSQL
 	case l.d.MySQLSyntax && isMySQLCommand(word, rest):
 	case l.d.GoLines && sqlcmdCommands[word]:
 	default:

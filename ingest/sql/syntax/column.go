@@ -38,6 +38,9 @@ func (p *parser) columnWord() bool {
 // columnOptions parses the options after a column's type.
 func (p *parser) columnOptions(c *ColumnDef) {
 	for !p.failed && !p.at(',') && !p.atCloser() && !p.atEnd() && !p.nextTSQLStatement() {
+		if p.d.TSQLSyntax && p.constraint() { // that of the table needs no comma before it
+			return
+		}
 		if !p.columnOption(c) {
 			if p.blocks == 0 && !p.inColumnList() {
 				return

@@ -63,8 +63,12 @@ func (p *parser) ifStatement(start int32, b *Block) Body {
 	b.Conditions = append(b.Conditions, p.expr())
 	if !p.is("THEN") && p.d.TSQLSyntax { // T-SQL
 		p.singleStatement(b)
-		if p.tok().kind == tSemi && p.isAhead(1, "ELSE") {
-			p.next()
+		n := 0
+		for p.ahead(n).kind == tSemi {
+			n++
+		}
+		if p.isAhead(n, "ELSE") {
+			p.step(n)
 		}
 		if p.take("ELSE") {
 			p.singleStatement(b)
@@ -180,8 +184,8 @@ func (p *parser) assignment(start int32) Body {
 	} else if !p.identAhead(0) {
 		return nil
 	}
-	for p.atAhead(n, '.') && p.identAhead(n+1) || p.atAhead(n, '(') && p.ahead(n).closer != 0 {
-		if p.atAhead(n, '(') {
+	for p.atAhead(n, '.') && p.identAhead(n+1) || p.ahead(n).closer != 0 {
+		if p.ahead(n).closer != 0 { // an index
 			n = int(p.ahead(n).closer) - p.i + 1
 			continue
 		}
@@ -196,9 +200,26 @@ func (p *parser) assignment(start int32) Body {
 	p.step(n)
 	targets := p.targets(first)
 	p.next()
+	if b := p.executedRows(start, targets); b != nil {
+		return b
+	}
 	s.assign(targets, p.expr())
 	s.Span = p.spanFrom(start)
 	return s
+}
+
+// executedRows parses Snowflake's (EXECUTE IMMEDIATE …) as the value of some
+// variables, or returns nil if that is not here.
+func (p *parser) executedRows(start int32, to []Name) (b *Block) {
+	if p.at('(') && p.isAhead(1, "EXECUTE") && p.isAhead(2, "IMMEDIATE") {
+		p.inParens(func() {
+			p.step(2)
+			b = p.executeImmediate(start)
+		})
+		b.queryInto(to)
+		b.Span = p.spanFrom(start)
+	}
+	return b
 }
 
 // executeImmediate parses the rest of EXECUTE IMMEDIATE and EXEC ('…'). If the

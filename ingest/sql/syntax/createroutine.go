@@ -70,6 +70,7 @@ func (p *parser) params(b *Block) {
 	}
 	for p.tok().kind == tVar && p.text[p.pos()] == '@' { // T-SQL without parentheses
 		b.Params = append(b.Params, p.ident())
+		p.take("AS") // before the type
 		for !p.at(',') && !p.is("AS") && !p.is("WITH") && !p.atEnd() {
 			p.skip()
 		}
@@ -192,6 +193,10 @@ func (p *parser) routineAs(start int32, b *Block, language string) Body {
 		p.next()
 		p.takeOne("ATOMIC", "NOT")
 		p.take("ATOMIC")
+		if p.is("WITH") && p.atAhead(1, '(') { // natively compiled
+			p.next()
+			p.skip()
+		}
 		p.blockBody(b)
 		p.moreStatements(b)
 	case p.d.TSQLSyntax:
@@ -348,7 +353,8 @@ func (p *parser) packageBody(start int32) Body {
 			return b
 		}
 		i := p.i
-		p.takeOne("MEMBER", "STATIC", "CONSTRUCTOR", "MAP", "ORDER", "OVERRIDING")
+		for p.takeOne("MEMBER", "STATIC", "CONSTRUCTOR", "MAP", "ORDER", "OVERRIDING") {
+		}
 		p.declaration(b)
 		if p.i == i {
 			p.skip()

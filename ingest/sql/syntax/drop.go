@@ -148,7 +148,9 @@ func (p *parser) use(start int32) Body {
 			return p.knownStatement(start, "USE "+w)
 		}
 	}
-	if p.tok().kind == tString {
+	if p.is("IDENTIFIER") && p.atAhead(1, '(') {
+		u.Name = p.tableName().Name
+	} else if p.tok().kind == tString {
 		id := p.ident()
 		u.Name = Name{Span: id.Span, Parts: []Ident{id}}
 	} else {

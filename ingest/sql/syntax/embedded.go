@@ -72,7 +72,7 @@ func (p *parser) rangeParser(from, to, nesting int) *parser {
 		p.warnings = append(p.warnings, l.errors[0])
 		return nil
 	}
-	return &parser{text: p.text, d: p.d, toks: l.toks, depth: p.depth + 1, blocks: 1, nesting: nesting, tokens: p.tokens}
+	return &parser{text: p.text, d: p.d, toks: l.toks, depth: p.depth + 1, blocks: 1, nesting: nesting, remote: p.remote, tokens: p.tokens}
 }
 
 // embeddedExpr parses the content of a string as an expression, or returns nil

@@ -85,6 +85,8 @@ func (p *parser) tablePrimary() TableRef {
 		p.alias(&d.Alias, true)
 		d.Span = p.spanFrom(start)
 		ref = d
+	case p.d.TSQLSyntax && p.eatOp("::"): // the old prefix of system functions
+		ref = p.namedRef(start, lateral)
 	case p.identAhead(0), t.kind == tString, t.ch == '{' && p.d.ClickHouseSyntax, p.at('.') && p.atAhead(1, '.'):
 		ref = p.namedRef(start, lateral)
 	default:

@@ -255,6 +255,10 @@ func (l *lexer) word() {
 		l.emit(tClientLine, len(strings.TrimRight(line, "\r \t")))
 		return
 	}
+	if l.d.TSQLSyntax && l.lineStart() && l.peek(len(w)) == ':' && l.peek(len(w)+1) <= ' ' && len(l.brackets.open) == 0 {
+		l.emit(tSemi, len(w)+1) // a label only separates statements
+		return
+	}
 	id := vocabulary.find(w)
 	if l.conjunctionAfterTag(id) {
 		l.pos = end
@@ -265,8 +269,9 @@ func (l *lexer) word() {
 }
 
 // isGoLine reports whether the rest of a line after GO is empty or a repeat
-// count.
+// count, apart from a comment.
 func isGoLine(rest string) bool {
+	rest, _, _ = strings.Cut(rest, "--")
 	return strings.Trim(rest, " \t\r0123456789;") == ""
 }
 

@@ -1,6 +1,9 @@
 package syntax
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // prefixed scans a string with a prefix: N'…', E'…', r"…", _utf8'…'. It returns
 // false if w is not such a prefix.
@@ -159,6 +162,9 @@ func (l *lexer) dollar() {
 		l.template(rest)
 		return
 	}
+	if l.d.Name == "oracle" && l.directive(rest) {
+		return
+	}
 	n := 1
 	for n < len(rest) && wordPart[rest[n]] && rest[n] != '$' {
 		n++
@@ -178,6 +184,20 @@ func (l *lexer) dollar() {
 		return
 	}
 	l.emit(tVar, n)
+}
+
+// plsqlDirective matches those of conditional compilation, with their conditions.
+var plsqlDirective = regexp.MustCompile(`(?is)^\$(?:(?:if|elsif)\b.{0,500}?\$then|error\b.{0,500}?\$end|else|end)\b`)
+
+// directive scans $$name of PL/SQL, or skips a directive, so that all branches are parsed. It reports whether there was either.
+func (l *lexer) directive(rest string) bool {
+	if l.peek(1) == '$' && wordStart[l.peek(2)] {
+		l.emit(tVar, l.wordEnd(l.pos+2)-l.pos)
+		return true
+	}
+	n := len(plsqlDirective.FindString(rest))
+	l.pos += n
+	return n > 0
 }
 
 // template scans a template expression: ${…}, {{ … }} or #{…}. A word that

@@ -15,7 +15,7 @@ func (p *parser) mentions(first int, body Body) []Span {
 	if p.toks[first].wordIs(p.text, "CREATE") && p.tokenAt(int32(first+2)).wordIs(p.text, "SCHEMA") {
 		return nil // Redshift's CREATE EXTERNAL SCHEMA s FROM …
 	}
-	if o, ok := body.(*Other); ok && (o.Verb == "REVOKE" || o.Verb == "CREATE USER") {
+	if o, ok := body.(*Other); ok && (o.Verb == "REVOKE" || o.Verb == "RESTORE" || o.Known && strings.HasPrefix(o.Verb, "CREATE ") && withoutTables[o.Verb[len("CREATE "):]]) {
 		return nil // what follows FROM is no table
 	}
 	var found []Span
@@ -41,7 +41,7 @@ func (p *parser) mentions(first int, body Body) []Span {
 			if p.tokenAt(int32(i+2)).ch != '=' { // an option
 				add(i+1, false)
 			}
-		case t.kind == tSemi, t.kind == tSymbol && t.end-t.start == 2 && p.textOf(t) == "|>":
+		case t.kind == tSemi, t.wordIs(p.text, "OUTPUT") && p.d.TSQLSyntax, block && t.wordIs(p.text, "LOOP"), t.kind == tSymbol && t.end-t.start == 2 && p.textOf(t) == "|>":
 			here.from = false
 		}
 		if t.kind != tWord || t.word == 0 || i == first && !t.wordIs(p.text, "FROM") {
@@ -61,6 +61,9 @@ func (p *parser) mentions(first int, body Body) []Span {
 	return found
 }
 
+// withoutTables are the kinds of objects that are created from something else than a table.
+var withoutTables = wordSet(`USER DATABASE SERVICE APPLICATION CERTIFICATE ASSEMBLY TYPE`)
+
 // A bracket is what is known about the innermost open bracket.
 type bracket struct {
 	function bool // it has the arguments of a function, as in EXTRACT(DAY FROM d)
@@ -69,7 +72,7 @@ type bracket struct {
 
 // endsFrom are the words after which a comma does not separate tables.
 var endsFrom = wordSet(`SELECT WHERE PREWHERE GROUP HAVING ORDER LIMIT OFFSET FETCH UNION INTERSECT EXCEPT MINUS WINDOW
-	QUALIFY RETURNING CLUSTER DISTRIBUTE SORT INSERT SET VALUES WHEN CONNECT START SETTINGS COLUMNS MODEL ARRAY MAP REDUCE`)
+	QUALIFY RETURNING CLUSTER DISTRIBUTE SORT INSERT SET VALUES WHEN CONNECT START INTO SETTINGS COLUMNS MODEL ARRAY MAP REDUCE`)
 
 // namesTable reports whether a table follows FROM, JOIN, INTO or USING, which is the token with index i.
 func (p *parser) namesTable(i, first int, function, block bool) bool {
@@ -156,7 +159,7 @@ func (p *parser) mentionAt(i int, into bool) int {
 }
 
 // notTables are words after FROM or INTO that say what follows them, such as a file: FROM PROGRAM '…', INTO NAME n VALUE v.
-var notTables = wordSet(`OUTFILE DUMPFILE PARTITION NAME PROGRAM SERVER FUNCTION CSV STDIN DATABASE INFILE`)
+var notTables = wordSet(`OUTFILE DUMPFILE PARTITION NAME PROGRAM SERVER FUNCTION CSV STDIN DATABASE INFILE SPECIFICATION`)
 
 // Words that may come between FROM, JOIN or INTO and the name of a table.
 var (

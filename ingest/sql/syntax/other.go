@@ -23,7 +23,7 @@ PERFORM *|RETURN - *|DFS *|SOURCE *|ECHO *|WARM *|TERMINATE *|SWITCH *|APPLY *|R
 UPDATE STATISTICS STATS|SUSPEND *|TRANSFER *|ABORT - *|END - WORK TRANSACTION|MOVE *|REPLICATE *|CONNECT *
 DISCONNECT - *|PROFILE *|VALIDATE *|FREEZE *|CONVERT TO|RESOLVE *|PIPE *|STATISTICS *|TRUST *|UNSET *|IMPORT FOREIGN
 GENERATE *|FSCK *|TUNE *|SNAPSHOT *|BLOCK *|UNBLOCK *|REORG *|RUNSTATS *
-RECONFIGURE - WITH`)
+RECONFIGURE - WITH|REVERT - WITH|DISABLE TRIGGER|ENABLE TRIGGER`)
 
 func parseStatementWords(text string) map[string]string {
 	m := map[string]string{}
@@ -52,11 +52,14 @@ var createObjects = wordSet(`
 	DISKGROUP PFILE SPFILE MATERIALIZED EDITION RESTORE JAVA INDEXTYPE OPERATOR FLASHBACK PLUGGABLE HYBRID KEY WRAPPER
 	MINING ROLLBACK ENVIRONMENT COMPUTE GIT IMAGE NOTEBOOK STREAMLIT CORTEX SEMANTIC ONLINE CONTACT SCHEDULE DATA RLS
 	LIST CHECK LIVE ANALYTIC ATTRIBUTE HIERARCHY TRUSTED MASK HISTOGRAM SINK SOURCE CONNECTOR QUERY INVERTED ANALYZER
-	TOKENIZER DATASHARE`)
+	TOKENIZER DATASHARE PRIMARY MASTER VERSIONED SNOWFLAKE AGENT`)
 
 // otherStatement parses one of otherStatements.
 func (p *parser) otherStatement(start int32) Body {
 	w := p.word()
+	if p.isSystemCall() {
+		return p.knownStatement(start, "EXEC")
+	}
 	if w == "" {
 		if p.at('!') { // Hive's commands
 			for p.next(); !p.atEnd() && !p.newLine(); {
@@ -86,7 +89,11 @@ func (p *parser) otherStatement(start int32) Body {
 	}
 	o := &Other{Verb: w, Known: true}
 	p.mentionedTables(o)
-	p.skipStatement()
+	if simpleStatements[w] {
+		p.skipSimpleStatement(start)
+	} else {
+		p.skipStatement()
+	}
 	o.Span = p.spanFrom(start)
 	return o
 }
@@ -103,9 +110,50 @@ func (p *parser) skipStatement() {
 		p.skipToEnd()
 		return
 	}
-	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) && !(p.hasClass(statementWord) && p.newLine() && !p.withOption()) {
+	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) && !p.startsTSQLLine() {
 		p.skip()
 	}
+}
+
+// notTSQLStatements are the words that begin statements elsewhere, and only clauses in T-SQL.
+var notTSQLStatements = wordSet(`FOR FROM START STOP ADD VALUES TABLE DESC CACHE LOOP CASE REPLACE COPY`)
+
+// startsTSQLLine reports whether a statement of T-SQL may begin here, on a new line.
+func (p *parser) startsTSQLLine() bool {
+	if !p.hasClass(statementWord) || !p.newLine() || p.withOption() {
+		return false
+	}
+	return !notTSQLStatements[p.word()] || p.seq("COPY", "INTO")
+}
+
+// inlineStatements are the reserved words of T-SQL that end a simple statement, even within its line.
+var inlineStatements = wordSet(`SELECT INSERT UPDATE DELETE IF ELSE WHILE BEGIN DECLARE EXEC EXECUTE PRINT RETURN SET TRUNCATE`)
+
+// skipSimpleStatement is skipStatement for one that has no other in it, and no names of permissions.
+func (p *parser) skipSimpleStatement(start int32) {
+	if !p.d.TSQLSyntax {
+		p.skipToEnd()
+		return
+	}
+	if p.pos() == start {
+		p.next()
+	}
+	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) && !p.startsTSQLLine() && !inlineStatements[p.word()] {
+		p.skip()
+	}
+}
+
+// simpleStatements are those of otherStatements for skipSimpleStatement.
+var simpleStatements = wordSet(`PRINT RAISERROR THROW EXEC EXECUTE OPEN CLOSE DEALLOCATE COMMIT ROLLBACK GOTO WAITFOR`)
+
+// isSystemCall reports whether the name of a system procedure of SQL Server is here. At the start of a batch it needs no EXEC.
+func (p *parser) isSystemCall() bool {
+	n := 0
+	for p.identAhead(n) && p.atAhead(n+1, '.') {
+		n += 2
+	}
+	name := strings.ToLower(p.identOf(p.ahead(n)).Text)
+	return p.d.TSQLSyntax && (strings.HasPrefix(name, "sp_") || strings.HasPrefix(name, "xp_"))
 }
 
 // withOption reports whether a WITH here introduces options, such as RESULT SETS
@@ -148,7 +196,11 @@ func (p *parser) knownStatement(start int32, verb string) Body {
 	} else if strings.HasPrefix(verb, "DESC") {
 		p.mentionedTables(o)
 	}
-	p.skipStatement()
+	if p.d.TSQLSyntax && (strings.HasPrefix(verb, "SET ") || verb == "BEGIN") {
+		p.skipSimpleStatement(start)
+	} else {
+		p.skipStatement()
+	}
 	o.Span = p.spanFrom(start)
 	return o
 }

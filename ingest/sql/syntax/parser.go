@@ -28,6 +28,8 @@ type parser struct {
 	outfile    string // path of the last INTO OUTFILE
 	into       []Name // variables of the last SELECT … INTO
 	warnings   []Warning
+	// remote is set within OPENQUERY. Another one there is not parsed, since each level tries several dialects.
+	remote bool
 	// references collects the tables that foreign keys refer to.
 	references []*Table
 	// tokens is tally.total of the whole text, or nil.

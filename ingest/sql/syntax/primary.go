@@ -157,6 +157,17 @@ func (p *parser) nameExpr() Expr {
 	if star {
 		return p.star(start, n.Parts)
 	}
+	if p.d.Name == "snowflake" && p.at('!') && p.identAhead(1) && p.atAhead(2, '(') { // model!PREDICT(…)
+		p.next()
+		n.Parts = append(n.Parts, p.ident())
+		n.Span = p.spanFrom(start)
+	}
+	if p.d.Name == "oracle" && p.at('@') && p.identAhead(1) { // a routine or a sequence behind a database link
+		p.next()
+		link := p.name()
+		last := &n.Parts[len(n.Parts)-1]
+		last.Text, last.End, n.End = last.Text+"@"+link.In(p.text), link.End, link.End
+	}
 	if p.at('(') {
 		if p.outerJoinMark() {
 			p.step(3)

@@ -157,7 +157,7 @@ func (p *parser) forClause() bool {
 		return true
 	case "JSON", "XML", "BROWSE":
 		p.step(2)
-		for !p.atEnd() && !p.atCloser() && !p.is("OPTION") {
+		for !p.atEnd() && !p.atCloser() && !p.is("OPTION") && !(p.d.TSQLSyntax && p.hasClass(statementWord) || p.blockEnd()) {
 			p.skip()
 		}
 		return true

@@ -11,11 +11,12 @@ var remoteDialects = []string{"tsql", "oracle", "postgres", "mysql"}
 // openQuery parses the arguments of OPENQUERY(server, 'query') as a subquery whose tables are on that server. If the
 // string has no query that can be parsed, it returns nil and consumes nothing.
 func (p *parser) openQuery() *Query {
-	if !p.at('(') || !p.identAhead(1) || !p.atAhead(2, ',') || p.ahead(3).kind != tString || !p.atAhead(4, ')') {
+	if p.remote || !p.at('(') || !p.identAhead(1) || !p.atAhead(2, ',') || p.ahead(3).kind != tString || !p.atAhead(4, ')') {
 		return nil
 	}
 	own, warnings := p.d, len(p.warnings)
-	defer func() { p.d, p.warnings = own, p.warnings[:warnings] }()
+	p.remote = true
+	defer func() { p.d, p.warnings, p.remote = own, p.warnings[:warnings], false }()
 	for _, name := range remoteDialects {
 		p.d = Lookup(name)
 		statements := p.embeddedStatements(p.ahead(3))

@@ -2,6 +2,13 @@ package syntax
 
 // selectList parses the items between SELECT and FROM.
 func (p *parser) selectList(s *Select) {
+	if p.is("INTO") && p.blocks > 0 && p.d.PostgresSyntax { // PL/pgSQL allows the variables before the items
+		p.next()
+		p.take("STRICT")
+		first := p.i
+		p.list(func() { p.name() })
+		p.into = p.targets(first)
+	}
 	p.selectModifiers(s)
 	if p.is("TRANSFORM") && p.atAhead(1, '(') && p.transformAhead() || p.mapReduce() {
 		s.Transform = p.transform()

@@ -263,7 +263,7 @@ func (p *parser) blockStatement(start int32) Body {
 	}
 	if _, ok := otherStatements[p.word()]; !ok && (p.tok().kind == tWord || p.tok().kind == tQuoted) {
 		n := 1
-		for p.atAhead(n, '.') {
+		for p.atAhead(n, '.') || p.atAhead(n, '@') {
 			n += 2
 		}
 		if k := p.ahead(n); k.kind == tSemi || k.ch == '(' || k.kind == tEnd {

@@ -175,7 +175,7 @@ func (p *parser) constraint() bool {
 			return false
 		}
 	case "INDEX", "KEY", "FULLTEXT", "SPATIAL", "CLUSTERING":
-		if p.isAhead(1, "USING") || p.isAhead(1, "TYPE") {
+		if p.isAhead(1, "USING") || p.isAhead(1, "TYPE") || p.d.TSQLSyntax && p.is("INDEX") { // there it is reserved
 			break
 		}
 		if n.ch == ',' || n.ch == ')' ||

@@ -18,6 +18,10 @@ func (p *parser) targets(i int) []Name {
 			i += 2
 			n.Parts = append(n.Parts, p.identOf(&p.toks[i]))
 		}
+		if c := int(p.tokenAt(int32(i + 1)).closer); c > i && c+2 < p.i && p.toks[c+1].ch == '.' && isName(c+2) { // rows(i).f
+			i = c + 2
+			n.Parts = append(n.Parts, p.identOf(&p.toks[i]))
+		}
 		n.Span = Span{n.Parts[0].Start, p.toks[i].end}
 		names = append(names, n)
 		for i+1 < p.i && p.toks[i+1].ch != ',' { // an index or a type
