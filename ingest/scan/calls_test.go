@@ -10,10 +10,10 @@ import (
 
 func TestCallsThatAreNotFollowed(t *testing.T) {
 	l, err := Folder(t.Context(), writeFiles(t, map[string]string{
-		"piers.sql":  "create function all_piers() returns table (id int) language sql as $$ select id from piers $$;",
-		"listed.sql": "create view listed as select * from all_piers();",
-		"fares.sql": `create function fare_of(i int) returns int language plpgsql as $$ begin return (select fare from fares where id = i); end $$;
-			create view priced as select fare_of(id) from trips;`,
+		"piers.sql":   "create function all_piers() returns table (id int) language sql as $$ select id from piers $$;",
+		"listed.sql":  "create view listed as select * from all_piers();",
+		"fares.sql":   "create view priced as select fare_of(id) from trips;",
+		"fare_of.sql": "create function fare_of(i int) returns int language plpgsql as $$ begin return (select fare from fares where id = i); end $$;",
 		"followed.sql": `create function seats() returns int language sql as $$ select max(seats) from boats $$;
 			create view largest as select seats(), upper('x');`,
 	}), Options{Dialect: "postgres"})

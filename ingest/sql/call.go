@@ -21,6 +21,7 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 		r.walkVariable(&syntax.Variable{Span: x.Span, Name: x.Name.Parts[0].Text}, role, to)
 		return
 	}
+	r.walkResult(x, role, to)
 	if x.Over != nil {
 		to.flags |= hasWindow
 		r.walkWindow(x.Over, s, role, in, to)

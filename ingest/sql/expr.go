@@ -140,8 +140,13 @@ func (r *resolver) walkRef(x *syntax.Ref, s *scope, role Kind, in selectClause, 
 	if !m.ok || m.col < 0 {
 		return
 	}
-	if v := r.findVariable(x.Parts[0].Text); v != nil && v.col == m.col {
-		r.useVariable(v, role, to)
+	if v := r.findVariable(x.Parts[0].Text); v != nil {
+		if len(x.Parts) > 1 {
+			v, _ = v.field(x.Parts[1].Text)
+		}
+		if v.col == m.col {
+			r.useVariable(v, role, to)
+		}
 	}
 	c := m.col
 	for i := m.parts; i < len(x.Parts); i++ {

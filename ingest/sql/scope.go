@@ -111,6 +111,10 @@ func (r *resolver) resolveRef(ref *syntax.Ref, s *scope, in selectClause) resolu
 		return resolution{col: -1, ok: true}
 	}
 	if v := r.findVariable(parts[0].Text); v != nil && !parts[0].Quoted {
+		v, isField := v.field(parts[1].Text)
+		if isField {
+			return resolution{v.col, 2, true}
+		}
 		return resolution{v.col, 1, true} // a field of a record, such as the row of a FOR loop
 	}
 	// The first part may be a column, and the rest a path into it.

@@ -145,10 +145,16 @@ func (r *resolver) resolveQueryStatement(x *syntax.QueryStatement, outer *scope)
 	r.emitQuery(rel, x)
 	r.assignRows(x.Variables, rel, x)
 	r.assignItems(x.Query, rel)
+	if r.functions.open != nil && x.Start < x.Query.Start && strings.HasPrefix(lower(r.text[x.Start:x.Query.Start]), "return") {
+		r.addReturned(value{col: r.rowColumn(rel, x)}, x)
+	}
 }
 
 // emitQuery adds the Target for rows that a statement returns to the client.
 func (r *resolver) emitQuery(rel *relation, x syntax.Node) {
+	if f := r.functions.open; f != nil {
+		f.queries = append(f.queries, rel)
+	}
 	id := r.internTable([]string{"<query>"}, []bool{true}, QueryTable)
 	r.emitTarget(tableWrite{table: id, mode: "QUERY", rel: rel, names: rel.names, tree: x})
 }
@@ -176,6 +182,11 @@ func selectInto(q *syntax.Query) (*syntax.Table, bool) {
 // resolveBlock resolves the statements of a block in order.
 func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	before := len(r.variables)
+	if x.Kind == "FUNCTION" || x.Kind == "PROCEDURE" {
+		outer, own := r.functions.open, &functionResult{returned: variable{value: noValue}}
+		r.functions.open = own
+		defer func() { r.functions.open = outer }()
+	}
 	for _, p := range x.Params {
 		r.declareVariable(p.Text, noValue)
 	}
@@ -210,6 +221,9 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 		if q, ok := x.Statements[0].Body.(*syntax.QueryStatement); ok { // a call returns the rows of the query
 			r.defineFunction(&syntax.CreateFunction{Span: x.Span, Name: x.Name, Params: x.Params, Query: q.Query})
 		}
+	}
+	if x.Kind == "FUNCTION" {
+		r.defineResult(x, r.functions.open)
 	}
 	// The variables of a DECLARE remain visible to the statements after it.
 	if x.Kind != "DECLARE" {

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -11,6 +12,69 @@ import (
 type userFunctions struct {
 	defined       map[string]*syntax.CreateFunction
 	resolvedBytes int // total size of the bodies resolved for calls
+	// results has what the functions of several statements return, apart from their arguments. open is that of the function whose
+	// statements are being resolved, or nil.
+	results map[string]*variable
+	open    *functionResult
+}
+
+// A functionResult collects what the result of a function depends on.
+type functionResult struct {
+	returned variable
+	// queries are all that it runs. Each may decide which value it returns.
+	queries []*relation
+}
+
+// addReturned adds a value that the open function may return.
+func (r *resolver) addReturned(x value, at syntax.Node) {
+	if f := r.functions.open; f != nil {
+		r.addValue(&f.returned, at, x)
+	}
+}
+
+// defineResult records the result of a function of several statements, so that later calls depend on it. Overloads count as one.
+func (r *resolver) defineResult(x *syntax.Block, f *functionResult) {
+	if len(f.queries) == 0 && f.returned.col < 0 {
+		return
+	}
+	acc := r.acquire()
+	defer r.release(acc)
+	result := value{nodes: slices.Clone(f.returned.nodes)}
+	if f.returned.col >= 0 {
+		r.addColumn(f.returned.col, Identity, acc)
+	}
+	for _, rel := range f.queries {
+		for _, c := range r.allColumns(rel) {
+			r.addColumn(c, Conditional, acc)
+		}
+		result.nodes = append(result.nodes, rel.node)
+	}
+	result.col = r.computedColumn(acc, column{node: -1, item: x, masked: acc.masked})
+	acc.deps = acc.deps[:0]
+	for _, rel := range f.queries {
+		acc.deps = append(acc.deps, rel.deps...)
+	}
+	result.rows = r.storeDeps(acc)
+
+	name := lower(lastPart(x.Name))
+	if r.functions.results == nil {
+		r.functions.results = map[string]*variable{}
+	}
+	if r.functions.results[name] == nil {
+		r.functions.results[name] = &variable{value: noValue}
+	}
+	r.addValue(r.functions.results[name], x, result)
+}
+
+// walkResult adds what a function of several statements contributes to a call of it, if the script defines one.
+func (r *resolver) walkResult(x *syntax.Call, role Kind, to *accumulator) {
+	if len(r.functions.results) == 0 {
+		return
+	}
+	if v := r.functions.results[lower(lastPartOr(x.Name, x.Func))]; v != nil {
+		r.useVariable(v, role, to)
+		r.addColumn(v.col, transformedRole(role), to)
+	}
 }
 
 // defineFunction records a function, so that later calls resolve its body.

@@ -14,6 +14,22 @@ type variable struct {
 	value
 	shadows int32 // ID + 1 of the variable of the same name in an enclosing block
 	values  int   // how many values it may have
+	// fields are those of a record that have been set one by one. The others are those of row, its last value as a whole.
+	fields []*variable
+	row    value
+}
+
+// field returns the variable that has a field of a record, and whether that is the field itself. Otherwise it is a row with the field.
+func (v *variable) field(name string) (*variable, bool) {
+	if len(v.fields) == 0 {
+		return v, false
+	}
+	for _, f := range v.fields {
+		if strings.EqualFold(f.name, name) {
+			return f, true
+		}
+	}
+	return &variable{value: v.row}, false
 }
 
 // A value is what a variable has been set to.
@@ -30,7 +46,7 @@ var noValue = value{col: -1}
 const maxValueNodes = 16
 
 // maxValues is how many values the analysis distinguishes that branches and loops give a variable.
-const maxValues = 10
+const maxValues = 100
 
 // declareVariable adds a variable to the current block.
 func (r *resolver) declareVariable(name string, v value) {
@@ -38,7 +54,7 @@ func (r *resolver) declareVariable(name string, v value) {
 		r.variableIDs = make(map[string]int32)
 	}
 	key := lower(name)
-	r.variables = append(r.variables, variable{key, v, r.variableIDs[key], 1})
+	r.variables = append(r.variables, variable{name: key, value: v, shadows: r.variableIDs[key], values: 1})
 	r.variableIDs[key] = int32(len(r.variables))
 }
 
@@ -85,12 +101,62 @@ func (r *resolver) setVariable(to syntax.Name, x value) {
 			return
 		}
 	}
+	if len(to.Parts) > 1 {
+		r.setField(v, &to, x)
+	} else if r.branches == 0 {
+		v.value, v.values, v.fields = x, 1, nil
+		return
+	} else if len(v.fields) > 0 {
+		for _, f := range v.fields {
+			r.addValue(f, &to, r.fieldValue(x, f.name, &to))
+		}
+		row := variable{value: v.row}
+		r.addValue(&row, &to, x)
+		v.row = row.value
+	}
+	r.addValue(v, &to, x)
+}
+
+// setField sets the field of a record that a name refers to.
+func (r *resolver) setField(v *variable, to *syntax.Name, x value) {
+	name := to.Parts[1].Text
+	if len(v.fields) == 0 {
+		v.row = v.value
+	}
+	f, ok := v.field(name)
+	if !ok {
+		if len(v.fields) == maxValues { // the limit of the record as a whole is reported
+			return
+		}
+		f = &variable{name: name, value: r.fieldValue(v.row, name, to)}
+		v.fields = append(v.fields, f)
+	}
+	if r.branches == 0 && len(to.Parts) == 2 {
+		f.value = noValue
+	}
+	r.addValue(f, to, x)
+}
+
+// fieldValue returns the value of a field of a row. A row that lacks it gives none.
+func (r *resolver) fieldValue(row value, name string, at syntax.Node) value {
+	if row.col < 0 {
+		return noValue
+	}
+	if m, _ := r.structOf(row.col); m != nil && m.row != nil && r.columnOf(m.row, name, at) < 0 {
+		return noValue
+	}
+	row.col = r.fieldColumn(row.col, name, at)
+	return row
+}
+
+// addValue adds a value that a variable may have.
+func (r *resolver) addValue(v *variable, at syntax.Node, x value) {
 	switch {
-	case v.col < 0 || r.branches == 0 && len(to.Parts) == 1:
+	case v.col < 0:
 		v.value, v.values = x, 1
 	case x.col >= 0 && x.col != v.col:
 		if v.values++; v.values > maxValues {
-			r.reportLimit(&to, "the variable is set in too many places")
+			r.reportLimit(at, "the variable is set in too many places")
 			return
 		}
 		v.value = r.eitherValue(v.value, x)
@@ -142,6 +208,13 @@ func (r *resolver) walkVariable(x *syntax.Variable, role Kind, to *accumulator) 
 	}
 	name, path, _ := strings.Cut(x.Name, ".")
 	v := r.findVariable(name)
+	if v != nil && path != "" {
+		field, rest, _ := strings.Cut(path, ".")
+		var isField bool
+		if v, isField = v.field(field); isField {
+			path = rest
+		}
+	}
 	if v == nil || v.col < 0 {
 		return
 	}
@@ -178,6 +251,9 @@ func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 		a := &x.Assignments[i]
 		if rel := r.resolveScriptQuery(a.Value, outer); rel != nil {
 			r.assignRows(a.Targets, rel, a.Value)
+			if x.Name == "RETURN" {
+				r.addReturned(value{col: r.rowColumn(rel, a.Value)}, a.Value)
+			}
 			continue
 		}
 		if ref, ok := a.Value.(*syntax.Ref); ok && len(a.Targets) > 1 && len(ref.Parts) == 1 {
@@ -195,6 +271,9 @@ func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 			v.col = r.computedColumn(acc, column{node: -1, item: a.Value, masked: acc.masked})
 		}
 		r.release(acc)
+		if x.Name == "RETURN" {
+			r.addReturned(v, a.Value)
+		}
 		for _, name := range a.Targets {
 			r.setVariable(name, v)
 		}

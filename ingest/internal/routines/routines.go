@@ -1,6 +1,6 @@
 // Package routines finds the flows that calls of functions hide.
 //
-// The analysis of SQL follows a call only if the same script defines the function as one query or expression. If a statement calls
+// The analysis of SQL follows a call only if the same script defines the function before, and that returns one value or is one query. If a statement calls
 // any other function that reads tables, these are missing among its sources. An [Index] of all scripts of a source turns such calls
 // into parts that are [ingest.Unread], so that answers in both directions have a doubt.
 package routines
@@ -48,7 +48,7 @@ func Summarize(a *sql.Analysis) (s Script) {
 	}
 	followed := map[string]body{}
 	define := func(n syntax.Node, name syntax.Name, isFollowed bool) {
-		f := function{lastPart(name), readsIn(n, n.Range().In(a.Text)), callsIn(n)}
+		f := function{lastPart(name), readsIn(n, code(n, a.Text)), callsIn(n)}
 		s.functions = append(s.functions, f)
 		if _, overloaded := followed[f.name]; isFollowed && !overloaded {
 			followed[f.name] = body{n.Range().End, f.calls}
@@ -56,13 +56,13 @@ func Summarize(a *sql.Analysis) (s Script) {
 			followed[f.name] = body{end: int32(len(a.Text))}
 		}
 	}
-	for _, statement := range a.Script.Statements {
+	for _, statement := range withPackaged(a.Script.Statements) {
 		switch x := statement.Body.(type) {
 		case *syntax.CreateFunction:
 			define(x, x.Name, x.Body != nil || x.Query != nil)
 		case *syntax.Block:
 			if x.Kind == "FUNCTION" {
-				define(x, x.Name, isOneQuery(x))
+				define(x, x.Name, isOneQuery(x) || isScalar(x, a.Text))
 			}
 		}
 	}
@@ -89,6 +89,44 @@ func Summarize(a *sql.Analysis) (s Script) {
 		}
 	}
 	return s
+}
+
+// withPackaged returns some statements, with those of a package in its place.
+func withPackaged(statements []*syntax.Statement) (all []*syntax.Statement) {
+	for _, s := range statements {
+		if b, ok := s.Body.(*syntax.Block); ok && b.Kind == "PACKAGE BODY" {
+			all = append(all, slices.DeleteFunc(slices.Clone(b.Statements), isDeclaration)...)
+		} else {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// isDeclaration reports whether a statement only announces a routine.
+func isDeclaration(s *syntax.Statement) bool {
+	b, ok := s.Body.(*syntax.Block)
+	return ok && len(b.Statements) == 0
+}
+
+// notScalar matches a function that returns rows, or runs a text.
+var notScalar = regexp.MustCompile(`(?i)\b(returns\s+(@\w+\s+)?table|setof|pipelined|(sys_)?refcursor|out|exec|execute)\b`)
+
+// isScalar reports whether a function has statements that return one value, all of which are in its tree.
+func isScalar(b *syntax.Block, text string) bool {
+	return len(b.Statements) > 0 && !notScalar.MatchString(code(b, text))
+}
+
+var commentOrString = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/`)
+
+// code returns the text of a node without its comments.
+func code(n syntax.Node, text string) string {
+	return commentOrString.ReplaceAllStringFunc(n.Range().In(text), func(s string) string {
+		if s[0] == '\'' {
+			return s
+		}
+		return " "
+	})
 }
 
 func isOneQuery(b *syntax.Block) bool {
