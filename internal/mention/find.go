@@ -29,6 +29,7 @@ const maxTables, maxColumns = 2000, 2000
 // Find returns what a text mentions.
 func Find(text string, language Language) Set {
 	f := finder{tokens: tokenize(text, language), language: language, queries: []query{{}}, taken: map[int]bool{}, local: map[Word]bool{}}
+	f.local[Hash("dual")], f.hasRecords = true, language == SQL && strings.Contains(text, ":=")
 	for f.at = range f.tokens {
 		if t := &f.tokens[f.at]; !t.isName() {
 			f.readMark(t.mark)
@@ -103,6 +104,8 @@ type finder struct {
 	words         []Word
 	// star is set if a query may select columns that it does not name, and readsElsewhere if something else than SQL may read a table.
 	hasSQL, star, readsElsewhere bool
+	// hasRecords is set for PL/SQL and its like, in which SELECT … INTO a.b sets a field.
+	hasRecords bool
 }
 
 // A query says which clause is being read.

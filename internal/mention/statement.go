@@ -57,6 +57,9 @@ func (f *finder) readKeyword(t *token) bool {
 	case "":
 		return false
 	case "select", "delete":
+		if f.isPrivilege() {
+			break
+		}
 		if f.token(1).mark != '(' || !f.isCode() { // select(…) is a method
 			*q = query{verb: word, at: f.at}
 		}
@@ -73,13 +76,15 @@ func (f *finder) readKeyword(t *token) bool {
 	case "insert", "merge", "truncate", "copy":
 		f.readWrite(q, word)
 	case "into":
-		if q.verb == "select" && !q.inFrom && f.token(1).qualified { // a plain name is a variable as often as a table
+		if q.verb == "select" && !q.inFrom && f.token(1).qualified && !f.hasRecords { // a plain name is a variable as often as a table
 			f.expectTable(1, Writes, false)
 		}
 	case "update":
 		if f.token(2).keyword() == "set" || f.token(3).keyword() == "set" || f.token(4).keyword() == "set" {
 			*q = query{verb: word, at: f.at}
-			f.expectTable(1, Writes, false)
+			if !f.isUpdatedAlias() {
+				f.expectTable(1, Writes, false)
+			}
 		}
 	case "table", "view":
 		if !f.readDefinition() {
@@ -96,6 +101,33 @@ func (f *finder) readKeyword(t *token) bool {
 		}
 	}
 	return true
+}
+
+// isPrivilege reports whether the current verb is among those of GRANT or REVOKE.
+func (f *finder) isPrivilege() bool {
+	back := -1
+	for f.token(back).mark == ',' && back > -maxPlaceholder {
+		back -= 2
+	}
+	word := strings.ToLower(f.token(back).text)
+	return word == "grant" || word == "revoke"
+}
+
+// isUpdatedAlias reports whether the name after UPDATE is an alias that the FROM of the statement defines, as in T-SQL.
+func (f *finder) isUpdatedAlias() bool {
+	target, inFrom := f.token(1), false
+	if target.qualified || f.token(2).keyword() != "set" {
+		return false
+	}
+	for i := 3; i < maxStatement && f.token(i).mark != ';' && f.token(i).keyword() != "update"; i++ {
+		t, before := f.token(i), f.token(i-1)
+		inFrom = inFrom || t.keyword() == "from"
+		follows := before.keyword() == "as" || before.isName() && before.keyword() == "" || before.mark == ']' || before.mark == ')'
+		if inFrom && follows && t.name == target.name && !t.qualified {
+			return true
+		}
+	}
+	return false
 }
 
 // maxDeleted is how many tokens may be between DELETE and FROM, as in DELETE TOP (5) a, b FROM.
@@ -129,6 +161,9 @@ func (f *finder) isImport() bool {
 // readWrite reads the beginning of INSERT, MERGE, TRUNCATE or COPY. These are words of English too, so without INTO or TABLE
 // they only count in SQL, or before a qualified name.
 func (f *finder) readWrite(q *query, verb string) {
+	if f.language == SQL && f.token(0).quoted || f.isPrivilege() { // as in OUTPUT 'INSERT' INTO log
+		return
+	}
 	next := 1
 	for slices.Contains([]string{"into", "overwrite", "table", "or", "replace", "ignore"}, f.token(next).keyword()) {
 		next++

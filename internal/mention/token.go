@@ -222,7 +222,8 @@ func (l *lexer) readName(continued bool) {
 		begin, computed := l.at, false
 		for l.at < len(l.text) {
 			c := l.text[l.at]
-			if isLetter(c) || isDigit(c) || c == '-' && (t.opened || l.language == Config) && isLetter(l.byteAt(l.at+1)) {
+			if isLetter(c) || isDigit(c) || c == '-' && (t.opened || l.language == Config) && isLetter(l.byteAt(l.at+1)) ||
+				(c == '-' || c == ' ') && l.isBracketed(begin) {
 				l.at++
 			} else if n := l.placeholder(l.at); n > 0 && (c != '@' || l.at == begin) {
 				l.at, computed = l.at+n, true
@@ -242,7 +243,7 @@ func (l *lexer) readName(continued bool) {
 			next, isPath = l.at+len("://"), true
 		case strings.HasPrefix(l.text[next:], "..") && isLetter(l.byteAt(next+2)):
 			next, t.name = next+2, 0
-		case l.byteAt(next) == '.' && (next == l.at || !isCall(l.text[next+1:])), isPath && l.byteAt(l.at) == '/':
+		case l.byteAt(next) == '.' && (next == l.at || l.text[next-1] == ']' && l.isBracketed(begin) || !isCall(l.text[next+1:])), isPath && l.byteAt(l.at) == '/':
 			next++
 			next += len(l.text[next:]) - len(strings.TrimLeft(l.text[next:], "\\\"`["))
 		default:
@@ -262,6 +263,16 @@ func (l *lexer) readName(continued bool) {
 	t.closed = isQuote(l.byteAt(l.at)) || l.byteAt(l.at) == '\\' && isQuote(l.byteAt(l.at+1))
 	t.quoted = t.opened && t.closed
 	l.tokens = append(l.tokens, t)
+}
+
+// isBracketed reports whether the part of a name that begins at an offset is in the brackets of SQL Server: [Stock Item].
+func (l *lexer) isBracketed(begin int) bool {
+	if l.language != SQL && l.language != BrokenSQL || l.byteAt(begin-1) != '[' {
+		return false
+	}
+	rest := l.text[l.at:max(l.at, min(len(l.text), begin+maxPlaceholder))]
+	end := strings.IndexAny(rest, "],'\n")
+	return end >= 0 && rest[end] == ']'
 }
 
 // isCall reports whether a text begins with the call of a function, as after the string in "orders".format(x).
