@@ -172,8 +172,10 @@ func (g *databaseGuesser) connected(units []*unit) (groups [][]*unit) {
 	return groups
 }
 
-// systemDatabases are never guessed.
-var systemDatabases = []string{"master", "msdb", "tempdb", "model"}
+// isGuessable reports whether a database is neither one of the system nor a placeholder.
+func isGuessable(database string) bool {
+	return !slices.Contains([]string{"master", "msdb", "tempdb", "model"}, database) && !strings.ContainsAny(database, "<$")
+}
 
 // elect returns the database that has the tables which some units name without one, or an empty string if none stands out.
 func (g *databaseGuesser) elect(units []*unit) (best string) {
@@ -195,7 +197,7 @@ func (g *databaseGuesser) elect(units []*unit) (best string) {
 			}
 		}
 		switch {
-		case telling == 0 || 2*common < min(len(bare), len(tables)) || slices.Contains(systemDatabases, database):
+		case telling == 0 || 2*common < min(len(bare), len(tables)) || !isGuessable(database):
 		case common > most:
 			best, most, second = database, common, most
 		default:

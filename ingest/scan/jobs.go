@@ -35,6 +35,8 @@ type job struct {
 	ofColumns map[ingest.Problem]bool
 	// defined is set for a task that is no file, such as a node of a flow.
 	defined bool
+	// isLibrary is set if its queries are those of functions and triggers, whose rows go to no file and no client.
+	isLibrary bool
 	// callers are the jobs that run it.
 	callers []*job
 	// added are the columns that its table has beside those of its query.

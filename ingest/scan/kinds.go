@@ -24,13 +24,22 @@ var undoSection = regexp.MustCompile(`(?ims)^--\s*(\+goose\s+down|\+migrate\s+do
 var (
 	// atSchema matches a table whose schema is a parameter, as in FROM @cdm.person. With a parenthesis it is a method of a variable.
 	atSchema = regexp.MustCompile(`(?i)\b((?:from|join|into|update|table|view|exists|using)\s+)@(\w+)(\.\w+)(\s*\(\s*'|/)?`)
+	// atName matches the end of that, and is much faster.
+	atName = regexp.MustCompile(`@\w+\.\w`)
+	// cliVariable matches a variable of the Snowflake CLI or of SnowSQL.
+	cliVariable = regexp.MustCompile(`<% *(?:ctx\.env\.)?(\w+) *%>|&\{(\w+)\}`)
 	// stageWords match SQL of Snowflake, in which @db.name is a stage. The word alone may be a schema or a column.
 	stageWords = regexp.MustCompile(`(?i)\b(copy\s+into|(create|replace|temp|temporary|alter|drop|on)\s+stage\s+[\w"]|file_format\b)|\$1\b`)
 )
 
 // withSchemaVariables writes the parameters for schemas as other variables are, so that they can get values.
 func withSchemaVariables(text string) string {
-	if !strings.Contains(text, "@") || stageWords.MatchString(text) {
+	// An extension of PostgreSQL creates its own objects without a schema, or with this one.
+	text = strings.ReplaceAll(text, "@extschema@.", "")
+	if strings.Contains(text, "<%") || strings.Contains(text, "&{") {
+		text = cliVariable.ReplaceAllString(text, "$${$1$2}")
+	}
+	if !strings.Contains(text, "@") || !atName.MatchString(text) || stageWords.MatchString(text) {
 		return text
 	}
 	return atSchema.ReplaceAllStringFunc(text, func(match string) string {

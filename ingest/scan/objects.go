@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/internal/procedures"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/budget"
 )
 
 // An objectName is the full name of a table, a routine or a synonym, in lower case. What is not known is empty.
@@ -192,16 +193,19 @@ func (j *job) isRunBy(other *job, visited map[*job]bool) bool {
 	return j == other || slices.ContainsFunc(j.callers, func(caller *job) bool { return caller.isRunBy(other, visited) })
 }
 
-// maxBorrowed is how many bytes of other files a unit gets. The calls beyond it are listed.
-const maxBorrowed = 256 << 10
+// borrowingLimit returns how many bytes of other files each of some units may get. The calls beyond it are listed.
+func borrowingLimit(units []*unit) int {
+	const ofOne = 256 << 10
+	return min(ofOne, budget.BorrowedSQL.Max()/max(1, len(units)))
+}
 
 // borrowedQueries returns the edits that show a unit the queries whose rows it gets from other files of its database. The query of
 // a procedure takes the place of INSERT's EXEC, and the definitions of functions precede the text.
-func (o *objects) borrowedQueries(u *unit) (edits []procedures.Edit) {
+func (o *objects) borrowedQueries(u *unit, limit int) (edits []procedures.Edit) {
 	size := 0
 	only := func(from *unit, c procedures.Call) (routine, bool) {
 		found := o.called(from, c.Reference)
-		if len(found) != 1 || found[0].in == u || size > maxBorrowed {
+		if len(found) != 1 || found[0].in == u || size+len(found[0].Query)+int(found[0].Function.End-found[0].Function.Start) > limit {
 			return routine{}, false
 		}
 		here, _ := from.current(c.Scope)
@@ -211,6 +215,7 @@ func (o *objects) borrowedQueries(u *unit) (edits []procedures.Edit) {
 
 	// A function is known to the analysis by the last part of its name.
 	defined := map[string]bool{}
+	delimiter := map[string]string{"tsql": "\nGO\n", "oracle": ";\n/\n"}[u.dialect.Name]
 	for _, r := range u.outline.Routines {
 		defined[r.Last()] = true
 	}
@@ -220,10 +225,10 @@ func (o *objects) borrowedQueries(u *unit) (edits []procedures.Edit) {
 			if c.Start < within.Start || c.End > within.End || defined[c.Last()] {
 				continue
 			}
-			if f, ok := only(from, c); ok && f.Function.End > 0 && u.dialect.TSQLSyntax {
+			if f, ok := only(from, c); ok && f.Function.End > 0 && !f.Writes && delimiter != "" {
 				defined[c.Last()], size = true, size+int(f.Function.End-f.Function.Start)
 				borrow(f.in, f.Function)
-				edits = append(edits, procedures.Edit{Text: f.Function.In(f.in.SQL) + "\nGO\n"})
+				edits = append(edits, procedures.Edit{Text: f.Function.In(f.in.SQL) + delimiter})
 			}
 		}
 	}

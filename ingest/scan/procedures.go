@@ -30,7 +30,7 @@ type remainder struct {
 	// openLine is where it first runs SQL that is not fully known, or 0.
 	openLine int
 	// replaced has the names that have given way to others.
-	replaced []mention.Word
+	replaced map[mention.Word]bool
 }
 
 // linkWords are those without which SQL has no name that another file decides on, except in T-SQL and PL/SQL.
@@ -58,6 +58,7 @@ func (s *scanner) linkProcedures() {
 	if !s.keepSchemas {
 		s.chooseDatabases(units)
 	}
+	s.declarePackageVariables(units)
 	s.completeStatements(units)
 
 	// The statements that were added have names and calls, too.
@@ -66,10 +67,17 @@ func (s *scanner) linkProcedures() {
 	shared := s.shareTemporaryTables(units)
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
+		u.job.isLibrary = u.job.isLibrary || u.isLibrary()
 		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, s.renames(u, objects, shared[u]))
 		s.remainders[u.job.File] = append(s.remainders[u.job.File], u.rest)
 	}
 	s.reportLinks(units)
+}
+
+// isLibrary reports whether a unit defines functions or triggers, and neither has a procedure nor runs a query.
+func (u *unit) isLibrary() bool {
+	isProcedure := func(r procedures.Routine) bool { return r.IsProcedure }
+	return (u.outline.HasTrigger || len(u.outline.Routines) > 0) && !u.outline.HasQuery && !slices.ContainsFunc(u.outline.Routines, isProcedure)
 }
 
 // needsOthers reports whether the SQL may have names that only other files explain, or that they need.
@@ -90,11 +98,40 @@ func (s *scanner) completeStatements(units []*unit) {
 		if units[i].outline.IsDynamic {
 			edits[i], byCalls[i] = units[i].fold(objects)
 		}
-		edits[i] = append(edits[i], objects.borrowedQueries(units[i])...)
+		edits[i] = append(edits[i], objects.borrowedQueries(units[i], borrowingLimit(units))...)
 	})
 	if slices.Contains(byCalls, true) {
 		s.guess("procedures that build SQL from their parameters get only the values that other files pass")
 	}
+	s.edit(units, edits)
+}
+
+// declarePackageVariables repeats in the body of each package the variables of its specification.
+func (s *scanner) declarePackageVariables(units []*unit) {
+	variables := map[objectName]string{}
+	for _, u := range units {
+		for _, p := range u.outline.Packages {
+			if n := u.nameToCreate(p.Reference); !p.IsBody && variables[n] == "" {
+				variables[n] = procedures.Variables(p.Declarations.In(u.SQL))
+			}
+		}
+	}
+	edits := make([][]procedures.Edit, len(units))
+	for i, u := range units {
+		size := 0
+		for _, p := range u.outline.Packages {
+			text := variables[u.nameToCreate(p.Reference)]
+			if p.IsBody && text != "" && size+len(text) <= borrowingLimit(units) {
+				start := p.Declarations.Start
+				edits[i], size = append(edits[i], procedures.Edit{Span: syntax.Span{Start: start, End: start}, Text: text}), size+len(text)
+			}
+		}
+	}
+	s.edit(units, edits)
+}
+
+// edit applies the edits of each unit, and reads it again.
+func (s *scanner) edit(units []*unit, edits [][]procedures.Edit) {
 	s.each("", len(units), func(i int) {
 		if u := units[i]; len(edits[i]) > 0 {
 			u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, edits[i])
@@ -129,7 +166,7 @@ func (s *scanner) unfollowed(file, text string) mention.Set {
 	}
 	found := mention.Find(text, mention.SQL)
 	for _, rest := range rests {
-		found.Tables = slices.DeleteFunc(found.Tables, func(t mention.Table) bool { return slices.Contains(rest.replaced, t.Name) })
+		found.Tables = slices.DeleteFunc(found.Tables, func(t mention.Table) bool { return rest.replaced[t.Name] })
 		if rest.openLine > 0 && found.Unnamed == 0 {
 			found.Unnamed, found.UnnamedLine = mention.Reads, int32(rest.openLine)
 		}

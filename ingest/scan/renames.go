@@ -15,6 +15,7 @@ import (
 // renames returns the edits that give the tables of a unit the names which they have for everybody. shared has the new names of
 // temporary tables.
 func (s *scanner) renames(u *unit, all *objects, shared map[string]string) (edits []procedures.Edit) {
+	u.rest.replaced = map[mention.Word]bool{}
 	own := map[string]bool{} // what the unit creates without a schema, perhaps as a temporary table
 	for _, t := range u.outline.Tables {
 		own[t.Last()] = own[t.Last()] || t.Creates && len(t.Parts) == 1
@@ -30,11 +31,11 @@ func (s *scanner) renames(u *unit, all *objects, shared map[string]string) (edit
 		case !t.Creates && !(own[t.Last()] && len(t.Parts) == 1):
 			name = all.realName(u, t.Reference, written)
 		}
-		if name == "" || name == written {
+		if name == "" || name == written || len(name) > procedures.MaxName {
 			continue
 		}
 		if last := mention.Named(written, 0).Name; last != mention.Named(name, 0).Name {
-			u.rest.replaced = append(u.rest.replaced, last)
+			u.rest.replaced[last] = true
 			if t.Qualifies {
 				name += " " + written[strings.LastIndexByte(written, '.')+1:]
 			}

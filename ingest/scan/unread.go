@@ -132,7 +132,7 @@ func (s *scanner) accounts(tasks map[*job]bool) map[string]*account {
 	for _, j := range s.jobs {
 		a := of(j.File)
 		a.isTask, a.isModel = a.isTask || tasks[j], j.Type == "dbt"
-		a.hasTarget = a.hasTarget || j.defined || len(j.callers) > 0 || j.Type != sqlKind
+		a.hasTarget = a.hasTarget || j.defined || j.isLibrary || len(j.callers) > 0 || j.Type != sqlKind
 		a.addJob(j)
 		if j.isOfTool() {
 			a.expanded = append(a.expanded, j.steps...)

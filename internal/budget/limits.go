@@ -149,5 +149,7 @@ var (
 	ArchiveFile = mebibytes(16, "of a file in an archive")
 	Archives    = mebibytes(256, "of exports in the archives of a folder")
 	Patterns    = count(500_000, "bytes in the patterns of paths")
+	// BorrowedSQL is divided among the texts of a folder.
+	BorrowedSQL = mebibytes(256, "of functions and declarations that texts of SQL get from other files")
 	Listing     = mebibytes(512, "of messages from a pulled folder")
 )

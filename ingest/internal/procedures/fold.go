@@ -180,6 +180,8 @@ var (
 		`(index|session|system|sequence|user|login|role|database|schema|statistics|partition))\s[^;]*;?\s*$`)
 	// holeOrQuoted matches a hole, and the strings and comments in which one means nothing.
 	holeOrQuoted = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/|\$\{\?\}`)
+	// beforeName matches the end of a text after which a hole may be a table, or the rest of a name.
+	beforeName = regexp.MustCompile(`(?i)(\S|\b(delete|from|join|into|table|update)\s+)$`)
 	// beforeValue matches the end of a text after which a hole is a value, and so hides neither a table nor a column.
 	beforeValue = regexp.MustCompile(`(?i)([=<>+/-]|\b(like|between|top|limit|interval)|\bbetween\s+\S+\s+and|\b(in|top|to_date)\s*\(|` +
 		`\b(values|dateadd)\s*\(([^()]*,)?)\s*$`)
@@ -201,7 +203,7 @@ func (f *folder) statementsIn(text string) (known string, whole bool) {
 	if f.isUnderstood(text) {
 		return text, whole
 	}
-	if start, ok := strings.CutSuffix(text, hole); ok && strings.TrimRight(start, " \t\r\n") != start && f.isUnderstood(start) {
+	if start, ok := strings.CutSuffix(text, hole); ok && !beforeName.MatchString(start) && f.isUnderstood(start) {
 		return start, false // further clauses may follow
 	}
 	return "", false

@@ -15,10 +15,13 @@ type Outline struct {
 	Routines []Routine
 	Calls    []Call
 	Synonyms []Synonym
+	Packages []Package
 	// Databases are those that USE chooses, in lower case.
 	Databases []string
 	// IsDynamic is set if the script runs a text that it computes.
 	IsDynamic bool
+	// HasQuery is set if one of its outermost statements is a query.
+	HasQuery, HasTrigger bool
 }
 
 // A Reference is a name, with what decides its meaning at its place.
@@ -58,7 +61,7 @@ type Routine struct {
 	Writes bool
 	// Query is the text of the only query of a procedure that does nothing else.
 	Query string
-	// Function is the statement that creates a function which is one query or expression. It is empty for other routines.
+	// Function is the statement that creates a function outside a package. It is empty for other routines.
 	Function syntax.Span
 }
 
@@ -71,12 +74,18 @@ type Synonym struct {
 	TargetText string
 }
 
+// MaxName is the length of the longest name, and of the longest search path, that explains others. SQL Server allows four parts of 128
+// characters. A longer one would be copied to each of its uses.
+const MaxName = 600
+
 // Read returns the outline of a script.
 func Read(text string, d *syntax.Dialect) *Outline {
 	script := syntax.Parse(text, d)
 	r := reader{text: text, dialect: script.Dialect, scope: &Scope{}, routine: -1}
 	for _, s := range script.Statements {
 		r.readStatement(s)
+		_, isQuery := s.Body.(*syntax.QueryStatement)
+		r.HasQuery = r.HasQuery || isQuery
 	}
 	return &r.Outline
 }
@@ -113,7 +122,7 @@ func (r *reader) change(f func(*Scope)) {
 
 // own makes the schema of an object the owner of what follows.
 func (r *reader) own(name syntax.Name) {
-	if parts := r.reference(name).Parts; len(parts) > 1 {
+	if parts := r.reference(name).Parts; len(parts) > 1 && name.End-name.Start <= MaxName {
 		r.change(func(s *Scope) { s.Owner = parts[len(parts)-2] })
 	}
 }
@@ -153,9 +162,9 @@ func (r *reader) readStatement(s *syntax.Statement) {
 		r.scope = outer
 	case *syntax.Other, *syntax.Set:
 		text := s.In(r.text)
-		if m := createSynonym.FindStringSubmatch(text); m != nil {
+		if m := createSynonym.FindStringSubmatch(text); m != nil && len(m[3]) <= MaxName {
 			r.Synonyms = append(r.Synonyms, Synonym{r.referenceTo(m[2], s.Span), m[1] != "", r.referenceTo(m[3], s.Span), m[3]})
-		} else if m := setSearchPath.FindStringSubmatch(text); m != nil {
+		} else if m := setSearchPath.FindStringSubmatch(text); m != nil && len(m[1]) <= MaxName {
 			path := searchedName.FindAllString(strings.ToLower(comment.ReplaceAllString(m[1], "")), -1)
 			r.change(func(s *Scope) { s.SearchPath = path })
 		} else if _, isSet := x.(*syntax.Set); isSet || !r.addCallStatement(s.Span) {
@@ -178,8 +187,16 @@ func (r *reader) readBlock(b *syntax.Block) {
 		if len(b.Statements) > 0 {
 			r.routine = len(r.Routines)
 			r.Routines = append(r.Routines, Routine{Reference: r.reference(b.Name), IsProcedure: b.Kind == "PROCEDURE", Query: r.onlyQuery(b)})
+			if b.Kind == "FUNCTION" && routine < 0 && r.scope.Package == "" {
+				r.Routines[r.routine].Function = b.Span
+			}
 		}
+	case "TRIGGER":
+		r.HasTrigger = true
+	case "PACKAGE":
+		r.addPackage(b)
 	case "PACKAGE BODY":
+		r.addPackage(b)
 		name := r.reference(b.Name)
 		r.change(func(s *Scope) { s.Package = name.Last() })
 	case executeKind:

@@ -1,0 +1,53 @@
+package procedures
+
+import (
+	"regexp"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+)
+
+// A Package is the specification or the body of a package of Oracle.
+type Package struct {
+	Reference
+	IsBody bool
+	// Declarations is the part after AS.
+	Declarations syntax.Span
+}
+
+// packageHead matches what is between the name of a package and its declarations.
+var packageHead = regexp.MustCompile(`(?i)\A(?:\s|--.*|/\*(?s:.*?)\*/|authid\s+\w+)*(?:as|is)\b`)
+
+func (r *reader) addPackage(b *syntax.Block) {
+	if head := packageHead.FindString(r.text[min(b.Name.End, b.End):b.End]); head != "" {
+		declarations := syntax.Span{Start: b.Name.End + int32(len(head)), End: b.End}
+		r.Packages = append(r.Packages, Package{r.reference(b.Name), b.Kind != "PACKAGE", declarations})
+	}
+}
+
+// declarationPart matches a string, a comment, a semicolon, or the text between these.
+var declarationPart = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/|[^'/;-]+|.`)
+
+// Variables returns the declarations of the variables, constants and cursors among those of a specification, on one line. The body
+// uses their names like those of columns.
+func Variables(declarations string) string {
+	var all, one strings.Builder
+	for _, part := range declarationPart.FindAllString(declarations, -1) {
+		switch {
+		case strings.HasPrefix(part, "--") || strings.HasPrefix(part, "/*"):
+			one.WriteByte(' ')
+		case part != ";":
+			one.WriteString(part)
+		default:
+			words := strings.Fields(one.String())
+			one.Reset()
+			if len(words) > 1 && !notVariable.MatchString(words[0]) {
+				all.WriteString(" " + strings.Join(words, " ") + ";")
+			}
+		}
+	}
+	return all.String()
+}
+
+// notVariable matches the first word of another part of a specification.
+var notVariable = regexp.MustCompile(`(?i)^(procedure|function|type|subtype|pragma|end|\$.*)$`)
