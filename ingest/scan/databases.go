@@ -71,6 +71,11 @@ func (s *scanner) chooseDatabases(units []*unit) {
 			g.choose(group, database, "where other names put the same tables", true)
 		}
 	}
+	for _, u := range units {
+		if len(u.outline.Databases) > 0 { // its tables are in dbo of the database that it chooses
+			u.Database.Schema = cmp.Or(u.Database.Schema, "dbo")
+		}
+	}
 }
 
 // add records the names of a unit. It reports whether any lacks a database.

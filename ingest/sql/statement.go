@@ -253,7 +253,7 @@ func (r *resolver) resolveUse(x *syntax.Use) {
 		// In these dialects, a database contains schemas.
 		if n == 1 && r.rules.databaseHasSchemas {
 			r.currentCatalog, r.currentDatabase = database, ""
-			if r.rules.name == "tsql" {
+			if r.rules.name == "tsql" && r.defaults.Database != "" { // names have a schema before USE, so they keep one
 				r.currentDatabase = r.rules.defaultSchema
 			}
 			return
