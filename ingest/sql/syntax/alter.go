@@ -272,7 +272,11 @@ func (p *parser) alterType(act *AlterAction) {
 	def := ColumnDef{Name: name, Type: p.dataType()}
 	def.Span = p.spanFrom(name.Start)
 	act.Verb, act.Columns = "COLUMN TYPE", []ColumnDef{def}
-	p.skipItem()
+	if !p.d.TSQLSyntax {
+		p.skipItem()
+	} else if p.is("NULL") || p.is("NOT") || p.is("COLLATE") || p.is("SPARSE") { // the next statement needs no delimiter
+		p.skipAction()
+	}
 }
 
 // actionWords follow the name of a column in actions that are not about its type.

@@ -37,7 +37,7 @@ func (p *parser) columnWord() bool {
 
 // columnOptions parses the options after a column's type.
 func (p *parser) columnOptions(c *ColumnDef) {
-	for !p.failed && !p.at(',') && !p.atCloser() && !p.atEnd() && !p.nextTSQLStatement() {
+	for !p.failed && !p.at(',') && !p.atCloser() && !p.atEnd() && !p.nextTSQLStatement() && !(p.blocks > 0 && p.blockEnd()) {
 		if p.d.TSQLSyntax && p.constraint() { // that of the table needs no comma before it
 			return
 		}

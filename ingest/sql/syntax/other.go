@@ -139,7 +139,11 @@ func (p *parser) skipSimpleStatement(start int32) {
 		p.next()
 	}
 	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) && !p.startsTSQLLine() && !inlineStatements[p.word()] {
-		p.skip()
+		if p.is("CASE") { // it has an ELSE and an END of its own
+			p.expr()
+		} else {
+			p.skip()
+		}
 	}
 }
 

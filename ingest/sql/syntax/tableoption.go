@@ -47,6 +47,12 @@ func (p *parser) option(t *definition) bool {
 			p.step(2)
 			return true
 		}
+		if p.isAhead(1, "DEFAULT") || p.isAhead(2, "CONSTRAINTS") { // how Oracle refreshes a materialized view
+			for !p.atEnd() && !p.is("AS") {
+				p.skip()
+			}
+			return true
+		}
 		p.next()
 		t.using = p.name().In(p.text)
 		if p.at('(') { // sqlite's virtual tables

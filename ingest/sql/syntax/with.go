@@ -6,7 +6,7 @@ func (p *parser) startsWith(i int) bool {
 	at := func(n int) *token { return &p.toks[min(i+n, len(p.toks)-1)] }
 	next := at(1)
 	switch {
-	case next.wordIs(p.text, "RECURSIVE"):
+	case next.wordIs(p.text, "RECURSIVE"), next.wordIs(p.text, "XMLNAMESPACES"):
 		return true
 	case next.ch == '(':
 		return p.startsParenQuery(i+1) ||
@@ -71,6 +71,10 @@ func (p *parser) with() *With {
 			w.Span = p.spanFrom(start)
 			return w
 		}
+	}
+	if p.take("XMLNAMESPACES") && p.skipBracket('(') && !p.eat(',') {
+		w.Span = p.spanFrom(start)
+		return w
 	}
 	p.list(func() {
 		if p.is("SELECT") || p.is("INSERT") || p.at('(') && w.Items != nil && !p.d.ClickHouseSyntax {
