@@ -123,7 +123,7 @@ func (g *databaseGuesser) add(u *unit) (lacks bool) {
 		}
 	}
 	g.bare[u] = bare
-	return len(bare) > 0 || len(u.outline.Calls) > 0 && len(u.outline.Databases) == 0
+	return len(bare) > 0 || len(u.outline.Databases) == 0 && (len(u.outline.Calls) > 0 || g.sqlProjectOf(u.job.File) != nil)
 }
 
 func usageOf(all map[string]usage, database string) usage {

@@ -124,6 +124,27 @@ func recognize(file, text string) string {
 	return ""
 }
 
+var (
+	// proseOrLetter matches a comment, a literal with what may make it a description, or a character beyond ASCII.
+	proseOrLetter = regexp.MustCompile(`--.*|/\*(?s:.*?)\*/|(?i:\b(?:comment|description|is)[\s=]*)?'[^']*'|[^\x00-\x7f]`)
+	beyondASCII   = regexp.MustCompile(`[^\x00-\x7f]`)
+)
+
+// dependsOnEncoding reports whether SQL has a name or a description that another code page would spell differently.
+func dependsOnEncoding(text string) bool {
+	for {
+		at := proseOrLetter.FindStringIndex(text)
+		if at == nil {
+			return false
+		}
+		part := text[at[0]:at[1]]
+		if strings.IndexByte("-/'", part[0]) < 0 && beyondASCII.MatchString(part) {
+			return true
+		}
+		text = text[at[1]:]
+	}
+}
+
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
 // decode returns a text that has been converted from UTF-16 with the line breaks of Unix.

@@ -58,7 +58,7 @@ func (s *scanner) linkProcedures() {
 	if !s.keepSchemas {
 		s.chooseDatabases(units)
 	}
-	s.declarePackageVariables(units)
+	s.completePLSQL(units)
 	s.completeStatements(units)
 
 	// The statements that were added have names and calls, too.
@@ -102,30 +102,6 @@ func (s *scanner) completeStatements(units []*unit) {
 	})
 	if slices.Contains(byCalls, true) {
 		s.guess("procedures that build SQL from their parameters get only the values that other files pass")
-	}
-	s.edit(units, edits)
-}
-
-// declarePackageVariables repeats in the body of each package the variables of its specification.
-func (s *scanner) declarePackageVariables(units []*unit) {
-	variables := map[objectName]string{}
-	for _, u := range units {
-		for _, p := range u.outline.Packages {
-			if n := u.nameToCreate(p.Reference); !p.IsBody && variables[n] == "" {
-				variables[n] = procedures.Variables(p.Declarations.In(u.SQL))
-			}
-		}
-	}
-	edits := make([][]procedures.Edit, len(units))
-	for i, u := range units {
-		size := 0
-		for _, p := range u.outline.Packages {
-			text := variables[u.nameToCreate(p.Reference)]
-			if p.IsBody && text != "" && size+len(text) <= borrowingLimit(units) {
-				start := p.Declarations.Start
-				edits[i], size = append(edits[i], procedures.Edit{Span: syntax.Span{Start: start, End: start}, Text: text}), size+len(text)
-			}
-		}
 	}
 	s.edit(units, edits)
 }

@@ -184,6 +184,7 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	}
 	switch kind := recognize(name, text); {
 	case kind == sqlKind:
+		guessed = guessed && dependsOnEncoding(text)
 		return file{path: name, kind: kind, text: withSchemaVariables(undoSection.ReplaceAllString(text, "")), guessed: guessed}, p
 	case kind != "":
 		return file{path: name, kind: kind, text: text, guessed: guessed}, p

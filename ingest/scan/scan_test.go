@@ -158,9 +158,9 @@ func TestBadFiles(t *testing.T) {
 		utf16 += string([]byte{c, 0})
 	}
 	folder := writeFiles(t, map[string]string{
-		"good.sql": job, "wide.sql": utf16, "latin.sql": "-- caf\xe9\n" + job, "binary.sql": "\x7fELF\x02\x01\x01\x00\x00", "picture.bin": "\x89\x01\x02\x03\x00",
+		"good.sql": job, "wide.sql": utf16, "latin.sql": "create table caf\xe9 as select x from a", "binary.sql": "\x7fELF\x02\x01\x01\x00\x00", "picture.bin": "\x89\x01\x02\x03\x00",
 		"huge.sql": strings.Repeat(" ", MaxFile+1), "sub/broken.yml": "a: 1\n b: [\n", "node_modules/x/skipped.sql": job, "../outside.sql": job,
-		"..data/mounted.sql": job,
+		"..data/mounted.sql": job, "remark.sql": "-- caf\xe9\n" + job,
 	})
 	for link, target := range map[string]string{
 		"sub/up": "..", "self": "self", "gone.sql": "nowhere", "out.sql": "../outside.sql", "again.sql": "good.sql", "mounted.sql": "..data/mounted.sql",
@@ -180,7 +180,7 @@ func TestBadFiles(t *testing.T) {
 	for _, p := range l.Problems {
 		got = append(got, p.String())
 	}
-	want := []string{"good.sql", "latin.sql", "mounted.sql", "wide.sql",
+	want := []string{"good.sql", "latin.sql", "mounted.sql", "remark.sql", "wide.sql",
 		"binary.sql: the file is binary",
 		"gone.sql: the symbolic link leads nowhere",
 		"huge.sql: the file is larger than 16 MiB",

@@ -180,6 +180,11 @@ func usedBy(a *sql.Analysis) map[mention.Word]mention.Use {
 		add(a.Changes[i].Table, mention.Writes)
 		add(a.Changes[i].To, mention.Writes)
 	}
+	for _, s := range a.Statements { // also those that change nothing of interest
+		if x, ok := s.Tree.Body.(*syntax.Alter); ok && x.Table != nil {
+			used[mention.Named(x.Table.Name.In(a.Text), 0).Name] |= mention.Writes
+		}
+	}
 	return used
 }
 

@@ -103,6 +103,17 @@ func (f *finder) readKeyword(t *token) bool {
 	return true
 }
 
+// hasAhead reports whether a keyword follows the name of a table, with its alias and hints.
+func (f *finder) hasAhead(keyword string) bool {
+	const lookahead = 20
+	for i := 2; i < lookahead; i++ {
+		if f.token(i).keyword() == keyword {
+			return true
+		}
+	}
+	return false
+}
+
 // isPrivilege reports whether the current verb is among those of GRANT or REVOKE.
 func (f *finder) isPrivilege() bool {
 	back := -1
@@ -170,6 +181,7 @@ func (f *finder) readWrite(q *query, verb string) {
 	}
 	isSQL := f.language == SQL || f.language == BrokenSQL || f.token(0).opened && verb != "merge" && f.isUpperOrShort(verb)
 	switch {
+	case next == 1 && f.language == SQL && f.token(0).inString && verb == "merge" && !f.hasAhead("using"): // a message
 	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
 	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
 		if isSQL || strings.EqualFold(f.token(2).text, "to") {

@@ -16,6 +16,10 @@ type Outline struct {
 	Calls    []Call
 	Synonyms []Synonym
 	Packages []Package
+	// Words has the names of one part in the expressions of PL/SQL, any of which may call a function. Columns has the names of those
+	// that the script defines. Both are in lower case.
+	Words   map[string]*Word
+	Columns map[string]bool
 	// Databases are those that USE chooses, in lower case.
 	Databases []string
 	// IsDynamic is set if the script runs a text that it computes.
@@ -53,10 +57,16 @@ type Table struct {
 	Qualifies bool
 }
 
+// A Word is the first use of a name, with the offsets at which all its uses end.
+type Word struct {
+	Reference
+	Ends []int32
+}
+
 // A Routine is a procedure or a function with a body.
 type Routine struct {
 	Reference
-	IsProcedure bool
+	IsProcedure, HasParameters bool
 	// Writes is set if its own statements change a table.
 	Writes bool
 	// Query is the text of the only query of a procedure that does nothing else.
@@ -82,6 +92,9 @@ const MaxName = 600
 func Read(text string, d *syntax.Dialect) *Outline {
 	script := syntax.Parse(text, d)
 	r := reader{text: text, dialect: script.Dialect, scope: &Scope{}, routine: -1}
+	if r.dialect.Name == "oracle" {
+		r.Words, r.Columns = map[string]*Word{}, map[string]bool{}
+	}
 	for _, s := range script.Statements {
 		r.readStatement(s)
 		_, isQuery := s.Body.(*syntax.QueryStatement)
@@ -152,7 +165,7 @@ func (r *reader) readStatement(s *syntax.Statement) {
 		r.readNames(x)
 		r.scope = outer
 	case *syntax.CreateFunction:
-		f := Routine{Reference: r.reference(x.Name)}
+		f := Routine{Reference: r.reference(x.Name), HasParameters: len(x.Params) > 0}
 		if x.Query != nil || x.Body != nil {
 			f.Function = x.Span
 		}
@@ -187,6 +200,7 @@ func (r *reader) readBlock(b *syntax.Block) {
 		if len(b.Statements) > 0 {
 			r.routine = len(r.Routines)
 			r.Routines = append(r.Routines, Routine{Reference: r.reference(b.Name), IsProcedure: b.Kind == "PROCEDURE", Query: r.onlyQuery(b)})
+			r.Routines[r.routine].HasParameters = strings.HasPrefix(strings.TrimSpace(r.text[min(b.Name.End, b.End):b.End]), "(")
 			if b.Kind == "FUNCTION" && routine < 0 && r.scope.Package == "" {
 				r.Routines[r.routine].Function = b.Span
 			}
@@ -271,6 +285,11 @@ func (r *reader) readNames(tree syntax.Node) {
 			local[strings.ToLower(x.Name.Text)] = true
 		case *syntax.Ref:
 			qualify(x.Parts[:max(0, len(x.Parts)-1)])
+			r.addWord(x)
+		case *syntax.ColumnDef:
+			if r.Columns != nil && len(x.Name.Parts) == 1 {
+				r.Columns[strings.ToLower(x.Name.Parts[0].Text)] = true
+			}
 		case *syntax.Star:
 			qualify(x.Qualifier)
 		case *syntax.Call:
@@ -318,6 +337,15 @@ func (r *reader) readNames(tree syntax.Node) {
 			qualifies := t.Alias.Name.Text == "" && qualifiers[ref.Last()]
 			r.Tables = append(r.Tables, Table{ref, t == created, t == created || written[t], drops, qualifies})
 		}
+	}
+}
+
+func (r *reader) addWord(x *syntax.Ref) {
+	if name := variableOf(x); r.Words != nil && name != "" {
+		if r.Words[name] == nil {
+			r.Words[name] = &Word{Reference: r.reference(x.Name)}
+		}
+		r.Words[name].Ends = append(r.Words[name].Ends, x.End)
 	}
 }
 
