@@ -1,8 +1,10 @@
 package scan
 
 import (
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/ingest/internal/procedures"
 	"headwater/ingest/sql/syntax"
@@ -54,3 +56,59 @@ func (o *objects) parentheses(u *unit, columns map[string]bool) (edits []procedu
 func insertion(at int32, text string) procedures.Edit {
 	return procedures.Edit{Span: syntax.Span{Start: at, End: at}, Text: text}
 }
+
+// chooseOwner gives a current schema to the PL/SQL that has none, if one schema has most of the tables that it names without one.
+// Scripts are run by the owner of the application, which exports spell out and people do not.
+func (s *scanner) chooseOwner(units []*unit) {
+	var open []*unit
+	bare, qualified := map[string]bool{}, map[string]map[string]bool{}
+	for _, u := range units {
+		if u.dialect.Name != "oracle" || u.Database.Schema != "" {
+			continue
+		}
+		open = append(open, u)
+		for _, t := range u.outline.Tables {
+			switch {
+			case strings.Contains(t.Last(), "@"):
+			case len(t.Parts) == 1:
+				bare[t.Last()] = true
+			case qualified[t.Parts[0]] == nil:
+				qualified[t.Parts[0]] = map[string]bool{t.Last(): true}
+			default:
+				qualified[t.Parts[0]][t.Last()] = true
+			}
+		}
+	}
+	owner, most, second := "", 0, 0
+	for schema, tables := range qualified {
+		maps.DeleteFunc(tables, func(name string, _ bool) bool { return !bare[name] })
+		second = max(second, min(most, len(tables)))
+		if len(tables) > most {
+			owner, most = schema, len(tables)
+		}
+	}
+	if most < minOwned || most < 2*second || 3*most < len(bare) || !plainName.MatchString(owner) {
+		return
+	}
+
+	owner = strings.ToUpper(owner)
+	guess := fmt.Sprintf("tables without a schema in %s are in %s, where other names put many of them (schema in %s)", s.name, owner, SettingsFile)
+	s.guess("%s", guess)
+	guessed := map[string]bool{}
+	for _, u := range open {
+		isOfOther := func(t procedures.Table) bool { return t.Owner != "" && !strings.EqualFold(t.Owner, owner) }
+		if slices.ContainsFunc(u.outline.Tables, isOfOther) {
+			continue
+		}
+		u.Database.Schema = owner
+		for _, t := range u.outline.Tables {
+			if len(t.Parts) == 1 && (t.Owner == "" || !qualified[t.Owner][t.Last()]) {
+				guessed[owner+"."+t.Last()] = true
+			}
+		}
+	}
+	s.guessNames(".", guess, slices.Collect(maps.Keys(guessed))...)
+}
+
+// minOwned is how many tables must be named both with and without a schema for that to be guessed for a whole folder.
+const minOwned = 3

@@ -57,6 +57,7 @@ func (s *scanner) linkProcedures() {
 	}
 	if !s.keepSchemas {
 		s.chooseDatabases(units)
+		s.chooseOwner(units)
 	}
 	s.completePLSQL(units)
 	s.completeStatements(units)
