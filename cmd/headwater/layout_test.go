@@ -55,7 +55,7 @@ var layout = map[string][]string{
 	"ingest/scan":                {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/procedures", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
 	"ingest/dbcatalog":           {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "internal/mention"},
 	"ingest/internal/routines":   {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
-	"ingest/internal/procedures": {"ingest/naming", "ingest/sql/syntax", "internal/budget"},
+	"ingest/internal/procedures": {"ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
 	"ingest/pull":                {"ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Dashboards, and the tools that have them.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/ingest/task/shell"
 	"headwater/internal/budget"
 )
 
@@ -30,7 +31,7 @@ type folder struct {
 	dialect *syntax.Dialect
 	callsOf func(routine int32) []Call
 	budget  budget.Budget
-	// needed has the variables from which statements are built.
+	// needed has the variables from which statements are built. Secrets stay unknown, since only their names get them redacted.
 	needed map[string]bool
 	// executions are by the offsets of their expressions.
 	executions map[int32]*execution
@@ -127,7 +128,7 @@ func (f *folder) findNeeded(script *syntax.Script) {
 	f.needed = map[string]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		syntax.Inspect(queue[0], func(n syntax.Node) bool {
-			if name := variableOf(n); name != "" && !f.needed[name] {
+			if name := variableOf(n); name != "" && !f.needed[name] && !shell.IsSecret(strings.TrimLeft(name, "@")) {
 				f.needed[name], queue = true, append(queue, assigned[name]...)
 			}
 			return true

@@ -95,3 +95,10 @@ func (p *parser) schedule() {
 		}
 	}
 }
+
+// skipToQuery skips the options of a view up to the AS before its query.
+func (p *parser) skipToQuery() {
+	for !p.atEnd() && !p.is("AS") {
+		p.skip()
+	}
+}

@@ -48,9 +48,7 @@ func (p *parser) option(t *definition) bool {
 			return true
 		}
 		if p.isAhead(1, "DEFAULT") || p.isAhead(2, "CONSTRAINTS") { // how Oracle refreshes a materialized view
-			for !p.atEnd() && !p.is("AS") {
-				p.skip()
-			}
+			p.skipToQuery()
 			return true
 		}
 		p.next()
