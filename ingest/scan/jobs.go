@@ -24,6 +24,9 @@ type root struct {
 	asked bool
 	// children are the tasks that it defines.
 	children []*root
+	// lines has the line of the file for each line of the text, if that is an expanded template. problem is that of the template.
+	lines   []int
+	problem string
 }
 
 // A job is a task with all that it does.
@@ -41,6 +44,8 @@ type job struct {
 	callers []*job
 	// added are the columns that its table has beside those of its query.
 	added []string
+	// target is the table that a bare query fills, or empty.
+	target string
 	// scripts is the SQL of the steps, joined for each database.
 	scripts []*script
 }
@@ -50,6 +55,7 @@ func (s *scanner) readJobs(models []*job) {
 	s.setSQLCMDVariables()
 	roots := s.findRoots()
 	s.reportDialects(roots)
+	s.guessVariables(roots)
 	s.shareVariables(roots)
 	s.arrange(roots, models)
 	asked := slices.DeleteFunc(slices.Clone(roots), func(r *root) bool {
@@ -61,6 +67,7 @@ func (s *scanner) readJobs(models []*job) {
 		s.each("", len(asked), func(i int) { s.parse(asked[i], 0) })
 		s.arrange(roots, models)
 	}
+	s.findTargets()
 }
 
 // arrange makes the jobs and the catalog from what the roots do.
@@ -148,6 +155,7 @@ func (s *scanner) parse(r *root, depth int) {
 	parsed.Namespace = s.name // stand-ins for hosts are named after it
 	r.parsed, r.children = parser.ParseIn(e, &parsed), nil
 	r.asked = e.asked
+	r.restoreLines()
 	for _, defined := range r.parsed.Tasks {
 		if depth < maxNesting {
 			child := &root{file: r.file, task: defined, defined: true}

@@ -103,7 +103,7 @@ const (
 func recognize(file, text string) string {
 	const head = 4096
 	switch {
-	case IsSQL(file):
+	case IsSQL(file) || isTemplateOfSQL(file):
 		return sqlKind
 	case undoing.MatchString(file) || IsProgram(file):
 		return ""

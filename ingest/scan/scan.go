@@ -3,7 +3,8 @@
 // A scan has these steps:
 //
 //  1. Files are recognized by name and content (kinds.go), and the dialects of SQL are guessed by folder (dialects.go).
-//  2. Package parser reads each file. What a file does counts as the files that run it make it do (jobs.go).
+//  2. Package parser reads each file. What a file does counts as the files that run it make it do (jobs.go). Others take the values
+//     of their variables from around them (values.go, templates.go), and bare queries their tables (targets.go).
 //  3. Platforms that are used without a host get one (servers.go). Dynamic SQL, synonyms and calls are resolved (procedures.go).
 //  4. The DDL of all files makes a catalog (catalog.go). The files whose parsers asked for it are read again.
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
@@ -179,7 +180,7 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 		}
 		return f, p
 	}
-	if !MayMatter(name) || IsProgram(name) {
+	if !MayMatter(name) || IsProgram(name) && !isTemplateOfSQL(name) {
 		return file{text: text}, p
 	}
 	switch kind := recognize(name, text); {

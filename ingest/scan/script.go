@@ -38,6 +38,8 @@ type summary struct {
 	changes               []change
 	// used has what it does with each table, also a temporary one.
 	used map[mention.Word]mention.Use
+	// queries counts those whose rows no statement writes.
+	queries int
 	// edits is set if it updates or deletes rows and does nothing else.
 	edits bool
 	// loads has the tables into which files are loaded as they are, by the path of the files.
@@ -139,7 +141,9 @@ func summarize(step *task.Step) *summary {
 	lineOf := step.LineFinder()
 	made := map[*sql.Table]bool{}
 	for _, t := range a.Targets {
-		made[t.Table] = true
+		if made[t.Table] = true; t.Table.Kind == sql.QueryTable {
+			m.queries++
+		}
 	}
 	for i := range a.Changes {
 		c := &a.Changes[i]

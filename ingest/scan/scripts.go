@@ -20,7 +20,7 @@ type Script struct {
 	// Copies is set if SQL was made for the jobs of the file that copy data.
 	Copies bool
 
-	// The other fields are for the models of SQLMesh and Dataform. Table is the one that the query makes, and Kind says how it is
+	// Table is the one that a bare query makes. The other fields are for the models of SQLMesh and Dataform. Kind says how it is
 	// stored. Columns are those of the table that no SQL defines.
 	Table, Kind     string
 	Columns, Owners []string
@@ -46,7 +46,7 @@ func Scripts(ctx context.Context, files Files, o Options) (scripts []Script, err
 	for _, j := range byFile(s.jobs) {
 		first := len(scripts)
 		for _, c := range j.scripts {
-			script := Script{Path: j.File, SQL: c.SQL, Dialect: c.Dialect, Lines: c.Lines}
+			script := Script{Path: j.File, SQL: c.SQL, Dialect: c.Dialect, Lines: c.Lines, Table: j.target}
 			if schema := c.Database.Schema; schema != "" && !strings.Contains(schema, ".") {
 				script.SQL = "USE " + schema + "; " + script.SQL
 			}
@@ -55,6 +55,9 @@ func Scripts(ctx context.Context, files Files, o Options) (scripts []Script, err
 		var inserts []string
 		for _, step := range j.steps {
 			for _, out := range step.Outputs {
+				if j.target != "" {
+					break
+				}
 				if insert := s.insertInto(out.Sourced(step.Inputs)); !slices.Contains(inserts, insert) {
 					inserts = append(inserts, insert)
 				}
@@ -90,6 +93,7 @@ func byFile(jobs []*job) (joined []*job) {
 			all = new(job)
 			all.File, files[j.File], joined = j.File, all, append(joined, all)
 		}
+		all.target = j.target
 		all.scripts, all.steps, all.problems = append(all.scripts, j.scripts...), append(all.steps, j.steps...), append(all.problems, j.problems...)
 	}
 	return joined

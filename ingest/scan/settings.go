@@ -55,13 +55,15 @@ type settings struct {
 	// URL precedes the paths of files in links.
 	URL     string   `yaml:"url"`
 	Exclude []string `yaml:"exclude"`
+	// Queries are patterns for the paths of bare queries, with the names of their tables.
+	Queries List `yaml:"queries"`
 	rule    `yaml:",inline"`
 	Paths   []struct {
 		Match string `yaml:"match"`
 		rule  `yaml:",inline"`
 	} `yaml:"paths"`
 
-	patterns, excluded []*regexp.Regexp
+	patterns, excluded, targets []*regexp.Regexp
 	// options are those of the command, which count most.
 	options rule
 }
@@ -100,7 +102,7 @@ func parseSettings(text string) (*settings, error) {
 	if errors.Is(err, io.EOF) {
 		err = nil
 	}
-	patterns := slices.Clone(s.Exclude)
+	patterns := slices.Concat(s.Exclude, s.Queries)
 	for _, p := range s.Paths {
 		patterns = append(patterns, p.Match)
 	}
@@ -114,6 +116,10 @@ func parseSettings(text string) (*settings, error) {
 		}
 		s.patterns = append(s.patterns, pathPattern(p.Match))
 	}
+	for _, pattern := range s.Queries {
+		target, wrong := parseTargetPattern(pattern)
+		s.targets, err = append(s.targets, target), cmp.Or(err, wrong)
+	}
 	for _, pattern := range s.Exclude {
 		s.excluded = append(s.excluded, pathPattern(pattern))
 	}
@@ -126,6 +132,16 @@ func parseSettings(text string) (*settings, error) {
 
 func (s *settings) excludes(file string) bool {
 	return slices.ContainsFunc(s.excluded, func(p *regexp.Regexp) bool { return p.MatchString(file) })
+}
+
+// targetOf returns the table that the first pattern in Queries gives a file, or an empty string.
+func (s *settings) targetOf(file string) string {
+	for _, pattern := range s.targets {
+		if m := pattern.FindStringSubmatch(file); m != nil {
+			return strings.Join(m[1:], ".")
+		}
+	}
+	return ""
 }
 
 // of returns the rule for a file. The options come first, then the last rule that matches.

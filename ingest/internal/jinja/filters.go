@@ -13,12 +13,12 @@ import (
 var filters map[string]func(*State, Value, Args) Value
 
 func (s *State) filter(name string, v Value, a Args) Value {
+	if v = s.guessed(v); isBlank(v) {
+		return v
+	}
 	f, ok := filters[name]
 	if !ok {
 		s.Fail("the filter %s is not known", name)
-	}
-	if v = s.guessed(v); isBlank(v) {
-		return v
 	}
 	return f(s, v, a)
 }

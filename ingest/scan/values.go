@@ -1,0 +1,236 @@
+package scan
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"headwater/ingest/task"
+)
+
+// A file of SQL that no script runs may still tell the values of its variables: in a comment on how to run it, in a program that
+// names it, or in a configuration beside it. These are guesses, and only names are taken.
+
+// A guessedValue is that of a variable, with the file that has it.
+type guessedValue struct{ text, from string }
+
+// surroundings has the files that may give values to others. It is safe for concurrent use.
+type surroundings struct {
+	*scanner
+	// callers has the programs and configurations that have the name of a file of SQL, by that name.
+	callers func() map[string][]string
+	// configs has the configurations by their folder. pairs caches the settings in a file.
+	configs map[string][]string
+	pairs   sync.Map
+}
+
+var (
+	sqlFileName = regexp.MustCompile(`[\w.-]+\.(?i:sql|hql)(?:\.j2|\.jinja2?)?\b`)
+	// setting matches a key with a value that may be a name, in YAML, JSON, Python, properties and the like.
+	setting = regexp.MustCompile(`(?m)([A-Za-z_][\w.]*)["']?[ \t]*[:=][ \t]*(?:"([\w.-]+)"|'([\w.-]+)'|([\w.-]+)[ \t]*(?:#.*)?$)`)
+	// usageValue matches an option of a client that sets a variable.
+	usageValue = regexp.MustCompile(`(?:^|\s)(?:-d|-D|-v|--?(?:define|hivevar|hiveconf|var|variable|set|conf|param))[ =]+["']?([\w.:]+)=["']?([\w.-]+)["']?(?:[\s\\]|$)`)
+	comments   = regexp.MustCompile(`(?m)^\s*(?:--|#).*|/\*(?s:.*?)\*/`)
+	// namedVariable matches one that has no value yet.
+	namedVariable = regexp.MustCompile(`\$\{(?:\w+:)?([A-Za-z_][\w.]*)\}`)
+)
+
+func isConfig(file string) bool {
+	return hasExtension(file, ".yml", ".yaml", ".json", ".properties", ".env", ".toml", ".ini", ".cfg", ".conf", ".tfvars") && path.Base(file) != SettingsFile
+}
+
+func (s *scanner) newSurroundings() *surroundings {
+	around := &surroundings{scanner: s, configs: map[string][]string{}}
+	for _, file := range s.all.Paths {
+		if isConfig(file) {
+			around.configs[path.Dir(file)] = append(around.configs[path.Dir(file)], file)
+		}
+	}
+	around.callers = sync.OnceValue(func() map[string][]string {
+		callers := map[string][]string{}
+		for _, file := range s.all.Paths {
+			if isConfig(file) || hasExtension(file, ".py", ".tf") {
+				for _, name := range slices.Compact(slices.Sorted(slices.Values(sqlFileName.FindAllString(around.text(file), -1)))) {
+					callers[name] = append(callers[name], file)
+				}
+			}
+		}
+		return callers
+	})
+	return around
+}
+
+// text returns that of a configuration or a program. A file that is too large is data.
+func (a *surroundings) text(file string) string {
+	if text, _, err := a.all.text(file); err == nil && len(text) <= maxConfig {
+		return text
+	}
+	return ""
+}
+
+// A pair is a setting, and where it is in its file.
+type pair struct {
+	value  string
+	offset int
+}
+
+// settingsIn returns the settings in a file by their key in lower case.
+func (a *surroundings) settingsIn(file string) map[string][]pair {
+	if known, ok := a.pairs.Load(file); ok {
+		return known.(map[string][]pair)
+	}
+	text, all := a.text(file), map[string][]pair{}
+	for _, at := range setting.FindAllStringSubmatchIndex(text, -1) {
+		for group := 2; group <= 4; group++ { // in a program, a word without quotes is a variable
+			if at[2*group] >= 0 && (group < 4 || isConfig(file)) {
+				key := strings.ToLower(text[at[2]:at[3]])
+				all[key] = append(all[key], pair{text[at[2*group]:at[2*group+1]], at[0]})
+			}
+		}
+	}
+	a.pairs.Store(file, all)
+	return all
+}
+
+// valueFor returns the value that the surroundings of a file have for a key, which is empty unless the nearest ones agree.
+func (a *surroundings) valueFor(f *file, key string) guessedValue {
+	for _, comment := range comments.FindAllString(f.text, -1) {
+		for _, m := range usageValue.FindAllStringSubmatch(strings.ReplaceAll(comment, " -", "  -"), -1) {
+			if m[1][strings.LastIndexByte(m[1], ':')+1:] == key {
+				return guessedValue{m[2], f.path}
+			}
+		}
+	}
+	key = strings.ToLower(key)
+	base := path.Base(f.path)
+	if len(a.byName[base]) == 1 { // otherwise they may mean another file
+		if v, found := a.agreed(a.callers()[base], key, base); found {
+			return v
+		}
+	}
+	for folder := path.Dir(f.path); ; folder = path.Dir(folder) {
+		own := slices.DeleteFunc(slices.Clone(a.configs[folder]), func(config string) bool { return stem(config) != stem(base) })
+		shared := slices.DeleteFunc(slices.Clone(a.configs[folder]), func(config string) bool { return !sharedConfig.MatchString(path.Base(config)) })
+		for _, configs := range [][]string{own, shared} {
+			if v, found := a.agreed(configs, key, ""); found {
+				return v
+			}
+		}
+		if folder == "." {
+			return guessedValue{}
+		}
+	}
+}
+
+// sharedConfig matches the names of configurations that are for all files of a folder.
+var sharedConfig = regexp.MustCompile(`(?i)conf|param|var|setting|metadata|env|propert|context|values|prod`)
+
+// stem returns the name of a file up to its first dot.
+func stem(file string) string {
+	name, _, _ := strings.Cut(path.Base(file), ".")
+	return name
+}
+
+// agreed returns the value of a key if some files have one, and an empty one if they have several. In a file that has a name once,
+// the setting nearest to that counts.
+func (a *surroundings) agreed(files []string, key, name string) (v guessedValue, found bool) {
+	for _, file := range files {
+		pairs := a.settingsIn(file)[key]
+		if len(pairs) > 1 && name != "" {
+			if text := a.text(file); strings.Count(text, name) == 1 {
+				at := strings.Index(text, name)
+				distance := func(p pair) int { return max(p.offset-at, at-p.offset) }
+				pairs = []pair{slices.MinFunc(pairs, func(x, y pair) int { return distance(x) - distance(y) })}
+			}
+		}
+		for _, p := range pairs {
+			if found && p.value != v.text {
+				return guessedValue{}, true
+			}
+			v, found = guessedValue{p.value, file}, true
+		}
+	}
+	return v, found
+}
+
+// guessVariables expands the templates of the files of SQL that no script runs, and gives their variables the values around them.
+func (s *scanner) guessVariables(roots []*root) {
+	around := s.newSurroundings()
+	guessed := make([]map[string]guessedValue, len(roots))
+	s.each("", len(roots), func(i int) {
+		r := roots[i]
+		if r.file.kind != sqlKind || r.defined || !strings.Contains(r.file.text, "{") {
+			return
+		}
+		guessed[i] = map[string]guessedValue{}
+		lookUp := func(variable string) (string, bool) {
+			keys := []string{variable, strings.ReplaceAll(variable, ".", "_"), variable[strings.LastIndexByte(variable, '.')+1:]}
+			for _, key := range keys {
+				if v, ok := r.task.Variables[key]; ok {
+					return string(v), true
+				}
+			}
+			for _, key := range slices.Compact(keys) {
+				if v := around.valueFor(r.file, key); isName(variable, strings.ReplaceAll(v.text, "-", "_")) {
+					guessed[i][variable] = v
+					return v.text, true
+				}
+			}
+			return "", false
+		}
+		expanded := s.expandTemplate(r, lookUp)
+		for _, name := range variablesInTables(r) {
+			if value, ok := lookUp(name); ok {
+				r.task.Variables[name], expanded = task.Text(value), true
+			}
+		}
+		if expanded {
+			s.parse(r, 0)
+		}
+	})
+	for i, r := range roots {
+		s.reportGuessedValues(r, guessed[i])
+	}
+}
+
+// variablesInTables returns those of a file that have no value, as far as they are not compared as strings.
+func variablesInTables(r *root) (names []string) {
+	text := string(r.task.Config)
+	for _, at := range namedVariable.FindAllStringSubmatchIndex(text, -1) {
+		name := text[at[2]:at[3]]
+		if _, has := r.task.Variables[name]; !has && !slices.Contains(names, name) && (at[0] == 0 || text[at[0]-1] != '\'') {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// reportGuessedValues records a guess for the tables of a file whose names have guessed values in them.
+func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) {
+	for _, name := range slices.Sorted(maps.Keys(guessed)) {
+		v := guessed[name]
+		var tables []string
+		for _, step := range r.parsed.Steps {
+			for _, word := range strings.FieldsFunc(comments.ReplaceAllString(step.SQL, ""), func(c rune) bool { return strings.ContainsRune(" \t\n(),;", c) }) {
+				if word = strings.NewReplacer("`", "", `"`, "").Replace(word); strings.Contains(word, v.text) && !strings.Contains(word, "'") {
+					tables = append(tables, word)
+				}
+			}
+		}
+		if len(tables) == 0 {
+			continue
+		}
+		guess := fmt.Sprintf("variables in files of SQL have the values in %s (--var)", v.from)
+		if v.from == r.file.path {
+			guess = "variables in files of SQL have the values in their comments on how to run them (--var)"
+		} else if !sharedConfig.MatchString(path.Base(v.from)) || path.Dir(v.from) == path.Dir(r.file.path) && path.Dir(v.from) != "." {
+			guess = "variables in files of SQL have the values in the programs that name them, or in configurations beside them (--var)"
+		}
+		s.guess("%s", guess)
+		s.guessNames(r.file.path, guess, tables...)
+	}
+}
