@@ -34,7 +34,7 @@ type scanOptions struct {
 const scanHelp = `
 A SOURCE is one of these:
 
-  a folder or a file                SQL, shell scripts, dbt projects, jobs of DataX, Sqoop, SeaTunnel, Flink CDC and Kafka
+  a folder or a file                SQL, shell scripts, dbt, SQLMesh, Dataform projects, jobs of DataX, Sqoop, SeaTunnel, Flink CDC and Kafka
                                     Connect, flows of Azkaban and DolphinScheduler, tracking plans, metadata,
                                     exports of Superset, Metabase and Grafana
   postgres://user@host/database     the catalog of a database; also mysql, mariadb, doris, starrocks and hive (the metastore)
@@ -42,7 +42,7 @@ A SOURCE is one of these:
   registry+https://host             a schema registry, with --namespace kafka://broker:9092
   superset+https://user@host        dashboards, charts and metrics; also metabase+ and grafana+
 
-Nothing in a source is run or changed. Without --server, the command serves what it has found until it is interrupted.`
+A source is only read. Without --server, the command serves what it has found until it is interrupted.`
 
 func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {

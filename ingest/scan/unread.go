@@ -287,7 +287,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 }
 
 // testFile matches the paths of queries whose rows are only looked at.
-var testFile = regexp.MustCompile(`(?i)(^|/)(tests?|checks?)[/_]`)
+var testFile = regexp.MustCompile(`(?i)(^|/)(tests?|checks?)[/_.]`)
 
 // lacksValue matches the problems of a file with whose text nothing is wrong.
 var lacksValue = regexp.MustCompile(`^the template needs|^` + disabledModel + `|which was not found$|only known at run time$`)

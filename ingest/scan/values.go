@@ -34,7 +34,9 @@ var (
 	setting = regexp.MustCompile(`(?m)([A-Za-z_][\w.]*)["']?[ \t]*[:=][ \t]*(?:"([\w.-]+)"|'([\w.-]+)'|([\w.-]+)[ \t]*(?:#.*)?$)`)
 	// usageValue matches an option of a client that sets a variable.
 	usageValue = regexp.MustCompile(`(?:^|\s)(?:-d|-D|-v|--?(?:define|hivevar|hiveconf|var|variable|set|conf|param))[ =]+["']?([\w.:]+)=["']?([\w.-]+)["']?(?:[\s\\]|$)`)
-	comments   = regexp.MustCompile(`(?m)^\s*(?:--|#).*|/\*(?s:.*?)\*/`)
+	// example matches a value that only shows the form.
+	example  = regexp.MustCompile(`(?i)^((my_?|your_?)?user(name)?\.|my_|your_|example)`)
+	comments = regexp.MustCompile(`(?m)^\s*(?:--|#).*|/\*(?s:.*?)\*/`)
 	// namedVariable matches one that has no value yet.
 	namedVariable = regexp.MustCompile(`\$\{(?:\w+:)?([A-Za-z_][\w.]*)\}`)
 )
@@ -100,7 +102,7 @@ func (a *surroundings) settingsIn(file string) map[string][]pair {
 func (a *surroundings) valueFor(f *file, key string) guessedValue {
 	for _, comment := range comments.FindAllString(f.text, -1) {
 		for _, m := range usageValue.FindAllStringSubmatch(strings.ReplaceAll(comment, " -", "  -"), -1) {
-			if m[1][strings.LastIndexByte(m[1], ':')+1:] == key {
+			if m[1][strings.LastIndexByte(m[1], ':')+1:] == key && !example.MatchString(m[2]) {
 				return guessedValue{m[2], f.path}
 			}
 		}
