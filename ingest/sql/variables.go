@@ -45,8 +45,12 @@ var noValue = value{col: -1}
 // maxValueNodes is how many operators the value of a variable can have. Only their filters are missing beyond it.
 const maxValueNodes = 16
 
-// maxValues is how many values the analysis distinguishes that branches and loops give a variable.
-const maxValues = 100
+// maxValues is how many values the analysis distinguishes that branches and loops give a variable. Each use of a
+// variable copies its dependencies, so only a record, or a variable with few of them, may have more than fewValues.
+const fewValues, maxValues = 10, 100
+
+// maxFields is how many fields of a record have values of their own.
+const maxFields = 100
 
 // declareVariable adds a variable to the current block.
 func (r *resolver) declareVariable(name string, v value) {
@@ -125,7 +129,8 @@ func (r *resolver) setField(v *variable, to *syntax.Name, x value) {
 	}
 	f, ok := v.field(name)
 	if !ok {
-		if len(v.fields) == maxValues { // the limit of the record as a whole is reported
+		if len(v.fields) == maxFields {
+			r.reportLimit(to, "the record has too many fields")
 			return
 		}
 		f = &variable{name: name, value: r.fieldValue(v.row, name, to)}
@@ -155,7 +160,9 @@ func (r *resolver) addValue(v *variable, at syntax.Node, x value) {
 	case v.col < 0:
 		v.value, v.values = x, 1
 	case x.col >= 0 && x.col != v.col:
-		if v.values++; v.values > maxValues {
+		v.values++
+		isCostly := len(v.fields) == 0 && len(r.columns[v.col].deps) >= fewValues
+		if v.values > maxValues || v.values > fewValues && isCostly {
 			r.reportLimit(at, "the variable is set in too many places")
 			return
 		}

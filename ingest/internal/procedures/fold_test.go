@@ -65,7 +65,7 @@ func FuzzScripts(f *testing.F) {
 				Variables(p.Declarations.In(script))
 			}
 			for _, table := range o.Tables {
-				table.In(script)
+				_ = table.In(script) // it must not panic
 			}
 			Apply(script, nil, Fold(script, syntax.Lookup(name), func(int32) []Call { return o.Calls }).Edits)
 		}
