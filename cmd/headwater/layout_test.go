@@ -38,7 +38,7 @@ var layout = map[string][]string{
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
-	"ingest/dbt":         {"ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
+	"ingest/dbt":         {"graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},

@@ -140,6 +140,9 @@ func (p *project) add() {
 			}
 		}
 		p.Files = append(p.Files, f)
+		for _, h := range model.Hooks {
+			p.Files = append(p.Files, impact.File{Path: file, SQL: h.SQL, Lines: slices.Repeat([]int{1}, 1+strings.Count(h.SQL, "\n")), Owners: model.Owners, Same: f.Same})
+		}
 	}
 
 	problems := slices.Clone(m.Problems)

@@ -48,7 +48,10 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 	}
 	addTests := func(model string, c *checked, column string) {
 		for _, test := range slices.Concat(c.Tests, c.DataTests) {
-			name, args := testCall(test)
+			name, args, enabled := testCall(test)
+			if isOff(p.expand(p.own, enabled)) {
+				continue
+			}
 			name = fmt.Sprintf("the test %s of %s", name[strings.LastIndexByte(name, '.')+1:], model)
 			add(name, c, model, cmp.Or(column, textOf(args["column_name"]), textOf(args["expression"])))
 			add(name, c, referred(textOf(args["to"])), textOf(args["field"]))
@@ -73,18 +76,20 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 	}
 }
 
-// testCall returns the name and the arguments of a test.
-func testCall(test any) (name string, args map[string]any) {
-	call, _ := test.(map[string]any)
-	if len(call) != 1 {
-		return cmp.Or(textOf(test), textOf(call["test_name"])), call
+// testCall returns the name and the arguments of a test, and its setting enabled.
+func testCall(test any) (name string, args map[string]any, enabled string) {
+	args, _ = test.(map[string]any)
+	name = cmp.Or(textOf(test), textOf(args["test_name"]))
+	if len(args) == 1 {
+		name = slices.Collect(maps.Keys(args))[0]
+		args, _ = args[name].(map[string]any)
 	}
-	name = slices.Collect(maps.Keys(call))[0]
-	args, _ = call[name].(map[string]any)
+	config, _ := args["config"].(map[string]any)
+	enabled = cmp.Or(textOf(config["enabled"]), textOf(args["enabled"]))
 	if nested, ok := args["arguments"].(map[string]any); ok {
 		args = nested
 	}
-	return name, args
+	return name, args, enabled
 }
 
 // referred returns the model in ref('model'), or an empty string.

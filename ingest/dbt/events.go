@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"headwater/graph"
 	"headwater/ingest/dashboard"
 	"headwater/ingest/internal/models"
 	"headwater/ingest/metadata"
@@ -115,6 +116,9 @@ func (c *converter) addDataset(m *models.Model) {
 	}
 	var fields, assertions []object
 	tags, tests := tagFacet(m.Tags, ""), []metadata.Test{}
+	if m.Kind == models.Seed {
+		tags = append(tags, tagFacet(map[string]string{graph.SeedTag: ""}, "")...)
+	}
 	for _, column := range m.Columns {
 		fields, tags = append(fields, field(column.Name, column.Type, column.Description)), append(tags, tagFacet(column.Tags, column.Name)...)
 	}

@@ -153,7 +153,7 @@ func (p *project) parseNode(n *node) {
 	}
 	n.config, n.references = p.configOf(n, e.config), e.references
 	if e.config.At("enabled") != nil {
-		n.enabledBy = enabledSetting.FindString(n.text)
+		_, n.enabledBy, _ = strings.Cut(n.text, "enabled")
 	}
 
 	config := n.config
@@ -237,17 +237,23 @@ func (p *project) add(n *node) {
 
 func sourceKey(source, table string) string { return "source " + source + "." + table }
 
-var (
-	enabledSetting = regexp.MustCompile(`\benabled\s*=[^,]*?\bvar\(\s*['"]\w+`)
-	firstVariable  = regexp.MustCompile(`\bvar\(\s*['"](\w+)`)
-)
+var anyVariable = regexp.MustCompile(`\bvar\(\s*['"]([^'"]+)`)
 
 // disable records a node that is switched off. If that is for want of a variable, runs of dbt may well give it one.
 func (p *project) disable(n *node) {
+	const mostTried = 3
 	p.Manifest.Disabled[n.path] = n.Alias
-	if m := firstVariable.FindStringSubmatch(n.enabledBy); m != nil {
-		if _, ok := p.variable(n.pkg, m[1]); !ok {
+	given := p.variables
+	defer func() { p.variables = given }()
+	for _, m := range anyVariable.FindAllStringSubmatch(n.enabledBy, mostTried) {
+		if _, ok := p.variable(n.pkg, m[1]); ok {
+			continue
+		}
+		p.variables = merged(p.variables, jinja.NewDict(m[1], true))
+		n.config = nil
+		if p.parseNode(n); !isOff(n.config.At("enabled")) {
 			p.report(n.file.path, fmt.Errorf("the model is disabled, since the variable %[1]s has no value; give it one, as in --var %[1]s=true", m[1]))
+			return
 		}
 	}
 }

@@ -224,9 +224,14 @@ func (p *project) document(n *node) {
 			Meta: plainMeta(merged(at(c, "meta"), at(config, "meta"))),
 		}
 	}
-	for name, typ := range dictOf(n.config.At("column_types")).All() {
-		if c := n.Columns[textOf(name)]; n.ResourceType == "seed" && c.DataType == "" {
-			c.Name, c.DataType = textOf(name), literal(typ)
+	n.addSeedTypes(plainMeta(dictOf(n.config.At("column_types"))))
+}
+
+// addSeedTypes adds the setting column_types to the columns of a seed.
+func (n *Node) addSeedTypes(types map[string]any) {
+	for name, typ := range types {
+		if c := n.Columns[name]; n.ResourceType == "seed" && c.DataType == "" {
+			c.Name, c.DataType = name, literal(typ)
 			n.Columns[c.Name] = c
 		}
 	}

@@ -198,7 +198,9 @@ func (e *evaluation) settle(sql string) string {
 	return withoutMarks(sql)
 }
 
-// settingsOf returns Node.Settings for a model with some references.
+var spaceAtSymbol = regexp.MustCompile(` ?([(),;=]|\{\{|\}\}) ?`)
+
+// settingsOf returns Node.Settings for a model with some references. Case and spaces make no difference in them.
 func (p *project) settingsOf(n *node, references []reference) (list []string) {
 	config := plainMeta(n.config)
 	for _, key := range []string{"pre_hook", "post_hook", "unique_key", "incremental_strategy"} {
@@ -206,7 +208,8 @@ func (p *project) settingsOf(n *node, references []reference) (list []string) {
 		if items, ok := v.([]any); ok && len(items) == 1 {
 			v = items[0]
 		}
-		if text := strings.Join(strings.Fields(fmt.Sprint(v)), " "); v != nil && text != "[]" {
+		text := spaceAtSymbol.ReplaceAllString(strings.Join(strings.Fields(strings.ToLower(fmt.Sprint(v))), " "), "$1")
+		if v != nil && text != "[]" {
 			list = append(list, key+" "+text)
 		}
 	}

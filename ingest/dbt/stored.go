@@ -41,6 +41,8 @@ func (s *storedNode) node() Node {
 		c.Meta, c.Tags = joinMeta(c.Meta, c.Config.Meta), append(c.Tags, slices.DeleteFunc(c.Config.Tags, func(t string) bool { return slices.Contains(c.Tags, t) })...)
 		n.Columns[name] = c.Column
 	}
+	types, _ := s.Config["column_types"].(map[string]any)
+	n.addSeedTypes(types)
 	if n.ResourceType == "snapshot" {
 		n.added = snapshotColumns(s.Config)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/jinja"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
 )
@@ -18,7 +19,7 @@ import (
 // Many repositories keep bare queries, whose rows a scheduler writes to a table. Its name comes from the first of these:
 //
 //  1. a pattern in the settings
-//  2. a setting in a comment of the query, or in a configuration with its name or in a folder of its own
+//  2. a setting in a comment of the query, in the call that names it, or in a configuration with its name or in a folder of its own
 //  3. its path, if other files read a table of that name which nothing writes
 //  4. its path, if the third rule has shown the layout of its folder, or if that is the usual one: schema/table/query.sql
 
@@ -118,24 +119,52 @@ func (a *surroundings) targetOf(q *bareQuery) string {
 			return m[1]
 		}
 	}
-	configs := slices.DeleteFunc(slices.Clone(a.configs[path.Dir(q.File)]), func(config string) bool { return !q.ofFolder && stem(config) != stem(q.File) })
-	first := func(keys string) string {
-		for key := range strings.FieldsSeq(keys) {
-			if v, _ := a.agreed(configs, key, ""); isName(key, strings.ReplaceAll(v.text, "-", "_")) {
-				return v.text
-			}
-		}
-		return ""
+	if table := tableIn(targetKeys, func(key string) string { return a.inCall(q.File, key).text }); table != "" {
+		return table
 	}
-	table := first("destination_dataset_table destination_table target_table output_table destination_table_name target_table_name table_name table")
-	schema := first("destination_dataset destination_schema target_dataset target_schema output_dataset output_schema dataset_name dataset schema")
-	switch {
-	case table == "" || q.ofFolder && table == q.parts[len(q.parts)-1] && schema == "" || q.readsItself(table):
+	configs := slices.DeleteFunc(slices.Clone(a.configs[path.Dir(q.File)]), func(config string) bool { return !q.ofFolder && stem(config) != stem(q.File) })
+	table := ""
+	for _, config := range configs {
+		document, _ := jinja.FromYAML(a.text(config)) // others have no sections
+		sections, _ := document.(*jinja.Dict)
+		for _, name := range []string{"destination", "target", "output"} {
+			section, _ := sections.At(name).(*jinja.Dict)
+			table = cmp.Or(table, tableIn(anyKeys, func(key string) string { text, _ := section.At(key).(string); return text }))
+		}
+	}
+	table = cmp.Or(table, tableIn(anyKeys, func(key string) string { v, _ := a.agreed(configs, key); return v.text }))
+	if table == "" || q.ofFolder && table == q.parts[len(q.parts)-1] || q.readsItself(table) {
 		return ""
-	case schema != "" && !strings.Contains(table, "."):
-		table = schema + "." + table
 	}
 	a.unread = slices.DeleteFunc(a.unread, func(u ingest.Unread) bool { return slices.Contains(configs, u.Where) && u.Reason != unreadSQL })
+	return table
+}
+
+// targetKeys are the settings for a table that is written, for its schema and for its database. anyKeys adds those that are as often
+// for one that is read.
+var (
+	targetKeys = [3]string{
+		"destination_dataset_table destination_project_dataset_table destination_table target_table output_table destination_table_name target_table_name tableid",
+		"destination_dataset destination_schema target_dataset target_schema output_dataset output_schema datasetid",
+		"destination_project target_database projectid",
+	}
+	anyKeys = [3]string{targetKeys[0] + " table_name table", targetKeys[1] + " dataset_name dataset schema", targetKeys[2]}
+)
+
+// tableIn returns the name of the table in some settings, or an empty string.
+func tableIn(keys [3]string, setting func(key string) string) (table string) {
+	for i, names := range keys {
+		part := ""
+		for key := range strings.FieldsSeq(names) {
+			if v := setting(key); part == "" && isName(key, strings.ReplaceAll(v, "-", "_")) {
+				part = v
+			}
+		}
+		if part == "" || i > 0 && strings.Count(table, ".") >= i {
+			break
+		}
+		table = strings.TrimSuffix(part+"."+table, ".")
+	}
 	return table
 }
 

@@ -109,16 +109,17 @@ func (a *surroundings) valueFor(f *file, key string) guessedValue {
 	}
 	key = strings.ToLower(key)
 	base := path.Base(f.path)
-	if len(a.byName[base]) == 1 { // otherwise they may mean another file
-		if v, found := a.agreed(a.callers()[base], key, base); found {
-			return v
-		}
+	if v := a.inCall(f.path, key); v.text != "" {
+		return v
+	}
+	if v, found := a.agreed(a.callersOf(f.path), key); found {
+		return v
 	}
 	for folder := path.Dir(f.path); ; folder = path.Dir(folder) {
 		own := slices.DeleteFunc(slices.Clone(a.configs[folder]), func(config string) bool { return stem(config) != stem(base) })
 		shared := slices.DeleteFunc(slices.Clone(a.configs[folder]), func(config string) bool { return !sharedConfig.MatchString(path.Base(config)) })
 		for _, configs := range [][]string{own, shared} {
-			if v, found := a.agreed(configs, key, ""); found {
+			if v, found := a.agreed(configs, key); found {
 				return v
 			}
 		}
@@ -137,19 +138,10 @@ func stem(file string) string {
 	return name
 }
 
-// agreed returns the value of a key if some files have one, and an empty one if they have several. In a file that has a name once,
-// the setting nearest to that counts.
-func (a *surroundings) agreed(files []string, key, name string) (v guessedValue, found bool) {
+// agreed returns the value of a key if some files have one, and an empty one if they have several.
+func (a *surroundings) agreed(files []string, key string) (v guessedValue, found bool) {
 	for _, file := range files {
-		pairs := a.settingsIn(file)[key]
-		if len(pairs) > 1 && name != "" {
-			if text := a.text(file); strings.Count(text, name) == 1 {
-				at := strings.Index(text, name)
-				distance := func(p pair) int { return max(p.offset-at, at-p.offset) }
-				pairs = []pair{slices.MinFunc(pairs, func(x, y pair) int { return distance(x) - distance(y) })}
-			}
-		}
-		for _, p := range pairs {
+		for _, p := range a.settingsIn(file)[key] {
 			if found && p.value != v.text {
 				return guessedValue{}, true
 			}
@@ -157,6 +149,55 @@ func (a *surroundings) agreed(files []string, key, name string) (v guessedValue,
 		}
 	}
 	return v, found
+}
+
+// callersOf returns the programs and configurations that name a file, with enough of its path to mean no other.
+func (a *surroundings) callersOf(file string) []string {
+	base := path.Base(file)
+	if len(a.byName[base]) == 1 {
+		return a.callers()[base]
+	}
+	return slices.DeleteFunc(slices.Clone(a.callers()[base]), func(caller string) bool {
+		return !strings.Contains(a.text(caller), path.Base(path.Dir(file))+"/"+base)
+	})
+}
+
+// inCall returns the value of a key in the call that names a file, such as that of an operator of Airflow, if there is only one.
+func (a *surroundings) inCall(file, key string) guessedValue {
+	callers := a.callersOf(file)
+	if len(callers) != 1 || isConfig(callers[0]) || a.settingsIn(callers[0])[key] == nil {
+		return guessedValue{}
+	}
+	text := a.text(callers[0])
+	at := slices.DeleteFunc(sqlFileName.FindAllStringIndex(text, -1), func(at []int) bool { return text[at[0]:at[1]] != path.Base(file) })
+	if len(at) != 1 {
+		return guessedValue{}
+	}
+	from, to := outermostCall(text, at[0][0])
+	for _, p := range a.settingsIn(callers[0])[key] {
+		if from <= p.offset && p.offset < to {
+			return guessedValue{p.value, callers[0]}
+		}
+	}
+	return guessedValue{}
+}
+
+// outermostCall returns the range of the outermost parentheses around an offset, which is empty if there are none.
+func outermostCall(text string, offset int) (from, to int) {
+	depth := 0
+	for i, c := range text {
+		switch {
+		case c == '(' && depth == 0:
+			from, depth = i, 1
+		case c == '(':
+			depth++
+		case c == ')' && depth > 0:
+			if depth--; depth == 0 && from < offset && offset < i {
+				return from, i
+			}
+		}
+	}
+	return 0, 0
 }
 
 // guessVariables expands the templates of the files of SQL that no script runs, and gives their variables the values around them.
