@@ -108,7 +108,7 @@ func (p *project) render(n *node) {
 			n.parents = append(n.parents, parent)
 		}
 	}
-	n.Problem = cmp.Or(n.Problem, e.problem(err))
+	n.Problem = cmp.Or(n.Problem, e.problem(err), n.hiddenByMaterialization())
 	n.MissingMacros = slices.Compact(slices.Sorted(slices.Values(e.missingMacros)))
 	n.Settings = p.settingsOf(n, references)
 	n.hooks = p.writing("run_query", e.statements, nil)
@@ -116,6 +116,23 @@ func (p *project) render(n *node) {
 		n.hooks = append(n.hooks, p.expandHooks(n, setting, listOf(n.config.At(setting)))...)
 	}
 	n.template = parsed{}
+}
+
+var (
+	usualMaterialization = regexp.MustCompile(`^(table|view|incremental|ephemeral|snapshot|seed|external|materialized_?view|(dynamic|streaming)_table)$`)
+	sqlComment           = regexp.MustCompile(`--.*|/\*(?s:.*?)\*/`)
+)
+
+// hiddenByMaterialization returns a problem if a materialization of the project's own reads a parent that the SQL does not.
+func (n *node) hiddenByMaterialization() string {
+	if usualMaterialization.MatchString(n.Config.Materialized) {
+		return ""
+	}
+	sql := sqlComment.ReplaceAllString(n.CompiledCode, "")
+	if !slices.ContainsFunc(n.parents, func(parent *node) bool { return !strings.Contains(sql, n.project.relationOf(parent).String()) }) {
+		return ""
+	}
+	return "the materialization " + n.Config.Materialized + " reads tables that are not in the query, and is not followed"
 }
 
 // problem returns Node.Problem for an evaluation that has ended with an error, or with nil.

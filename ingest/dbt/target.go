@@ -99,13 +99,17 @@ func (p *project) chooseTarget() {
 	}
 	p.Target.Type = cmp.Or(compiled.Metadata.AdapterType, p.Target.Type)
 	if p.Target.Type == "" && !p.shortNames {
-		p.Target.Type = p.requiredAdapter()
+		p.Target.Type = cmp.Or(p.requiredAdapter(), adapterInName.FindString(strings.ToLower(textOf(p.own.settings.At("profile")))))
 	}
 	p.Manifest.Metadata.AdapterType = p.Target.Type
 	p.setTarget(p.Target)
 }
 
-var adapterPackage = regexp.MustCompile(`\bdbt[-_]([a-z]+)`)
+var (
+	adapterPackage = regexp.MustCompile(`\bdbt[-_]([a-z]+)`)
+	// adapterInName matches one in the name of a profile.
+	adapterInName = regexp.MustCompile(`snowflake|bigquery|redshift|postgres|databricks|duckdb|clickhouse|trino|athena`)
+)
 
 // requiredAdapter returns the only one among the requirements of Python in or around the project, or an empty string.
 func (p *project) requiredAdapter() string {

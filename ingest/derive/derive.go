@@ -299,8 +299,8 @@ func (m *contentBuilder) setSchema(w *graph.Dataset, f *sql.Target) {
 		}
 	}
 
-	// The columns that are known of a model pass through the stars of further ones.
-	if open && (f.Mode != "QUERY" || !slices.Contains(modelKinds, m.names.kind)) {
+	// The columns that are known pass through the stars of further tables. An engine reports all instead.
+	if open && !slices.Contains(definedKinds, m.names.kind) {
 		return
 	}
 	for i := 0; open && i < len(fields); i++ {

@@ -14,8 +14,8 @@ import (
 var (
 	engines       = []string{"SPARK", "FLINK", "HIVE", "TRINO", "PRESTO", "DORIS", "STARROCKS", "IMPALA", "BIGQUERY", "SNOWFLAKE", "DATABRICKS"}
 	orchestrators = []string{"AIRFLOW", "DBT", "DAGSTER", "PREFECT"}
-	// modelKinds are those whose SQL is a query for the whole table.
-	modelKinds = []string{"DBT", "SQLMESH", "DATAFORM"}
+	// definedKinds are those of files, whose tables a scan describes.
+	definedKinds = []string{"DBT", "SQLMESH", "DATAFORM", "SQL", "SHELL"}
 )
 
 // IsEngine reports whether a process of this kind reports all tables that it reads and writes, under their own names.

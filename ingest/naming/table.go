@@ -1,6 +1,7 @@
 package naming
 
 import (
+	"regexp"
 	"strings"
 	"time"
 
@@ -143,11 +144,17 @@ func Identifier(namespace, text string, quoted bool) string {
 // Eight digits are a day only within these years. Others are numbers of stores, accounts and the like.
 const firstShardYear, lastShardYear = 1970, 2049
 
+// dayVariable matches the end of a name that is a variable for a day.
+var dayVariable = regexp.MustCompile(`(?i)_\$\{(\w+_)?(date|day|ds|yyyymmdd)(_\w+)?\}$`)
+
 // Shards returns the name for all shards and partitions of a table of BigQuery: events_* for events_20260101 and
 // events_202601*, and orders for orders$20260101. Other names are returned unchanged.
 func Shards(name string) string {
 	if i := strings.IndexByte(name, '$'); i > 0 && !strings.ContainsAny(name[i:], ".{") && name[i-1] != '.' {
 		name = name[:i]
+	}
+	if strings.HasSuffix(name, "}") {
+		name = dayVariable.ReplaceAllLiteralString(name, "_*")
 	}
 	prefix, wildcard := strings.CutSuffix(name, "*")
 	stem := strings.TrimRight(prefix, "0123456789")

@@ -79,9 +79,13 @@ func render(t *testing.T, l *ingest.Listing) string {
 	schemas := map[graph.Name][]string{}
 	learn := func(c *graph.Content) {
 		for _, w := range slices.Concat(c.Reads, c.Writes) {
-			if n := nameOf(refOf(w.Name)); len(schemas[n]) == 0 {
+			if n := nameOf(refOf(w.Name)); len(w.Facts.Columns) > 0 && (len(schemas[n]) == 0 || slices.Contains(schemas[n], "*")) {
+				schemas[n] = nil
 				for _, f := range w.Facts.Columns {
 					schemas[n] = append(schemas[n], f.Path)
+				}
+				if w.Facts.Schema() == nil {
+					schemas[n] = append(schemas[n], "*")
 				}
 			}
 		}

@@ -25,7 +25,9 @@ type surroundings struct {
 	callers func() map[string][]string
 	// configs has the configurations by their folder. pairs caches the settings in a file.
 	configs map[string][]string
-	pairs   sync.Map
+	// programs are those in Python.
+	programs []string
+	pairs    sync.Map
 }
 
 var (
@@ -50,6 +52,8 @@ func (s *scanner) newSurroundings() *surroundings {
 	for _, file := range s.all.Paths {
 		if isConfig(file) {
 			around.configs[path.Dir(file)] = append(around.configs[path.Dir(file)], file)
+		} else if hasExtension(file, ".py") && !testFile.MatchString(file) {
+			around.programs = append(around.programs, file)
 		}
 	}
 	around.callers = sync.OnceValue(func() map[string][]string {
@@ -124,10 +128,18 @@ func (a *surroundings) valueFor(f *file, key string) guessedValue {
 			}
 		}
 		if folder == "." {
-			return guessedValue{}
+			break
 		}
 	}
+	if !placeKey.MatchString(key) {
+		return guessedValue{}
+	}
+	v, _ := a.agreed(a.programs, key)
+	return v
 }
+
+// placeKey matches the variables that mostly have one value in a whole repository.
+var placeKey = regexp.MustCompile(`schema|dataset|database|catalog|project`)
 
 // sharedConfig matches the names of configurations that are for all files of a folder.
 var sharedConfig = regexp.MustCompile(`(?i)conf|param|var|setting|metadata|env|propert|context|values|prod`)
@@ -271,7 +283,7 @@ func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) 
 		if v.from == r.file.path {
 			guess = "variables in files of SQL have the values in their comments on how to run them (--var)"
 		} else if !sharedConfig.MatchString(path.Base(v.from)) || path.Dir(v.from) == path.Dir(r.file.path) && path.Dir(v.from) != "." {
-			guess = "variables in files of SQL have the values in the programs that name them, or in configurations beside them (--var)"
+			guess = "variables in files of SQL have the values in programs, or in configurations beside them (--var)"
 		}
 		s.guess("%s", guess)
 		s.guessNames(r.file.path, guess, tables...)

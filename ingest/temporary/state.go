@@ -153,7 +153,7 @@ func (t *table) at(time int64) (writes []graph.Delta) {
 func (t *table) columns(time int64) (paths []string) {
 	for _, d := range t.at(time) {
 		w := &d.Content.Writes[0]
-		if len(w.Facts.Columns) > len(paths) {
+		if len(w.Facts.Schema()) > len(paths) {
 			paths = paths[:0]
 			for _, f := range w.Facts.Columns {
 				paths = append(paths, f.Path)

@@ -64,7 +64,9 @@ func (f *finder) readKeyword(t *token) bool {
 			*q = query{verb: word, at: f.at}
 		}
 	case "from":
-		f.readFrom(q, before)
+		if f.token(-1).mark != '.' { // a field may have that name
+			f.readFrom(q, before)
+		}
 	case "join":
 		if q.verb != "" {
 			f.expectTable(1, Reads, true)

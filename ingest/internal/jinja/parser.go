@@ -127,6 +127,8 @@ func (p *parser) parseStatement(at position, keyword string) statement {
 		return p.parseSet(at)
 	case "do":
 		return &doStatement{at, p.parseTuple(p.parseExpression)}
+	case "print":
+		return &printStatement{at, p.parseExpression()}
 	case "macro":
 		m := &macroStatement{position: at, template: p.template, name: p.name()}
 		p.parseParameters(m)

@@ -18,7 +18,7 @@ import (
 // ConfigFiles are the names that the configuration of a project may have. Later ones override earlier ones.
 var ConfigFiles = []string{"config.yml", "config.yaml", "sqlmesh.yml", "sqlmesh.yaml", "config.py"}
 
-var configMarks = regexp.MustCompile(`(?m)^["']?model_defaults["']? *:|^(from|import) sqlmesh\b`)
+var configMarks = regexp.MustCompile(`(?m)^["']?model_defaults["']? *:|^(from|import) sqlmesh\b|^config\b.*=.*(?i:sqlmesh)`)
 
 // IsConfig reports whether the text of one of the ConfigFiles is that of SQLMesh. Many other programs use these names too.
 func IsConfig(text string) bool { return configMarks.MatchString(text) }
