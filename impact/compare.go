@@ -25,7 +25,8 @@ func Compare(before, after *Revision) *Report {
 		c.follow(&c.changes[i])
 	}
 	c.findMissing()
-	report := &Report{Changes: c.changes, Files: len(c.new.files), Tables: len(c.new.order), revision: c.new}
+	suspect := c.findFaults()
+	report := &Report{Changes: c.changes, Files: len(c.new.files), Tables: len(c.new.order), Problems: suspect, revision: c.new}
 	c.addContext(report)
 	report.Sort()
 	return report
@@ -194,8 +195,8 @@ func (c *comparison) compareTable(was, now *table) {
 	}
 	var removed, added []int
 	for i := range was.columns {
-		// A star over a table that is no longer understood may still have the column.
-		if now.column(was.columns[i].name) == nil && !(passed && now.open && !was.open) {
+		// A star over a table that is not known may still have the column.
+		if now.column(was.columns[i].name) == nil && (!now.open || was.open) {
 			removed = append(removed, i)
 		}
 	}

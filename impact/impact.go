@@ -42,6 +42,8 @@ type File struct {
 	Dialect string
 	// Problem says what prevented the SQL from being known completely, if anything.
 	Problem string
+	// Fault says why the tool that runs the file would refuse it, if it certainly would.
+	Fault string
 	// Same is set if the file has not changed. Its SQL can be another one nevertheless, if a macro or a variable has changed.
 	Same bool
 	// Copies is set if SQL was made from the configuration of a job that copies data.
@@ -103,6 +105,8 @@ const (
 	SettingChanged Kind = "setting changed"
 	// InsertMisfit is an INSERT with another number of values than of columns, or with a column that does not exist.
 	InsertMisfit Kind = "insert does not fit"
+	// Invalid is a file that can no longer be built, for the reason in Change.Now.
+	Invalid Kind = "cannot be built"
 )
 
 // A Change is a change of a column, of the rows of a table, or of a whole table.

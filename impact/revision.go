@@ -17,8 +17,10 @@ type revision struct {
 	tables map[string]*table // by name in lower case
 	order  []*table          // every table follows those that it reads, except in a cycle
 	byLast map[string][]string
-	files  []*analyzed
-	edits  edits
+	// foreign has the names that only end like that of a model.
+	foreign map[string]bool
+	files   []*analyzed
+	edits   edits
 	// rivals are the definitions of tables that have given way to those of other files.
 	rivals []Problem
 }
@@ -74,7 +76,7 @@ type output struct {
 
 // analyze analyzes the SQL of a revision. other, unless nil, is one whose results count for the same SQL over the same columns.
 func analyze(rev *Revision, e edits, other *revision) *revision {
-	r := &revision{Revision: rev, edits: e, tables: make(map[string]*table), byLast: make(map[string][]string)}
+	r := &revision{Revision: rev, edits: e, tables: make(map[string]*table), byLast: make(map[string][]string), foreign: map[string]bool{}}
 	for i := range rev.Tables {
 		t := &rev.Tables[i]
 		r.addName(t.Name)
@@ -149,6 +151,9 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 	for _, f := range r.files {
 		for _, in := range f.Inputs {
 			f.inputs = append(f.inputs, f.nameOf(in))
+			if f.Table != "" && len(in.Parts) > 1 {
+				r.separateFromModels(strings.ToLower(in.String()))
+			}
 		}
 		r.resolveAll(f.inputs, f.outputs, f.created, f.altered)
 	}
@@ -232,6 +237,8 @@ func (r *revision) resolve(name string) string {
 	name = strings.ToLower(name)
 	if to, ok := r.Names[name]; ok {
 		return strings.ToLower(to)
+	} else if r.foreign[name] {
+		return name
 	}
 	found := ""
 	for _, known := range r.byLast[name[strings.LastIndexByte(name, '.')+1:]] {
@@ -249,6 +256,21 @@ func (r *revision) resolve(name string) string {
 		return found
 	}
 	return name
+}
+
+// separateFromModels makes a name that a model reads another table than the model with its last part, unless that is stored there:
+// raw.orders is not the model orders.
+func (r *revision) separateFromModels(name string) {
+	model := r.resolve(name)
+	if r.Names[name] != "" || r.Names[model] == "" || strings.Contains(model, ".") {
+		return
+	}
+	for stored, of := range r.Names {
+		if strings.EqualFold(of, model) && strings.HasSuffix(stored, "."+name) {
+			return
+		}
+	}
+	r.foreign[name] = true
 }
 
 // resolveAll replaces each name by the result of resolve.

@@ -31,6 +31,8 @@ func (c *Change) Describe(quote func(string) string) string {
 		text = quote(c.Column) + " computed differently: " + quote(was) + " → " + quote(now)
 	case ColumnMissing:
 		text = "reads " + quote(c.Column) + ", which none of its tables has"
+	case Invalid:
+		text = "cannot be built: " + quote(c.Now)
 	case InsertMisfit:
 		text = "INSERT has " + c.Now + " than columns"
 		if c.Column != "" {

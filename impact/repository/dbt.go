@@ -72,6 +72,22 @@ func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]str
 	return ctx.Err()
 }
 
+// addMoves marks the models and seeds that are stored elsewhere now, although a source still names their old table.
+func (r *Revision) addMoves(before *Revision) {
+	add := func(name, file string) {
+		was, now := before.built[name], r.built[name]
+		if source := r.Names[strings.ToLower(was)]; was != "" && !strings.EqualFold(was, now) && r.sources[source] {
+			r.Files = append(r.Files, impact.File{Path: file, Fault: name + " is stored as " + now + ", but the source " + source + " is still " + was})
+		}
+	}
+	for _, t := range r.Tables {
+		add(t.Name, t.Path)
+	}
+	for _, f := range r.Files {
+		add(f.Table, f.Path)
+	}
+}
+
 // installed returns the files of the packages of a project in the working tree. Packages are usually not in the repository.
 func (g *Git) installed(root string) (files []string, err error) {
 	folder := os.DirFS(g.Folder)
@@ -107,6 +123,7 @@ func (p *project) add() {
 	for _, id := range slices.Sorted(maps.Keys(m.Sources)) {
 		n := m.Sources[id]
 		p.name(id, &n, n.SourceName+"."+n.Name)
+		p.sources[p.names[id]] = true
 	}
 	for name, latest := range m.Latest {
 		p.Names[strings.ToLower(name)] = latest
@@ -128,14 +145,14 @@ func (p *project) add() {
 			continue
 		}
 
-		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem, MissingMacros: n.MissingMacros}
+		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem, Fault: n.Fault, MissingMacros: n.MissingMacros}
 		f.Settings = append([]string{"stored as " + n.Table(), "materialized " + cmp.Or(n.Config.Materialized, "view")}, n.Settings...)
 		_, existed := p.other[file]
 		f.Same = p.other[file] == p.texts[file]
 		if p.compiled != nil && (f.Same || !existed) {
 			if c := p.compiled.Manifest.Nodes[model.ID]; strings.TrimSpace(c.RawCode) == strings.TrimSpace(n.RawCode) {
 				if code := cmp.Or(c.CompiledCode, c.CompiledSQL); code != "" {
-					f.SQL, f.Lines, f.Problem = code, nil, ""
+					f.SQL, f.Lines, f.Problem, f.Fault = code, nil, "", ""
 				}
 			}
 		}
@@ -167,7 +184,10 @@ func (p *project) add() {
 
 // name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.
 func (p *project) name(id string, n *dbt.Node, name string) {
-	p.names[id], p.Stored[name] = name, n.Table()
+	p.names[id], p.built[name], p.Stored[name] = name, n.Table(), n.Table()
+	if n.ResourceType != "source" && !strings.HasPrefix(p.Target.Name, "prod") { // production has another schema
+		p.Stored[name] = n.Alias
+	}
 	for _, other := range []string{name, n.Table()} {
 		if other = strings.ToLower(other); n.ResourceType != "source" || p.Names[other] == "" { // a source may be another project's model
 			p.Names[other] = name

@@ -35,6 +35,9 @@ type Revision struct {
 	// texts has the files by their paths, and projects the folders of dbt, each with a slash at the end.
 	texts    map[string]string
 	projects []string
+	// sources has the names of those of dbt. built has the names that its SQL uses, which may be guessed.
+	sources map[string]bool
+	built   map[string]string
 	// modelFiles are the files that package scan has read. They may be programs, such as those of Dataform.
 	modelFiles map[string]bool
 }
@@ -67,7 +70,7 @@ func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, a
 
 // readRevision returns the revision with the given files. other are those of the revision that it is compared with.
 func (g *Git) readRevision(ctx context.Context, files, other map[string]string, o Options) (*Revision, error) {
-	r := &Revision{Stored: make(map[string]string), modelFiles: make(map[string]bool)}
+	r := &Revision{Stored: make(map[string]string), sources: map[string]bool{}, built: map[string]string{}, modelFiles: make(map[string]bool)}
 	r.Options, r.Names = o.SQL, make(map[string]string)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)

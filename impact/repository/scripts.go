@@ -52,6 +52,8 @@ func (r *Revision) addScripts(ctx context.Context, folder string, files, other m
 
 // align makes two revisions comparable.
 func align(before, after *Revision) {
+	after.addMoves(before)
+
 	// SQL can only be compared within one dialect, and a change may have changed the guess.
 	dialects := map[string]string{}
 	for _, f := range after.Files {

@@ -121,6 +121,8 @@ type Node struct {
 	TargetSchema string `json:"-"`
 	// Rendered is set if CompiledCode was expanded from the source, and not by dbt.
 	Rendered bool `json:"-"`
+	// Fault is set by Build if dbt would certainly refuse the model: for its syntax, or for a reference to nothing.
+	Fault string `json:"-"`
 	// Version is that of a model that has several.
 	Version string `json:"-"`
 

@@ -26,6 +26,8 @@ type evaluation struct {
 	needs         []string
 	unknowns      []*jinja.Unknown
 	missingMacros []string
+	// dangling is a model or a source that was referred to, and that is neither enabled nor disabled.
+	dangling string
 	// statements are those that the template has sent to the database.
 	statements []string
 }

@@ -64,7 +64,10 @@ func (p *project) parse() {
 		}
 		if p.parseNode(n); !isOff(n.config.At("enabled")) {
 			p.add(n)
-		} else if n.pkg == p.own && n.ResourceType != "source" {
+			continue
+		}
+		p.disabled[n.Name], p.disabled[join(n.SourceName, n.VersionedName())] = true, true
+		if n.pkg == p.own && n.ResourceType != "source" {
 			p.disable(n)
 		}
 	}

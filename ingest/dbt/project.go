@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -50,6 +51,8 @@ type project struct {
 	nodes   []*node
 	byName  map[string][]*node
 	byTable map[string]*node
+	// disabled has the names of the other nodes.
+	disabled map[string]bool
 	// implementations has the macros of all packages that a name may mean. matters caches mattersToParsing.
 	implementations map[string][]*macro
 	matters         map[string]bool
@@ -75,6 +78,7 @@ type pkg struct {
 func newProject(ctx context.Context, files Files, root string, o Options) *project {
 	p := &project{ctx: ctx, files: files, options: o, byName: map[string][]*node{}, byTable: map[string]*node{}, templates: map[string]parsed{}}
 	p.Root, p.variables, p.implementations, p.matters = root, new(jinja.Dict), map[string][]*macro{}, map[string]bool{}
+	p.disabled = map[string]bool{}
 	if o.Env == nil {
 		p.options.Env = func(string) (string, bool) { return "", false }
 	}
@@ -159,21 +163,39 @@ func (p *project) packageNamed(name string) *pkg {
 	return nil
 }
 
-// localPackages returns the folders of those that a package depends on, as far as they are in the repository.
-func (p *project) localPackages(k *pkg) (roots []string) {
+// dependencies returns the entries for the packages that a package needs.
+func (p *project) dependencies(k *pkg) (all []*jinja.Dict) {
 	for _, file := range []string{k.root + "packages.yml", k.root + "dependencies.yml"} {
 		if !p.files.has(file) {
 			continue
 		}
 		text, _ := p.text(file)
 		listed, _ := jinja.FromYAML(text) // a package that is missing is reported where it is used
-		for _, item := range listOf(dictOf(listed).At("packages")) {
-			if local := textOf(dictOf(item).At("local")); local != "" && p.files.has(folderAt(k.root, local)+ProjectFile) {
-				roots = append(roots, folderAt(k.root, local))
-			}
+		all = append(all, entries(dictOf(listed), "packages")...)
+	}
+	return all
+}
+
+// localPackages returns the folders of those that a package depends on, as far as they are in the repository.
+func (p *project) localPackages(k *pkg) (roots []string) {
+	for _, entry := range p.dependencies(k) {
+		if local := textOf(entry.At("local")); local != "" && p.files.has(folderAt(k.root, local)+ProjectFile) {
+			roots = append(roots, folderAt(k.root, local))
 		}
 	}
 	return roots
+}
+
+// macrosOnly matches the usual packages that have no models.
+var macrosOnly = regexp.MustCompile(`dbt.(utils|date|expectations)|codegen|audit.helper`)
+
+// mayLackPackages reports whether the project may have further nodes: in packages that are not installed, or in files that failed.
+func (p *project) mayLackPackages() bool {
+	return len(p.Manifest.Problems) > 0 || slices.ContainsFunc(p.dependencies(p.own), func(entry *jinja.Dict) bool {
+		name, local := textOf(firstOf(entry.At("package"), entry.At("git"))), textOf(entry.At("local"))
+		isThere := p.packageNamed(path.Base(name)) != nil || local != "" && p.files.has(folderAt(p.Root, local)+ProjectFile)
+		return !isThere && !macrosOnly.MatchString(name)
+	})
 }
 
 // folders returns those in the first of some settings that the package has, or else the usual one.

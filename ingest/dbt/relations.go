@@ -182,6 +182,9 @@ func (e *evaluation) refer(r reference, guess *relation) jinja.Value {
 	if n := p.resolve(e.node.pkg, r); n != nil {
 		return p.relationOf(n)
 	}
+	if r.pkg == "" && !p.disabled[r.name] && len(e.needs) == 0 && !strings.Contains(r.name, markStart) {
+		e.dangling = r.name
+	}
 	switch guess.kind = "table"; {
 	case p.shortNames:
 		guess.text = r.name

@@ -109,6 +109,11 @@ func (p *project) render(n *node) {
 		}
 	}
 	n.Problem = cmp.Or(n.Problem, e.problem(err), n.hiddenByMaterialization())
+	if _, isSyntax := n.template.err.(*jinja.Error); isSyntax {
+		n.Fault = "its template is broken: " + n.template.err.Error()
+	} else if e.dangling != "" && !p.mayLackPackages() {
+		n.Fault = "it refers to " + e.dangling + ", which does not exist"
+	}
 	n.MissingMacros = slices.Compact(slices.Sorted(slices.Values(e.missingMacros)))
 	n.Settings = p.settingsOf(n, references)
 	n.hooks = p.writing("run_query", e.statements, nil)

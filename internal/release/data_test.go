@@ -37,7 +37,8 @@ func lostRows(t *testing.T, c *cluster, release string) (spaces []string) {
 	got, err := countRows(c.graphDir())
 	check(t, err)
 	for space, want := range readJSON[map[string]int](t, release, "rows.json") {
-		if got[space] < want {
+		// The change stream and its edits expire after a day, so a region removes those of a release if it runs for long enough.
+		if expires := space == "y" || space == "d"; got[space] < want && !expires {
 			spaces = append(spaces, space)
 		}
 	}

@@ -89,7 +89,7 @@ fragment all on Node {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind platform url aliases
 		columnTags { name } reportedBy { origin }
 		columns(first: 2) { nodes { path } edges { cursor node { id path type } } pageInfo { hasNextPage } totalCount }
-		partitions(first: 2) { nodes { name createdAt expectedBy } edges { cursor node { name } } pageInfo { hasNextPage } }
+		tests { name kind column } partitions(first: 2) { nodes { name createdAt expectedBy } edges { cursor node { name } } pageInfo { hasNextPage } }
 		producers { id } consumers { id }
 	}
 	... on Column {

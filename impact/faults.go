@@ -1,0 +1,95 @@
+package impact
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest/sql"
+)
+
+// ambiguous is the reason of the analysis for a name that several known tables have. Most databases refuse it.
+const ambiguous = "several tables have this column"
+
+// findFaults finds the changed files that can no longer be built, whatever their columns are. It returns what only suggests that.
+func (c *comparison) findFaults() (problems []Problem) {
+	old := make(map[[2]string]*analyzed, len(c.old.files))
+	for _, f := range c.old.files {
+		old[[2]string{f.Path, f.Table}] = f
+	}
+	schemas := map[string]bool{} // those in which models have their tables
+	for _, f := range c.new.files {
+		if f.Table != "" {
+			schemas[schemaOf(f.Table)] = true
+		}
+	}
+	for _, f := range c.new.files {
+		was, existed := old[[2]string{f.Path, f.Table}]
+		if !existed {
+			was = &analyzed{File: &File{}, Analysis: &sql.Analysis{}}
+		}
+		fault := func(reason string) {
+			if !c.isBroken(f) {
+				c.add(Change{Kind: Invalid, Level: Breaking, Table: f.name(), Now: reason, Path: f.Path, Line: 1})
+			}
+		}
+		if f.Fault != "" && f.Fault != was.Fault {
+			fault(f.Fault)
+		}
+		if f.Problem != "" || f.SQL == was.SQL {
+			continue
+		}
+
+		for _, in := range f.Inputs {
+			name := c.new.resolve(f.nameOf(in))
+			if in.Kind != sql.BaseTable || c.new.tables[name] != nil || c.new.Names[name] != "" || c.old.isRead(name) || c.old.tables[name] != nil {
+				continue
+			}
+			if len(in.Parts) == 1 && definesCTE(was.SQL, name) {
+				fault("it reads " + name + ", which is no CTE any more")
+			} else if schema := schemaOf(name); schema != "" && schemas[schema] {
+				problems = append(problems, Problem{Path: f.Path, Line: 1, Changed: true, Text: "it reads " + name + ", which no model of that schema makes"})
+			}
+		}
+		for _, u := range f.Unresolved {
+			isOld := slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Name == u.Name })
+			if u.Reason == ambiguous && !isOld {
+				problems = append(problems, Problem{Path: f.Path, Line: f.line(u.Start), Changed: true, Text: u.Name + ": " + u.Reason})
+			}
+		}
+	}
+	return problems
+}
+
+// name returns that of the table which a file makes, or else its path.
+func (f *analyzed) name() string {
+	if f.Table != "" {
+		return f.Table
+	} else if len(f.Targets) > 0 {
+		return f.targetName(f.Targets[len(f.Targets)-1])
+	}
+	return f.Path
+}
+
+// isBroken reports whether a change lists a file as reading what is gone.
+func (c *comparison) isBroken(f *analyzed) bool {
+	return slices.ContainsFunc(c.changes, func(change Change) bool {
+		return slices.ContainsFunc(change.Broken, func(r Reader) bool { return r.Path == f.Path })
+	})
+}
+
+func (r *revision) isRead(table string) bool {
+	return slices.ContainsFunc(r.files, func(f *analyzed) bool { return slices.Contains(f.inputs, table) })
+}
+
+// schemaOf returns the part of a name before the last, in lower case.
+func schemaOf(table string) string {
+	if parts := strings.Split(strings.ToLower(table), "."); len(parts) > 1 {
+		return parts[len(parts)-2]
+	}
+	return ""
+}
+
+func definesCTE(text, name string) bool {
+	return regexp.MustCompile(`(?i)(^|[\s,])` + regexp.QuoteMeta(name) + `\s+as\s*\(`).MatchString(text)
+}
