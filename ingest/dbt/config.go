@@ -126,7 +126,7 @@ func (c configObject) Attribute(_ *jinja.State, name string) (jinja.Value, bool)
 			return c.Call(s, jinja.Args{Keywords: []jinja.Keyword{{Name: s.Text(a.Get(0, "name", nil)), Value: a.Get(1, "value", nil)}}})
 		}), true
 	case "model":
-		return c.e.node.describe(), true
+		return c.e.builtin(name)
 	}
 	return config.Get(name)
 }

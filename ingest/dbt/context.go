@@ -313,5 +313,5 @@ func (p *project) expand(k *pkg, v jinja.Value) jinja.Value {
 	return v
 }
 
-// maxExpanding limits how deeply settings and doc blocks can refer to others.
+// maxExpanding ends the recursion of a setting that reads the variable model, which has the settings.
 const maxExpanding = 3

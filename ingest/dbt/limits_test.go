@@ -61,6 +61,13 @@ func TestWideModelsAreWithinTheBudget(t *testing.T) {
 	}
 }
 
+func TestSettingThatHoldsItselfEnds(t *testing.T) {
+	n := compileModel(t, "{{ config(meta={'a': []}) }}{% set l = config.get('meta').a or [] %}{% do l.extend([l, l]) %}select 1", "")
+	if n.CompiledCode != "select 1" {
+		t.Errorf("got %q with the problem %q", n.CompiledCode, n.Problem)
+	}
+}
+
 func TestOwnMacrosParse(t *testing.T) {
 	if want := strings.Count(dbtMacros+packageMacros, "{% macro "); len(ownMacros()) != want {
 		t.Errorf("%d macros, want %d", len(ownMacros()), want)

@@ -250,7 +250,7 @@ func (e *evaluation) doc(s *jinja.State, a jinja.Args) jinja.Value {
 	name, p := s.Text(a.Get(len(a.List)-1, "", nil)), e.project
 	for _, k := range append([]*pkg{e.node.pkg}, p.packages...) {
 		if body, ok := k.docs[name]; ok && (len(a.List) < 2 || a.List[0] == k.name) {
-			return strings.TrimSpace(textOf(p.expand(k, body)))
+			return strings.TrimSpace(s.Text(e.expand(body)))
 		}
 	}
 	return fmt.Sprintf("(the doc block %s is missing)", name)
@@ -258,5 +258,5 @@ func (e *evaluation) doc(s *jinja.State, a jinja.Args) jinja.Value {
 
 func (p *project) ownerOf(k *pkg, entry *jinja.Dict) Owner {
 	owner := dictOf(p.expand(k, entry.At("owner")))
-	return Owner{Name: literal(owner.At("name")), Email: plain(owner.At("email"), 0)}
+	return Owner{Name: literal(owner.At("name")), Email: plain(owner.At("email"))}
 }

@@ -75,19 +75,25 @@ func mapLeaves(s *jinja.State, v jinja.Value, f func(jinja.Value) jinja.Value) j
 
 // plainMeta returns metadata as JSON would decode it.
 func plainMeta(d *jinja.Dict) map[string]any {
-	meta, _ := plain(d, 0).(map[string]any)
+	meta, _ := plain(d).(map[string]any)
 	return meta
 }
 
-func plain(v jinja.Value, depth int) any {
-	if depth > budget.ConfigDepth.Max() {
+// plain returns a value as JSON would decode it. It is cut off if a template has made it hold itself.
+func plain(v jinja.Value) any {
+	left := budget.YAMLValues.Max()
+	return plainWithin(v, 0, &left)
+}
+
+func plainWithin(v jinja.Value, depth int, left *int) any {
+	if *left--; *left < 0 || depth > budget.ConfigDepth.Max() {
 		return nil
 	}
 	switch v := v.(type) {
 	case *jinja.List:
 		items := make([]any, len(v.Items))
 		for i, item := range v.Items {
-			items[i] = plain(item, depth+1)
+			items[i] = plainWithin(item, depth+1, left)
 		}
 		return items
 	case *jinja.Dict:
@@ -96,7 +102,7 @@ func plain(v jinja.Value, depth int) any {
 		}
 		m := make(map[string]any, v.Len())
 		for key, item := range v.All() {
-			m[textOf(key)] = plain(item, depth+1)
+			m[textOf(key)] = plainWithin(item, depth+1, left)
 		}
 		return m
 	case int:

@@ -83,6 +83,14 @@ func TestOtherTemplates(t *testing.T) {
 	}
 }
 
+func TestReturnOutsideOfAMacroEndsTheTemplate(t *testing.T) {
+	template, _ := Parse("{{ return(1) }}")
+	s := NewState(new(testHost))
+	if err := s.Try(func() { t.Errorf("it went on with %v", s.Expand(template)) }); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestLines(t *testing.T) {
 	text, lines, err := render(new(testHost), "{# a\n#}\none\n{% for i in [1, 2] -%}\n  {{ 'x\\ny' }}\n{% endfor %}\nend")
 	if want := []int{2, 3, 5, 5, 5, 5, 6, 7}; err != nil || !slices.Equal(lines, want) {
@@ -160,8 +168,9 @@ func FuzzRender(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, template string) {
 		_, _ = Blocks(template, "macro")
-		if text, lines, err := render(new(testHost), template); err == nil && len(lines) != strings.Count(text, "\n")+1 {
-			t.Errorf("%q has the lines %v", text, lines)
+		text, lines, err := render(new(testHost), template)
+		if errors.Is(err, errEvaluator) || err == nil && len(lines) != strings.Count(text, "\n")+1 {
+			t.Errorf("%q has the lines %v: %v", text, lines, err)
 		}
 	})
 }

@@ -8,7 +8,9 @@
 package jinja
 
 import (
+	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 
 	"headwater/internal/budget"
@@ -66,10 +68,15 @@ func catch(err *error) {
 		*err = fault
 	case *budget.Error:
 		*err = fault
+	case runtime.Error:
+		*err = fmt.Errorf("%w: %w", errEvaluator, fault)
 	default:
 		panic(fault)
 	}
 }
+
+// errEvaluator is for a fault of this package. One template must not end the scan of all others.
+var errEvaluator = errors.New("the evaluator of templates has failed")
 
 // Until returns the part of the template whose outermost statements begin in a line or before it.
 func (t *Template) Until(line int) *Template {
@@ -147,6 +154,12 @@ func (s *State) Try(f func()) (err error) {
 				panic(fault)
 			}
 			err = fault
+		case runtime.Error:
+			err = fmt.Errorf("%w: %w", errEvaluator, fault)
+		case returning: // there is no macro to end
+			if s.main != nil {
+				panic(fault)
+			}
 		default:
 			panic(fault)
 		}
