@@ -48,6 +48,11 @@ func (r *resolver) resolveInsert(x *syntax.Insert, outer *scope, rows *fromBuild
 		r.emitTarget(w)
 		return rel
 	}
+	if r.rules.name == "tsql" {
+		if target := r.changedCTE(x.Target, s); target != nil {
+			return r.insertThrough(x, target, rel, s)
+		}
+	}
 	w.table = r.resolveTable(x.Target)
 	w.names = r.insertNames(x, w.table, rel)
 	w.constants, w.bounds = r.partitionBounds(x.Partition)
@@ -275,7 +280,7 @@ func (r *resolver) targetRelation(id int32, at syntax.Node) *relation {
 //
 // With T-SQL's OUTPUT … INTO, the rows are also written to a table.
 func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Table, w tableWrite, s *scope) *relation {
-	if len(items) == 0 {
+	if len(items) == 0 || w.table < 0 {
 		return w.rel
 	}
 	rows := &relation{table: -1, node: w.rel.node}
@@ -292,6 +297,14 @@ func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Tabl
 	}
 	target := r.targetRelation(w.table, nil)
 	rows.openSources = [][]openSource{{{rel: target}}}
+	if w.through != nil {
+		target, rows.openSources = w.through, w.through.openSources
+		for i, name := range target.names {
+			if !slices.ContainsFunc(rows.names, func(n string) bool { return strings.EqualFold(n, name) }) {
+				rows.names, rows.cols = append(rows.names, name), append(rows.cols, r.columnAt(target, i))
+			}
+		}
+	}
 	inner := &scope{parent: s}
 	if len(w.scopeTables) == 0 {
 		inner.tables = []binding{{alias: r.tables[w.table].Name, rel: rows}}

@@ -78,7 +78,7 @@ func (r *resolver) resolveUpdate(x *syntax.Update, outer *scope) *relation {
 	inner := &scope{parent: s}
 	f := r.newFromBuilder(inner)
 	target, _ := x.Target.(*syntax.Table)
-	id := int32(-1)
+	var rows *relation // of the only target
 	switch {
 	case target == nil && x.Target != nil:
 		// MySQL can set columns of any of the joined tables.
@@ -87,14 +87,11 @@ func (r *resolver) resolveUpdate(x *syntax.Update, outer *scope) *relation {
 	case target != nil && listedInFrom(target, x.From):
 		// FROM lists the target, possibly by its alias: UPDATE a … FROM t AS a.
 		f.bindAll(x.From)
-		if b := inner.findTable(r, target.Name.Parts); b != nil && b.rel.table >= 0 {
-			id = b.rel.table
+		if b := inner.findTable(r, target.Name.Parts); b != nil {
+			rows = b.rel
 		}
 	case target != nil:
-		id = r.changedTable(target, s)
-		targetRel := r.targetRelation(id, target)
-		inner.tables = append(inner.tables, binding{alias: target.Alias.Name.Text, name: &target.Name, rel: targetRel})
-		f.node = r.scanInPlace(targetRel, target)
+		rows = f.bindTarget(target)
 		f.bindAll(x.From)
 	}
 	if f.node < 0 {
@@ -103,44 +100,17 @@ func (r *resolver) resolveUpdate(x *syntax.Update, outer *scope) *relation {
 	if x.Where != nil {
 		f.addFilter(x.Where, inWhere)
 	}
-	if id >= 0 {
-		w := tableWrite{table: id, mode: "UPDATE", tree: x}
+	if rows != nil {
+		w := tableWrite{mode: "UPDATE", tree: x}
 		for i := range x.Set {
 			r.assign(&x.Set[i], inner, f, &w)
 		}
 		w.rel = &relation{table: -1, node: f.node, deps: f.finish()}
 		w.scopeTables = inner.tables
-		r.emitTarget(w)
-		return r.resolveReturning(x.Returning, x.OutputInto, w, s)
+		return r.resolveReturning(x.Returning, x.OutputInto, r.emitChange(w, rows), s)
 	}
 	r.resolveMultiUpdate(x, inner, f)
 	return r.emptyRelation(x)
-}
-
-// changedTable returns the ID of the table that a statement modifies. If the statement names a CTE
-// that reads a single table, it is that table.
-func (r *resolver) changedTable(t *syntax.Table, s *scope) int32 {
-	if len(t.Name.Parts) != 1 {
-		return r.resolveTable(t)
-	}
-	c := s.findCTE(t.Name.Parts[0].Text)
-	if c == nil {
-		return r.resolveTable(t)
-	}
-	id := int32(-1)
-	for _, n := range r.nodesBelow(r.resolveCTE(c).node) {
-		if r.nodes[n].op != OpScan || r.nodes[n].table < 0 {
-			continue
-		}
-		if id >= 0 && r.nodes[n].table != id {
-			return r.resolveTable(t)
-		}
-		id = r.nodes[n].table
-	}
-	if id < 0 {
-		return r.resolveTable(t)
-	}
-	return id
 }
 
 // listedInFrom reports whether FROM lists the target, by its name or alias.
@@ -157,6 +127,8 @@ func listedInFrom(t *syntax.Table, refs []syntax.TableRef) bool {
 			alias := x.Alias.Name.Text
 			found = found || strings.EqualFold(alias, name) ||
 				alias == "" && t.Alias.Name.Text == "" && strings.EqualFold(lastPart(x.Name), name)
+		case *syntax.Derived:
+			found = found || strings.EqualFold(x.Alias.Name.Text, name)
 		case *syntax.Join:
 			look(x.Left)
 			look(x.Right)
@@ -172,56 +144,54 @@ func listedInFrom(t *syntax.Table, refs []syntax.TableRef) bool {
 
 // resolveMultiUpdate emits a target for each table that an assignment refers to.
 func (r *resolver) resolveMultiUpdate(x *syntax.Update, s *scope, f *fromBuilder) {
-	var targets []tableWrite
+	var targets []*relation
+	var writes []tableWrite // parallel to targets
 	for i := range x.Set {
 		a := &x.Set[i]
 		if len(a.Targets) == 0 {
 			continue
 		}
-		id := r.assignedTable(a.Targets[0], s)
-		if id < 0 {
+		rows := r.assignedRows(a.Targets[0], s)
+		if rows == nil {
 			continue
 		}
-		k := 0
-		for k < len(targets) && targets[k].table != id {
-			k++
+		k := slices.IndexFunc(targets, func(o *relation) bool { return o == rows || o.table >= 0 && o.table == rows.table })
+		if k < 0 {
+			k = len(targets)
+			targets, writes = append(targets, rows), append(writes, tableWrite{mode: "UPDATE", tree: x})
 		}
-		if k == len(targets) {
-			targets = append(targets, tableWrite{table: id, mode: "UPDATE", tree: x})
-		}
-		r.assign(a, s, f, &targets[k])
+		r.assign(a, s, f, &writes[k])
 	}
 	rel := &relation{table: -1, node: f.node, deps: f.finish()}
-	for _, w := range targets {
+	for k, w := range writes {
 		w.rel = rel
-		r.emitTarget(w)
+		r.emitChange(w, targets[k])
 	}
 }
 
-// assignedTable returns the ID of the table that has an assigned column, or -1.
-func (r *resolver) assignedTable(n syntax.Name, s *scope) int32 {
+// assignedRows returns the table or the subquery that has an assigned column, or nil.
+func (r *resolver) assignedRows(n syntax.Name, s *scope) *relation {
 	if k := len(n.Parts) - 1; k > 0 {
 		if b := s.findTable(r, n.Parts[:k]); b != nil {
-			return b.rel.table
+			return b.rel
 		}
 	}
-	first := int32(-1)
+	// MySQL joins subqueries to the tables that it updates, and Oracle updates a subquery that stands alone.
+	var first *relation
 	for i := range s.tables {
 		rel := s.tables[i].rel
-		if rel.table < 0 { // a subquery: the table that the column is copied from
-			if c := r.findColumn(rel, lastPart(n)); c >= 0 {
-				if d := r.columns[c].deps; len(d) == 1 && d[0].kinds == Identity && r.baseColumns[d[0].base].table != unknownTable {
-					return r.baseColumns[d[0].base].table
-				}
-			}
+		if rel.table < 0 {
 			continue
 		}
 		if lookupName(rel.names, &rel.index, lastPart(n)) >= 0 {
-			return rel.table
+			return rel
 		}
-		if first < 0 {
-			first = rel.table
+		if first == nil {
+			first = rel
 		}
+	}
+	if first == nil && len(s.tables) > 0 {
+		return s.tables[0].rel
 	}
 	return first
 }
@@ -232,28 +202,23 @@ func (r *resolver) resolveDelete(x *syntax.Delete, outer *scope) *relation {
 	s := r.resolveWith(x.With, outer)
 	inner := &scope{parent: s}
 	f := r.newFromBuilder(inner)
-	var ids []int32
+	var targets []*relation
 	for _, t := range x.Targets {
 		r.mentions.mark(t.Name.Start)
-		if listedInFrom(t, x.From) {
-			continue
+		if !listedInFrom(t, x.From) {
+			targets = append(targets, f.bindTarget(t))
 		}
-		id := r.changedTable(t, s)
-		ids = append(ids, id)
-		targetRel := r.targetRelation(id, t)
-		inner.tables = append(inner.tables, binding{alias: t.Alias.Name.Text, name: &t.Name, rel: targetRel})
-		f.node = r.scanInPlace(targetRel, t)
 	}
 	f.bindAll(x.From)
 	for _, t := range x.Targets {
 		if listedInFrom(t, x.From) {
-			if b := inner.findTable(r, t.Name.Parts); b != nil && b.rel.table >= 0 {
-				ids = append(ids, b.rel.table)
+			if b := inner.findTable(r, t.Name.Parts); b != nil {
+				targets = append(targets, b.rel)
 			}
 		}
 	}
-	if len(ids) == 0 && len(x.Targets) == 0 && len(inner.tables) > 0 && inner.tables[0].rel.table >= 0 {
-		ids = append(ids, inner.tables[0].rel.table)
+	if len(x.Targets) == 0 && len(inner.tables) > 0 {
+		targets = append(targets, inner.tables[0].rel)
 	}
 	if f.node < 0 {
 		f.node = r.newNode(OpValues, "", x)
@@ -263,11 +228,10 @@ func (r *resolver) resolveDelete(x *syntax.Delete, outer *scope) *relation {
 	}
 	rel := &relation{table: -1, node: f.node, deps: f.finish()}
 	var w tableWrite
-	for _, id := range ids {
-		w = tableWrite{table: id, mode: "DELETE", rel: rel, tree: x, scopeTables: inner.tables}
-		r.emitTarget(w)
+	for _, rows := range targets {
+		w = r.emitChange(tableWrite{mode: "DELETE", rel: rel, tree: x, scopeTables: inner.tables}, rows)
 	}
-	if len(ids) == 0 {
+	if len(targets) == 0 {
 		return rel
 	}
 	return r.resolveReturning(x.Returning, x.OutputInto, w, s)
@@ -276,27 +240,32 @@ func (r *resolver) resolveDelete(x *syntax.Delete, outer *scope) *relation {
 // resolveMerge resolves a MERGE. Its outputs are the columns that any of its actions sets.
 func (r *resolver) resolveMerge(x *syntax.Merge, outer *scope) {
 	s := r.resolveWith(x.With, outer)
-	id := r.changedTable(x.Target, s)
-	target := r.targetRelation(id, x.Target)
+	target := r.changedCTE(x.Target, s)
+	if target == nil {
+		target = r.targetRelation(r.resolveTable(x.Target), x.Target)
+	}
 	inner := &scope{parent: s}
 	f := r.newFromBuilder(inner)
 	f.node = f.bindRef(x.Source)
 	rows := &scope{parent: s, tables: inner.tables[:len(inner.tables):len(inner.tables)]}
 	inner.tables = append(inner.tables, binding{alias: x.Target.Alias.Name.Text, name: &x.Target.Name, rel: target})
-	scan := r.scanInPlace(target, x.Target)
+	if target.table >= 0 {
+		r.scanInPlace(target, x.Target)
+	}
+	f.acc.deps = append(f.acc.deps, target.deps...)
 	node := r.newNode(OpJoin, "MERGE", x)
 	r.addInput(node, f.node)
-	r.addInput(node, scan)
+	r.addInput(node, target.node)
 	f.node = node
 	if x.On != nil {
 		f.addCondition(x.On, Join, inFrom, node, 0, maxNode)
 	}
-	w := tableWrite{table: id, mode: "MERGE", tree: x}
+	w := tableWrite{mode: "MERGE", tree: x}
 	for i := range x.Actions {
 		r.resolveMergeAction(&x.Actions[i], target, inner, rows, f, &w)
 	}
 	w.rel = &relation{table: -1, node: f.node, deps: f.finish()}
-	r.emitTarget(w)
+	w = r.emitChange(w, target)
 	if x.OutputInto != nil {
 		w.scopeTables = inner.tables
 		r.resolveReturning(x.Returning, x.OutputInto, w, s)

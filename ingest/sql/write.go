@@ -20,6 +20,7 @@ type tableWrite struct {
 	bounds      []Bound
 	deps        []dep     // row dependencies in addition to those of rel
 	scopeTables []binding // tables that RETURNING can refer to
+	through     *relation // the query that the statement names instead of the table, or nil
 	tree        syntax.Node
 }
 

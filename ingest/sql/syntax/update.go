@@ -13,10 +13,7 @@ func (p *parser) update(start int32, with *With) Body {
 	p.skipTop()
 	if p.startsParenQuery(p.i) {
 		at := p.pos()
-		d := &Derived{Query: p.parenQuery()}
-		p.alias(&d.Alias, true)
-		d.Span = p.spanFrom(at)
-		u.Target = p.joins(at, d)
+		u.Target = p.joins(at, p.changedQuery())
 	} else {
 		p.take("ONLY")
 		u.Target = p.tableRef()
@@ -134,12 +131,7 @@ func (p *parser) delete(start int32, with *With) Body {
 	switch {
 	case p.take("FROM"):
 		if p.startsParenQuery(p.i) {
-			q := p.parenQuery()
-			if t := firstTable(q); t != nil {
-				d.Targets = []*Table{t}
-			} else {
-				p.warn(q.Span, "the subquery to delete from has no table")
-			}
+			d.From = []TableRef{p.changedQuery()}
 			break
 		}
 		p.deleteFrom(d)
@@ -212,12 +204,7 @@ func (p *parser) merge(start int32, with *With) Body {
 	p.skipTop()
 	p.take("INTO")
 	if p.startsParenQuery(p.i) {
-		q := p.parenQuery()
-		if m.Target = firstTable(q); m.Target == nil {
-			m.Target = &Table{Span: q.Span}
-		}
-		var a Alias
-		p.alias(&a, true)
+		p.mergeIntoQuery(m)
 	} else {
 		p.take("ONLY")
 		m.Target = p.tableName()
