@@ -66,10 +66,12 @@ func (s *scanner) linkProcedures() {
 	objects := newObjects(units)
 	objects.linkCalls(units)
 	shared := s.shareTemporaryTables(units)
+	layouts := layoutsOf(units)
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
 		u.job.isLibrary = u.job.isLibrary || u.isLibrary()
-		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, s.renames(u, objects, shared[u]))
+		edits := append(s.renames(u, objects, shared[u]), objects.columnLists(u, layouts, borrowingLimit(units))...)
+		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, edits)
 		s.remainders[u.job.File] = append(s.remainders[u.job.File], u.rest)
 	}
 	s.reportLinks(units)

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"maps"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -83,6 +84,7 @@ func (r *resolver) alterColumns(id int32, a *syntax.AlterAction) {
 	switch a.Verb {
 	case "ADD COLUMN":
 		names = append(names, declaredNames(a.Columns)...)
+		info.declareFills(a.Columns)
 	case "DROP COLUMN":
 		kept := names[:0]
 		for _, n := range names {
@@ -111,6 +113,7 @@ func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 	from := r.loadSchema(id)
 	if from.known {
 		r.declareColumns(to, from.names, true)
+		r.infos[to].fills = maps.Clone(from.fills)
 	}
 	r.tables[to].Kind = r.tables[id].Kind
 	r.tables[to].Temporary = r.tables[id].Temporary

@@ -21,7 +21,8 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 		r.resolveTable(ref)
 	}
 	info := &r.infos[id]
-	info.partitionColumns = nil
+	info.partitionColumns, info.fills = nil, nil
+	info.declareFills(x.Columns)
 	for i := range x.PartitionedBy {
 		d := &x.PartitionedBy[i]
 		name := lastPart(d.Name)

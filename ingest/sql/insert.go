@@ -99,7 +99,11 @@ func (r *resolver) insertNames(x *syntax.Insert, table int32, rel *relation) []s
 	info := r.loadSchema(table)
 	if info.known && len(info.names) > 0 {
 		names := make([]string, 0, len(info.names))
-		for _, n := range info.topLevelNames() {
+		values := len(shown)
+		if r.hasStar(rel) {
+			values = 0
+		}
+		for _, n := range info.positional(info.topLevelNames(), values) {
 			if !partition(n) {
 				names = append(names, n)
 			}
@@ -342,8 +346,10 @@ func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Tabl
 			for i, c := range columns {
 				names[i] = c.Text
 			}
-		} else if info := r.loadSchema(id); info.known && len(info.names) == len(names) {
-			names = info.names
+		} else if info := r.loadSchema(id); info.known {
+			if columns := info.positional(info.names, len(names)); len(columns) == len(names) {
+				names = columns
+			}
 		}
 		r.emitTarget(tableWrite{table: id, mode: "INSERT", rel: rel, names: names, tree: into})
 	}

@@ -327,6 +327,9 @@ func (r *resolver) resolveMergeAction(
 	}
 	if len(names) == 0 {
 		names = target.names
+		if target.table >= 0 {
+			names = r.infos[target.table].positional(names, len(a.Values))
+		}
 	}
 	at := 0
 	for _, v := range a.Values {

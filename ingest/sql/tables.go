@@ -21,6 +21,8 @@ type tableInfo struct {
 	flatNames     bool
 	index         map[string]int32 // position in names by lower-case name; only for wide tables
 	unlistedIndex map[string]int32 // IDs of unlisted by lower-case name; only if there are many
+	// fills has the columns that the database fills by itself, by lower-case name, if the script declares any.
+	fills map[string]syntax.Fill
 	// contents of a temporary table while flows are contracted, see flows.go
 	contents *tableContents
 	// partitionColumns are the columns that the script partitions the table by.

@@ -16,6 +16,9 @@ type Outline struct {
 	Calls    []Call
 	Synonyms []Synonym
 	Packages []Package
+	// Definitions and PositionalWrites are only set for T-SQL.
+	Definitions      []Definition
+	PositionalWrites []PositionalWrite
 	// Words has the names of one part in the expressions of PL/SQL, any of which may call a function. Columns has the names of those
 	// that the script defines. Both are in lower case.
 	Words   map[string]*Word
@@ -276,6 +279,9 @@ func (r *reader) readNames(tree syntax.Node) {
 		}
 	}
 	syntax.Inspect(tree, func(n syntax.Node) bool {
+		if r.dialect.TSQLSyntax {
+			r.addPositional(n)
+		}
 		switch x := n.(type) {
 		case *syntax.Table:
 			tables = append(tables, x)

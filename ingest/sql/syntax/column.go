@@ -17,6 +17,7 @@ func (p *parser) columnDef() ColumnDef {
 		c.Type = p.dataType()
 	}
 	p.columnOptions(&c)
+	p.setFill(&c)
 	c.Span = p.spanFrom(start)
 	return c
 }
@@ -132,6 +133,9 @@ func (p *parser) columnOption(c *ColumnDef) bool {
 		p.expr()
 	case "AUTO_INCREMENT", "AUTO_RANDOM", "IDENTITY", "AUTOINCREMENT":
 		p.next()
+		if p.d.TSQLSyntax {
+			c.Fill = FillNever
+		}
 		if p.at('(') {
 			p.skip()
 		}
@@ -216,6 +220,7 @@ func (p *parser) computed(c *ColumnDef, w string) bool {
 		if p.take("ROW") || p.take("TRANSACTION") {
 			p.next() // START or END
 			p.take("ID")
+			c.Fill = FillOptional
 			return true
 		}
 	}

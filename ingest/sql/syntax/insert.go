@@ -38,6 +38,7 @@ func (p *parser) insert(start int32, with *With) Body {
 		p.directoryFormat(in)
 	} else {
 		p.insertTarget(in)
+		in.ColumnsAt = p.prevEnd()
 	}
 	p.insertSource(in)
 	p.insertTail(in)

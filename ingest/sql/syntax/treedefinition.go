@@ -53,6 +53,7 @@ type (
 		Type     *Type // nil if there is none
 		As       Expr  // expression of a generated column
 		Metadata bool  // Flink's METADATA column
+		Fill     Fill
 		Comment  string
 	}
 

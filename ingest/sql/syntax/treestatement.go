@@ -27,6 +27,7 @@ type (
 		Overwrite bool
 		Replace   bool // REPLACE INTO
 		Columns   []Name
+		ColumnsAt int32 // if there are no Columns, the offset at which their list would be; may be 0
 		ByName    bool
 		Partition []PartitionItem
 		Query     *Query // for VALUES, its Body is *Values
@@ -111,6 +112,7 @@ type (
 		Verb              string // UPDATE, INSERT, DELETE, NOTHING
 		Set               []Assignment
 		Columns           []Name
+		ColumnsAt         int32 // that of Insert
 		Values            []Expr
 		Star              bool    // UPDATE SET *, INSERT *
 		Except            []Ident // columns that Star leaves out

@@ -345,6 +345,7 @@ func (p *parser) mergeInsert(a *MergeAction) {
 			p.names(func(id Ident) { a.Except = append(a.Except, id) })
 		}
 	}
+	a.ColumnsAt = p.prevEnd()
 	if p.at('(') {
 		p.inParens(func() { p.list(func() { a.Columns = append(a.Columns, p.name()) }) })
 	}
