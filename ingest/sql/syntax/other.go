@@ -127,7 +127,8 @@ func (p *parser) startsTSQLLine() bool {
 }
 
 // inlineStatements are the reserved words of T-SQL that end a simple statement, even within its line.
-var inlineStatements = wordSet(`SELECT INSERT UPDATE DELETE IF ELSE WHILE BEGIN DECLARE EXEC EXECUTE PRINT RETURN SET TRUNCATE`)
+var inlineStatements = wordSet(`SELECT INSERT UPDATE DELETE IF ELSE WHILE BEGIN DECLARE EXEC EXECUTE PRINT RETURN SET TRUNCATE
+	MERGE CREATE ALTER DROP OPEN FETCH CLOSE DEALLOCATE COMMIT ROLLBACK`)
 
 // skipSimpleStatement is skipStatement for one that has no other in it, and no names of permissions.
 func (p *parser) skipSimpleStatement(start int32) {

@@ -83,6 +83,9 @@ func (p *parser) fetch(start int32) Body {
 	p.next()
 	cursor := p.i
 	for !p.atEnd() && !p.is("INTO") && !(p.blocks > 0 && p.blockEnd()) && !(p.hasClass(statementWord) && p.newLine()) {
+		if p.d.TSQLSyntax && inlineStatements[p.word()] {
+			break
+		}
 		if p.identAhead(0) && !p.is("BULK") && !p.is("COLLECT") {
 			cursor = p.i
 		}
