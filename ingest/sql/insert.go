@@ -26,6 +26,10 @@ func (r *resolver) resolveInsert(x *syntax.Insert, outer *scope, rows *fromBuild
 		r.addInput(rel.node, rows.node)
 		rel.deps = r.deps.store(normalize(append([]dep(nil), rows.acc.deps...)))
 	case x.Query != nil:
+		rel = r.resolveRecordValues(x, s)
+		if rel != nil {
+			break
+		}
 		r.sharedSource, r.captureScope = rows, len(x.Update) > 0
 		rel = r.resolveQuery(x.Query, s)
 		source = r.capturedScope

@@ -103,7 +103,9 @@ func (r *resolver) resolveUpdate(x *syntax.Update, outer *scope) *relation {
 	if rows != nil {
 		w := tableWrite{mode: "UPDATE", tree: x}
 		for i := range x.Set {
-			r.assign(&x.Set[i], inner, f, &w)
+			if !r.assignRecord(&x.Set[i], rows.table, f, &w) {
+				r.assign(&x.Set[i], inner, f, &w)
+			}
 		}
 		w.rel = &relation{table: -1, node: f.node, deps: f.finish()}
 		w.scopeTables = inner.tables
