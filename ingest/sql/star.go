@@ -265,6 +265,9 @@ func (r *resolver) inheritOpenSources(rel *relation, s *scope, items []syntax.Se
 		return
 	}
 	for i := range items {
+		if field, ok := items[i].Expr.(*syntax.Field); ok && field.Star {
+			r.inheritChosenRows(rel, field, s)
+		}
 		star, ok := items[i].Expr.(*syntax.Star)
 		if !ok {
 			continue

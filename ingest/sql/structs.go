@@ -236,6 +236,10 @@ func (m *structValue) field(r *resolver, in int32, name string) int32 {
 // are matched by position, and the first one has the names.
 func (s *selectList) fieldsOf(r *resolver, e syntax.Expr, item syntax.Node) []outputColumn {
 	values, conditions := alternatives(e)
+	chooser := &syntax.Op{Span: e.Range(), Op: "AND", Args: conditions}
+	if rows := r.chosenRows(e, s.scope); slices.ContainsFunc(rows, isOpen) {
+		return s.openRowFields(r, rows, s.exprColumn(r, chooser, item), item)
+	}
 	var structs [][]outputColumn
 	for _, v := range values {
 		if _, null := v.(*syntax.Literal); null || v == nil {
@@ -254,7 +258,7 @@ func (s *selectList) fieldsOf(r *resolver, e syntax.Expr, item syntax.Node) []ou
 	if len(conditions) == 0 {
 		return fields
 	}
-	condition := s.exprColumn(r, &syntax.Op{Span: e.Range(), Op: "AND", Args: conditions}, item)
+	condition := s.exprColumn(r, chooser, item)
 	for i := range fields {
 		acc := r.acquire()
 		r.addColumn(condition, Conditional, acc)
