@@ -152,7 +152,7 @@ func (p *parser) body() Body {
 	if b := p.assignment(start); b != nil {
 		return b
 	}
-	if p.blocks > 0 {
+	if p.blocks > 0 || p.atAhead(1, ':') && labelled[p.wordAhead(2)] {
 		if b := p.blockStatement(start); b != nil {
 			return b
 		}
@@ -250,6 +250,9 @@ func (p *parser) returnStatement(start int32) Body {
 	s.Span = p.spanFrom(start)
 	return s
 }
+
+// labelled are the statements that may have a label outside of a block.
+var labelled = wordSet(`BEGIN LOOP WHILE REPEAT FOR`)
 
 // blockStatement parses statements that occur only in blocks: labels, and calls
 // without CALL. It returns nil if there is neither.
