@@ -6,7 +6,8 @@ import (
 	"headwater/ingest/redact"
 )
 
-// listCalls lists the statements that call a function of the folder whose tables are missing in their lineage.
+// listCalls lists the statements that call a function of the folder whose tables are missing in their lineage, and
+// those whose arguments are not followed into a procedure.
 func (s *scanner) listCalls() {
 	var index routines.Index
 	for _, j := range s.jobs {
@@ -16,6 +17,7 @@ func (s *scanner) listCalls() {
 	}
 	l := &s.listing
 	for _, j := range s.jobs {
+		s.listOpenNames(j)
 		for _, c := range j.scripts {
 			for _, u := range index.Unread(j.File, c.routines, c.Line) {
 				u.Reason = redact.Text(u.Reason)

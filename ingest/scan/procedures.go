@@ -29,6 +29,9 @@ type remainder struct {
 	text string
 	// openLine is where it first runs SQL that is not fully known, or 0.
 	openLine int
+	// hasOpenText is set if nothing could be analyzed of some of that SQL. openNames has the tables that it may use.
+	hasOpenText bool
+	openNames   mention.Set
 	// replaced has the names that have given way to others.
 	replaced map[mention.Word]bool
 }
@@ -70,6 +73,7 @@ func (s *scanner) linkProcedures() {
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
 		u.job.isLibrary = u.job.isLibrary || u.isLibrary()
+		u.notePassedNames(objects)
 		edits := append(s.renames(u, objects, shared[u]), objects.columnLists(u, layouts, borrowingLimit(units))...)
 		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, edits)
 		s.remainders[u.job.File] = append(s.remainders[u.job.File], u.rest)
@@ -122,13 +126,17 @@ func (s *scanner) edit(units []*unit, edits [][]procedures.Edit) {
 // fold returns the edits that make the dynamic SQL of a unit constant. byCalls is set if they rest on the arguments of calls.
 func (u *unit) fold(all *objects) (edits []procedures.Edit, byCalls bool) {
 	folded := procedures.Fold(u.SQL, u.dialect, nil)
+	open := folded.OpenTexts
 	if calls := all.callsOf[u]; len(folded.Open) > 0 && len(calls) > 0 {
 		bound := procedures.Fold(u.SQL, u.dialect, func(routine int32) []procedures.Call { return calls[routine] })
+		open = bound.OpenTexts
 		if len(bound.Open) < len(folded.Open) || len(bound.Edits) > len(folded.Edits) {
 			folded, byCalls = bound, true
 		}
 	}
 	if len(folded.Open) > 0 {
+		u.rest.hasOpenText = len(open) > 0
+		u.noteOpenNames(open)
 		u.rest.openLine = u.Line(int(folded.Open[0]))
 	}
 	if len(folded.Followed) > 0 {

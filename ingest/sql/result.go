@@ -155,6 +155,8 @@ type Analysis struct {
 	Changes []Change
 	// Views are the views and materialized views that the script defines.
 	Views []*View
+	// ProcedureCalls are the calls whose arguments come from tables, in order.
+	ProcedureCalls []ProcedureCall
 	// Unresolved lists what the analyzer could not determine, with the reasons.
 	Unresolved []Unresolved
 	// UnevenSetOps are the set operations whose branches have different numbers of columns, as far as these are known.

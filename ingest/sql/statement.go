@@ -112,6 +112,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.mentions.markAll(x.Span) // the tables are read where the function is called
 		r.defineFunction(x)
 	case *syntax.Other:
+		r.recordCallStatement(x)
 		for _, t := range x.Tables {
 			id := r.resolveTable(t)
 			if strings.HasPrefix(x.Verb, "ANALYZE") {
@@ -143,6 +144,7 @@ func (r *resolver) resolveQueryStatement(x *syntax.QueryStatement, outer *scope)
 		return
 	}
 	r.emitQuery(rel, x)
+	r.recordSelectedCall(x.Query, rel)
 	r.assignRows(x.Variables, rel, x)
 	r.assignItems(x.Query, rel)
 	if r.functions.open != nil && x.Start < x.Query.Start && strings.HasPrefix(lower(r.text[x.Start:x.Query.Start]), "return") {

@@ -278,6 +278,7 @@ func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 			v.col = r.computedColumn(acc, column{node: -1, item: a.Value, masked: acc.masked})
 		}
 		r.release(acc)
+		r.recordCall(a.Value, v.col)
 		if x.Name == "RETURN" {
 			r.addReturned(v, a.Value)
 		}

@@ -1,7 +1,9 @@
 package procedures
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -26,6 +28,13 @@ func (c *Call) argument(position int, name string) (string, bool) {
 	}
 	text, ok := c.constants[position]
 	return text, ok
+}
+
+// Constants returns the arguments that are literals, sorted.
+func (c *Call) Constants() []string {
+	all := slices.AppendSeq(slices.Collect(maps.Values(c.constants)), maps.Values(c.named))
+	slices.Sort(all)
+	return all
 }
 
 // addArgument adds an argument. Its name may be empty.

@@ -23,6 +23,17 @@ type Folded struct {
 	Followed []syntax.Span
 	// Open has the offsets of the expressions whose statements may use more tables or columns than the edits show.
 	Open []int32
+	// OpenTexts are the values of these expressions of which nothing could be analyzed.
+	OpenTexts []OpenText
+}
+
+// An OpenText is SQL with unknown parts, in which some tables may be named nevertheless.
+type OpenText struct {
+	// At is the offset of the expression that computes it.
+	At   int32
+	Text string
+	// Arguments are the constants of the calls for which it has that value.
+	Arguments []string
 }
 
 // A folder evaluates the strings of one script.
@@ -35,12 +46,16 @@ type folder struct {
 	needed map[string]bool
 	// executions are by the offsets of their expressions.
 	executions map[int32]*execution
+	// arguments are the constants of the call that is being evaluated.
+	arguments []string
 }
 
 // An execution is a place that runs a computed text, with the values that this may have.
 type execution struct {
 	syntax.Span
 	values []value
+	// arguments has the constants of the calls that lead to each value, by its text.
+	arguments map[string][]string
 	// isQuery is set if an INSERT takes the rows, so that there is room for one query only.
 	isQuery bool
 }
@@ -78,6 +93,9 @@ func (f *folder) fold(script *syntax.Script, to *Folded) (err error) {
 				texts = append(texts, text)
 			}
 			isOpen = isOpen || !whole
+			if text == "" && !whole {
+				to.OpenTexts = append(to.OpenTexts, OpenText{at, v.text, x.arguments[v.text]})
+			}
 		}
 		if x.isQuery && len(texts) > 1 {
 			texts = []string{strings.Join(texts, "\nUNION ALL\n")}
@@ -160,12 +178,15 @@ func insertedText(body syntax.Body) syntax.Expr {
 func (f *folder) execute(e syntax.Expr, worlds []world) *execution {
 	x := f.executions[e.Range().Start]
 	if x == nil {
-		x = &execution{Span: e.Range()}
+		x = &execution{Span: e.Range(), arguments: map[string][]string{}}
 		f.executions[x.Start] = x
 	}
 	for _, w := range worlds {
 		v := f.evaluate(e, w)
-		f.budget.Step(len(x.values))
+		f.budget.Step(len(x.values) + len(f.arguments))
+		if len(f.arguments) > 0 {
+			x.arguments[v.text] = append(x.arguments[v.text], f.arguments...)
+		}
 		if strings.TrimSpace(v.text) != "" && !slices.ContainsFunc(x.values, func(o value) bool { return o.text == v.text }) {
 			f.budget.Retain(len(v.text))
 			x.values = append(x.values, v)

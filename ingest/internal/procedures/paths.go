@@ -97,7 +97,10 @@ func (f *folder) runRoutine(b *syntax.Block, worlds []world) {
 				}
 			}
 		}
+		outer := f.arguments
+		f.arguments = call.Constants()
 		f.run(b.Statements, inner)
+		f.arguments = outer
 	}
 }
 

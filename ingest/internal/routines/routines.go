@@ -2,7 +2,8 @@
 //
 // The analysis of SQL follows a call only if the same script defines the function before, and that returns one value or is one query. If a statement calls
 // any other function that reads tables, these are missing among its sources. An [Index] of all scripts of a source turns such calls
-// into parts that are [ingest.Unread], so that answers in both directions have a doubt.
+// into parts that are [ingest.Unread], so that answers in both directions have a doubt. It does the same for values that
+// reach a table through the parameters of a procedure.
 package routines
 
 import (
@@ -21,8 +22,10 @@ import (
 // A Script has the functions that some SQL defines, and its writes that call functions. Functions are known by the last part of
 // their name, in lower case, so overloads count as one.
 type Script struct {
-	functions []function
-	writes    []write
+	functions  []function
+	writes     []write
+	procedures []procedure
+	calls      []call
 }
 
 type function struct {
@@ -88,6 +91,7 @@ func Summarize(a *sql.Analysis) (s Script) {
 			s.writes = append(s.writes, w)
 		}
 	}
+	s.procedures, s.calls = proceduresOf(a), callsOf(a)
 	return s
 }
 
@@ -207,12 +211,18 @@ func visit(names []string, next func(name string) []string) {
 }
 
 // An Index has the functions of all scripts of a source. The zero value is empty.
-type Index struct{ functions map[string][]function }
+type Index struct {
+	functions  map[string][]function
+	procedures map[string][]procedure
+}
 
 // Add adds the functions that a script defines.
 func (x *Index) Add(s Script) {
 	if x.functions == nil {
-		x.functions = map[string][]function{}
+		x.functions, x.procedures = map[string][]function{}, map[string][]procedure{}
+	}
+	for _, p := range s.procedures {
+		x.procedures[p.name] = append(x.procedures[p.name], p)
 	}
 	for _, f := range s.functions {
 		x.functions[f.name] = append(x.functions[f.name], f)
@@ -224,8 +234,8 @@ func (x *Index) AddText(name, definition string) {
 	x.Add(Script{functions: []function{{name: strings.ToLower(name), reads: readsIn(nil, definition)}}})
 }
 
-// Unread returns a part for each write of a script that calls functions which read tables, directly or through others. lineOf
-// returns the line of an offset in the script.
+// Unread returns a part for each write of a script that calls functions which read tables, directly or through others, and
+// for each call whose arguments a procedure stores. lineOf returns the line of an offset in the script.
 func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (parts []ingest.Unread) {
 	for _, w := range s.writes {
 		u := ingest.Unread{Where: where, Extent: ingest.UnreadInPart}
@@ -253,5 +263,5 @@ func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (par
 		u.Reason = fmt.Sprintf("%s depends on what is read by %s, but calls are not followed", w.table, strings.Join(slices.Compact(readers), ", "))
 		parts = append(parts, u)
 	}
-	return parts
+	return append(parts, x.unreadCalls(where, s, lineOf)...)
 }

@@ -40,6 +40,7 @@ func (p *parser) createRoutine(start int32, w string) Body {
 		p.step(2)
 	}
 	p.params(b)
+	b.Parameters = len(b.Params)
 	return p.routineBody(start, b)
 }
 

@@ -264,7 +264,11 @@ func (p *parser) blockStatement(start int32) Body {
 		}
 		return p.body()
 	}
-	if _, ok := otherStatements[p.word()]; !ok && (p.tok().kind == tWord || p.tok().kind == tQuoted) {
+	_, isOther := otherStatements[p.word()]
+	if p.d.Name == "oracle" && (p.atAhead(1, '(') || p.atAhead(1, '.')) { // a procedure named put or sync
+		isOther = false
+	}
+	if !isOther && (p.tok().kind == tWord || p.tok().kind == tQuoted) {
 		n := 1
 		for p.atAhead(n, '.') || p.atAhead(n, '@') {
 			n += 2

@@ -169,6 +169,7 @@ type (
 		Kind       string  // BEGIN, PROCEDURE, FUNCTION, STATEMENT SET, IF, LOOP …
 		Name       Name    // of a procedure, function or trigger
 		Params     []Ident // parameters and declared variables
+		Parameters int     // how many of Params, at the start, are the parameters of a routine
 		Conditions []Expr
 		On         *Table // table of a trigger
 		Statements []*Statement

@@ -1,0 +1,72 @@
+package scan
+
+import (
+	"slices"
+
+	"headwater/ingest"
+	"headwater/ingest/internal/procedures"
+	"headwater/internal/mention"
+)
+
+// unreadCall is the reason for a table that is named in SQL which is only partly known, or passed to the procedure that builds it.
+const unreadCall = "its name may get into SQL that is built at run time, which was not followed"
+
+// noteOpenNames adds to the remainder of a unit the tables that its dynamic SQL may use where that was not followed.
+func (u *unit) noteOpenNames(texts []procedures.OpenText) {
+	for _, open := range texts {
+		found := mention.Find(open.Text, mention.SQL).Tables
+		tables := slices.DeleteFunc(found, func(t mention.Table) bool { return !t.Sure })
+		for _, argument := range open.Arguments {
+			t := mentionOfArgument(argument)
+			if !slices.ContainsFunc(tables, func(known mention.Table) bool { return known.Name == t.Name }) {
+				tables = append(tables, t)
+			}
+		}
+		for i := range tables {
+			tables[i].Line = int32(u.Line(int(open.At)))
+		}
+		u.rest.openNames.Add(tables...)
+	}
+}
+
+// notePassedNames adds to the remainder of a unit whose dynamic SQL is partly unknown the literals that its callers get from
+// theirs, since they may pass them on.
+func (u *unit) notePassedNames(all *objects) {
+	if !u.rest.hasOpenText {
+		return
+	}
+	var tables []mention.Table
+	visited := map[*unit]bool{u: true}
+	for queue := slices.Clone(u.callers); len(queue) > 0; queue = queue[1:] {
+		caller := queue[0]
+		if visited[caller] {
+			continue
+		}
+		visited[caller], queue = true, append(queue, caller.callers...)
+		for _, calls := range all.callsOf[caller] {
+			for _, c := range calls {
+				for _, argument := range c.Constants() {
+					tables = append(tables, mentionOfArgument(argument))
+				}
+			}
+		}
+	}
+	u.rest.openNames.Add(tables...)
+}
+
+// mentionOfArgument returns the table that a literal may name.
+func mentionOfArgument(text string) mention.Table {
+	t := mention.Named(text, mention.Reads|mention.Writes)
+	t.Sure = false
+	return t
+}
+
+// listOpenNames lists the tables that the dynamic SQL of a job may use. The SQL itself is among the problems already.
+func (s *scanner) listOpenNames(j *job) {
+	for _, rest := range s.remainders[j.File] {
+		if len(rest.openNames.Tables) > 0 {
+			u := ingest.Unread{Where: j.File, Line: rest.openLine, Reason: unreadCall, Extent: ingest.UnreadInPart, Mentions: rest.openNames}
+			s.listing.Unread = append(s.listing.Unread, u)
+		}
+	}
+}
