@@ -3,6 +3,7 @@ package scan
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -51,6 +52,41 @@ func (o *objects) parentheses(u *unit, columns map[string]bool) (edits []procedu
 		}
 	}
 	return edits
+}
+
+// qualifiedName matches the last two parts of a name.
+var qualifiedName = regexp.MustCompile(`(?:[\w$#]+\.)*([\w$#]+\.[\w$#]+)`)
+
+// qualifiedNames returns the last two parts of the names with a dot in PL/SQL, in lower case. It returns nil unless the
+// specification of some package has a cursor.
+func qualifiedNames(units []*unit) map[string]bool {
+	hasCursors := func(u *unit) bool {
+		return slices.ContainsFunc(u.outline.Packages, func(p procedures.Package) bool { return len(p.Cursors) > 0 })
+	}
+	if !slices.ContainsFunc(units, hasCursors) {
+		return nil
+	}
+	names := map[string]bool{}
+	for _, u := range units {
+		for _, m := range qualifiedName.FindAllStringSubmatch(u.SQL, -1) {
+			names[strings.ToLower(m[1])] = true
+		}
+	}
+	return names
+}
+
+// keepsCursors reports whether the queries of a unit are cursors of a specification that only its body uses, which gets a copy of
+// them. The rows of a cursor that is used with the name of its package are not followed.
+func (u *unit) keepsCursors(qualified map[string]bool) (has bool) {
+	for _, p := range u.outline.Packages {
+		for _, cursor := range p.Cursors {
+			if qualified[p.Last()+"."+cursor] {
+				return false
+			}
+			has = true
+		}
+	}
+	return has && !u.outline.HasQuery
 }
 
 func insertion(at int32, text string) procedures.Edit {

@@ -69,10 +69,10 @@ func (s *scanner) linkProcedures() {
 	objects := newObjects(units)
 	objects.linkCalls(units)
 	shared := s.shareTemporaryTables(units)
-	layouts := layoutsOf(units)
+	layouts, qualified := layoutsOf(units), qualifiedNames(units)
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
-		u.job.isLibrary = u.job.isLibrary || u.isLibrary()
+		u.job.isLibrary = u.job.isLibrary || u.isLibrary() || u.keepsCursors(qualified)
 		u.notePassedNames(objects)
 		edits := append(s.renames(u, objects, shared[u]), objects.columnLists(u, layouts, borrowingLimit(units))...)
 		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, edits)

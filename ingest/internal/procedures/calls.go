@@ -19,6 +19,10 @@ type Call struct {
 	// constants has the arguments that are literals, by their position, and named those with a name in lower case.
 	constants map[int]string
 	named     map[string]string
+	// isParsed is set if all arguments are known. Then passed has their positions, and passedNames the names of those with one.
+	isParsed    bool
+	passed      []int
+	passedNames []string
 }
 
 // argument returns the constant for a parameter, or false if there is none.
@@ -30,6 +34,11 @@ func (c *Call) argument(position int, name string) (string, bool) {
 	return text, ok
 }
 
+// omits reports whether the call leaves a parameter to its default.
+func (c *Call) omits(position int, name string) bool {
+	return c.isParsed && !slices.Contains(c.passed, position) && !slices.Contains(c.passedNames, name)
+}
+
 // Constants returns the arguments that are literals, sorted.
 func (c *Call) Constants() []string {
 	all := slices.AppendSeq(slices.Collect(maps.Values(c.constants)), maps.Values(c.named))
@@ -39,6 +48,13 @@ func (c *Call) Constants() []string {
 
 // addArgument adds an argument. Its name may be empty.
 func (c *Call) addArgument(position int, name string, e syntax.Expr) {
+	switch {
+	case isDefault(e):
+	case name != "":
+		c.passedNames = append(c.passedNames, strings.ToLower(name))
+	default:
+		c.passed = append(c.passed, position)
+	}
 	literal, ok := e.(*syntax.Literal)
 	if !ok || literal.Kind != "STRING" && literal.Kind != "NUMBER" {
 		return
@@ -53,6 +69,12 @@ func (c *Call) addArgument(position int, name string, e syntax.Expr) {
 	}
 }
 
+// isDefault reports whether an argument is the word DEFAULT.
+func isDefault(e syntax.Expr) bool {
+	literal, ok := e.(*syntax.Literal)
+	return ok && literal.Kind == "DEFAULT" || variableOf(e) == "default"
+}
+
 func (c *Call) addArguments(x *syntax.Call) {
 	for i, arg := range x.Args {
 		name := ""
@@ -65,7 +87,7 @@ func (c *Call) addArguments(x *syntax.Call) {
 
 // addCall adds the call of a function, or of a procedure in PL/SQL.
 func (r *reader) addCall(x *syntax.Call) {
-	c := Call{Reference: r.reference(x.Name)}
+	c := Call{Reference: r.reference(x.Name), isParsed: true}
 	c.addArguments(x)
 	r.Calls = append(r.Calls, c)
 }
@@ -90,13 +112,17 @@ func (r *reader) addCallStatement(at syntax.Span) bool {
 	if !r.dialect.TSQLSyntax {
 		list = "f" + list
 	}
-	for i, item := range selectList(list, r.dialect) {
+	items, whole := selectList(list, r.dialect)
+	c.isParsed = whole || list == ""
+	for i, item := range items {
 		switch x := item.Expr.(type) {
 		case *syntax.Call:
 			c.addArguments(x)
 		case *syntax.Op:
 			if x.Op == "=" && len(x.Args) == 2 {
 				c.addArgument(i, variableOf(x.Args[0]), x.Args[1])
+			} else {
+				c.addArgument(i, "", x)
 			}
 		default:
 			c.addArgument(i, "", x)
@@ -106,13 +132,14 @@ func (r *reader) addCallStatement(at syntax.Span) bool {
 	return true
 }
 
-func selectList(list string, d *syntax.Dialect) []syntax.SelectItem {
+// selectList parses a select list. whole is set if all of it was understood.
+func selectList(list string, d *syntax.Dialect) (items []syntax.SelectItem, whole bool) {
 	for _, s := range syntax.Parse("SELECT "+list, d).Statements {
 		if q, ok := s.Body.(*syntax.QueryStatement); ok && q.Query != nil {
 			if x, ok := q.Query.Body.(*syntax.Select); ok {
-				return x.Items
+				return x.Items, s.Complete()
 			}
 		}
 	}
-	return nil
+	return nil, false
 }

@@ -305,7 +305,7 @@ func (r *reader) readNames(tree syntax.Node) {
 		case *syntax.Set:
 			if x.Name == "CALL" && len(x.Assignments) == 1 {
 				if name, ok := x.Assignments[0].Value.(*syntax.Ref); ok { // without arguments
-					r.Calls = append(r.Calls, Call{Reference: r.reference(name.Name)})
+					r.Calls = append(r.Calls, Call{Reference: r.reference(name.Name), isParsed: true})
 				}
 			}
 		case *syntax.CreateTable:

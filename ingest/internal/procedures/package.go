@@ -13,6 +13,8 @@ type Package struct {
 	IsBody bool
 	// Declarations is the part after AS.
 	Declarations syntax.Span
+	// Cursors are the names of those with a query in a specification, in lower case.
+	Cursors []string
 }
 
 // packageHead matches what is between the name of a package and its declarations.
@@ -21,7 +23,13 @@ var packageHead = regexp.MustCompile(`(?i)\A(?:\s|--.*|/\*(?s:.*?)\*/|authid\s+\
 func (r *reader) addPackage(b *syntax.Block) {
 	if head := packageHead.FindString(r.text[min(b.Name.End, b.End):b.End]); head != "" {
 		declarations := syntax.Span{Start: b.Name.End + int32(len(head)), End: b.End}
-		r.Packages = append(r.Packages, Package{r.reference(b.Name), b.Kind != "PACKAGE", declarations})
+		p := Package{Reference: r.reference(b.Name), IsBody: b.Kind != "PACKAGE", Declarations: declarations}
+		for _, s := range b.Statements {
+			if q, ok := s.Body.(*syntax.QueryStatement); ok && !p.IsBody && len(q.Variables) > 0 {
+				p.Cursors = append(p.Cursors, strings.ToLower(q.Variables[0].Parts[0].Text))
+			}
+		}
+		r.Packages = append(r.Packages, p)
 	}
 }
 

@@ -91,7 +91,11 @@ func (f *folder) runRoutine(b *syntax.Block, worlds []world) {
 		for i, p := range params {
 			name := strings.ToLower(p.Text)
 			f.assign(name, nil, inner)
-			if constant, ok := call.argument(i, name); ok && f.needed[name] {
+			constant, ok := call.argument(i, name)
+			if literal, has := b.Defaults[i]; has && call.omits(i, name) {
+				constant, ok = literal.Value, true
+			}
+			if ok && f.needed[name] {
 				for _, w := range inner {
 					w[name] = value{text: constant}
 				}

@@ -57,9 +57,10 @@ func (p *parser) params(b *Block) {
 		p.takeOne("IN", "OUT", "INOUT", "VARIADIC")
 		p.take("OUT")
 		if p.identAhead(0) {
-			b.Params = append(b.Params, p.ident())
+			p.parameter(b, p.skipItem)
+		} else {
+			p.skipItem()
 		}
-		p.skipItem()
 	}
 	if p.at('(') {
 		p.inParens(func() {
@@ -70,11 +71,12 @@ func (p *parser) params(b *Block) {
 		return
 	}
 	for p.tok().kind == tVar && p.text[p.pos()] == '@' { // T-SQL without parentheses
-		b.Params = append(b.Params, p.ident())
-		p.take("AS") // before the type
-		for !p.at(',') && !p.is("AS") && !p.is("WITH") && !p.atEnd() {
-			p.skip()
-		}
+		p.parameter(b, func() {
+			p.take("AS") // before the type
+			for !p.at(',') && !p.is("AS") && !p.is("WITH") && !p.atEnd() {
+				p.skip()
+			}
+		})
 		if !p.eat(',') {
 			break
 		}
@@ -316,17 +318,21 @@ func (p *parser) createPackage(start int32, body bool) Body {
 		return p.packageBody(start)
 	}
 	p.ifNotExists()
-	name := p.name()
-	depth := 0
+	b := &Block{Kind: "PACKAGE", Name: p.name()}
 	for p.tok().kind != tEnd && p.tok().kind != tDelimiter { // END name;
-		if p.is("END") && depth == 0 {
+		if p.is("CURSOR") && p.identAhead(1) && !p.toks[p.i-1].wordIs(p.text, "REF") && !p.failed {
+			p.declaration(b)
+			continue
+		}
+		if p.is("END") {
 			p.next()
 			p.takeLabel()
 			break
 		}
 		p.skip()
 	}
-	return &Block{Span: p.spanFrom(start), Kind: "PACKAGE", Name: name}
+	b.Span = p.spanFrom(start)
+	return b
 }
 
 // packageBody parses the routines in the body of a package or type.

@@ -166,10 +166,11 @@ type (
 	// query.
 	Block struct {
 		Span
-		Kind       string  // BEGIN, PROCEDURE, FUNCTION, STATEMENT SET, IF, LOOP …
-		Name       Name    // of a procedure, function or trigger
-		Params     []Ident // parameters and declared variables
-		Parameters int     // how many of Params, at the start, are the parameters of a routine
+		Kind       string          // BEGIN, PROCEDURE, FUNCTION, STATEMENT SET, IF, LOOP …
+		Name       Name            // of a procedure, function or trigger
+		Params     []Ident         // parameters and declared variables
+		Parameters int             // how many of Params, at the start, are the parameters of a routine
+		Defaults   map[int]Literal // of the parameters whose default is a literal, by their index; Inspect does not visit them
 		Conditions []Expr
 		On         *Table // table of a trigger
 		Statements []*Statement
