@@ -118,7 +118,9 @@ func (d *Definer) column(id int32) *Definition {
 func (d *Definer) define(id int32) Definition {
 	r := d.a.r
 	col := &r.columns[id]
-	if len(col.inputs) == 0 && len(col.deps) == 1 && (col.scan > 0 || r.baseColumns[col.deps[0].base].table == unknownTable || col.flags&isStar != 0) {
+	// A column that OUTPUT or RETURNING reads from the target is a copy without a scan.
+	isStored := col.scan > 0 || col.flags&(isCopy|isStar) != 0
+	if len(col.inputs) == 0 && len(col.deps) == 1 && (isStored || r.baseColumns[col.deps[0].base].table == unknownTable) {
 		base := r.baseColumns[col.deps[0].base]
 		name := d.name(r.tables[base.table], base.path)
 		return Definition{Text: name, Value: name}
