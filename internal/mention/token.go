@@ -218,12 +218,13 @@ var storageSchemes = []string{"s3", "s3a", "s3n", "gs", "hdfs", "abfs", "abfss",
 // readName reads a name whose parts may be quoted, and may have placeholders.
 func (l *lexer) readName(continued bool) {
 	t := token{line: l.line, opened: isQuote(l.byteAt(l.at - 1)), continued: continued, inString: l.inQuotes || l.inDollars}
+	start := l.at
 	for isPath := false; ; {
 		begin, computed := l.at, false
 		for l.at < len(l.text) {
 			c := l.text[l.at]
 			if isLetter(c) || isDigit(c) || c == '-' && (t.opened || l.language == Config) && isLetter(l.byteAt(l.at+1)) ||
-				(c == '-' || c == ' ') && l.isBracketed(begin) {
+				(c == '-' || c == ' ') && (l.isBracketed(begin) || l.isQuotedPart(start, begin)) {
 				l.at++
 			} else if n := l.placeholder(l.at); n > 0 && (c != '@' || l.at == begin) {
 				l.at, computed = l.at+n, true
@@ -273,6 +274,24 @@ func (l *lexer) isBracketed(begin int) bool {
 	rest := l.text[l.at:max(l.at, min(len(l.text), begin+maxPlaceholder))]
 	end := strings.IndexAny(rest, "],'\n")
 	return end >= 0 && rest[end] == ']'
+}
+
+// isQuotedPart reports whether the part at the offset begin, of a name that begins at start, is in the backticks or double quotes of
+// SQL. Double quotes only count after a dot, since some dialects have strings in them, and JavaScript in a string has backticks.
+func (l *lexer) isQuotedPart(start, begin int) bool {
+	if l.language != SQL || l.inQuotes || l.inDollars {
+		return false
+	}
+	quote := l.byteAt(begin - 1)
+	if l.byteAt(start-1) == '`' && !strings.Contains(l.text[max(start, l.at-maxPlaceholder):l.at], "`") { // BigQuery quotes all parts at once
+		quote = '`'
+	}
+	if quote != '`' && (quote != '"' || begin == start) {
+		return false
+	}
+	rest := l.text[l.at:max(l.at, min(len(l.text), begin+maxPlaceholder))]
+	end := strings.IndexAny(rest, "`\",'\n")
+	return end >= 0 && rest[end] == quote
 }
 
 // isCall reports whether a text begins with the call of a function, as after the string in "orders".format(x).
