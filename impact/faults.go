@@ -1,6 +1,7 @@
 package impact
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,6 +24,7 @@ func (c *comparison) findFaults() (problems []Problem) {
 			schemas[schemaOf(f.Table)] = true
 		}
 	}
+	unmade := map[string][]string{} // by path, since a loop in a template makes many models of one file
 	for _, f := range c.new.files {
 		was, existed := old[[2]string{f.Path, f.Table}]
 		if !existed {
@@ -48,7 +50,7 @@ func (c *comparison) findFaults() (problems []Problem) {
 			if len(in.Parts) == 1 && definesCTE(was.SQL, name) {
 				fault("it reads " + name + ", which is no CTE any more")
 			} else if schema := schemaOf(name); schema != "" && schemas[schema] {
-				problems = append(problems, Problem{Path: f.Path, Line: 1, Changed: true, Text: "it reads " + name + ", which no model of that schema makes"})
+				unmade[f.Path] = append(unmade[f.Path], name)
 			}
 		}
 		for _, u := range f.Unresolved {
@@ -57,6 +59,14 @@ func (c *comparison) findFaults() (problems []Problem) {
 				problems = append(problems, Problem{Path: f.Path, Line: f.line(u.Start), Changed: true, Text: u.Name + ": " + u.Reason})
 			}
 		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(unmade)) {
+		names := slices.Compact(slices.Sorted(slices.Values(unmade[path])))
+		what := names[0]
+		if len(names) > 1 {
+			what += " and " + plural(len(names)-1, "other table", "other tables")
+		}
+		problems = append(problems, Problem{Path: path, Line: 1, Changed: true, Text: "it reads " + what + ", which no model of that schema makes"})
 	}
 	return problems
 }
