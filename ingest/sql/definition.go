@@ -125,6 +125,10 @@ func (d *Definer) define(id int32) Definition {
 		name := d.name(r.tables[base.table], base.path)
 		return Definition{Text: name, Value: name}
 	}
+	if field, ok := r.fields[id]; ok && len(col.inputs) == 1 {
+		text := d.embedded(d.column(col.inputs[0]).Text) + "." + field
+		return Definition{Text: text, Value: text, parts: col.inputs}
+	}
 	if col.node >= 0 && r.nodes[col.node].op == OpSetOp && len(col.inputs) > 0 {
 		return d.union(col)
 	}

@@ -214,7 +214,11 @@ func (r *resolver) fieldColumn(c int32, field string, at syntax.Node) int32 {
 		n.flags &^= isRow
 		r.release(buf)
 	}
-	return r.newColumn(n)
+	id := r.newColumn(n)
+	if r.fields != nil {
+		r.fields[id] = field
+	}
+	return id
 }
 
 // ambiguousColumn adds a column that one of several tables with unknown schemas may have, and

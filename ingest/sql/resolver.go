@@ -59,6 +59,8 @@ type resolver struct {
 	// references are the columns that names in the text refer to, by the start of the name. It is nil unless
 	// Options.Definitions is set.
 	references map[int32]reference
+	// fields are the names of the columns that are a field of their only input. It is nil if references is.
+	fields map[int32]string
 
 	functions   userFunctions
 	variables   []variable       // parameters and variables of the enclosing blocks and the session
@@ -120,7 +122,7 @@ func newResolver(a *Analysis, o Options) *resolver {
 	}
 	r.infos[unknownTable].loaded = true
 	if o.Definitions {
-		r.references = make(map[int32]reference)
+		r.references, r.fields = make(map[int32]reference), make(map[int32]string)
 	}
 	r.startScript(a, o)
 	return r
