@@ -15,6 +15,7 @@ func Compare(before, after *Revision) *Report {
 	old := analyze(before, e, nil)
 	c := comparison{changes: []Change{}, old: old, new: analyze(after, e, old), renamed: make(map[string]string), tableWas: make(map[string]*table)}
 	c.readers = c.new.readers()
+	c.addReadersOfGone()
 	for _, r := range []*revision{c.old, c.new} { // from here on, checks are only readers
 		r.order = slices.DeleteFunc(r.order, func(t *table) bool { return t.check })
 		r.files = slices.DeleteFunc(r.files, func(f *analyzed) bool { return f.Check })
@@ -119,6 +120,15 @@ func (c *comparison) compareTables() {
 				c.add(Change{Kind: TableAdded, Table: t.name, Path: t.path, Line: t.line})
 				continue
 			}
+		}
+		if was.declared && t.creator == "" && len(t.writes) > 0 && !slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.Same }) {
+			// Its DDL is gone, and the statements that fill it have stayed.
+			change := Change{Kind: TableRemoved, Table: was.name, Path: was.path, Line: was.line}
+			for _, w := range t.writes {
+				change.Broken = append(change.Broken, Reader{Table: t.name, Path: w.file.Path, Line: w.file.line(w.target.Statement.Start)})
+			}
+			c.add(change)
+			continue
 		}
 		c.compareTable(was, t)
 	}

@@ -52,6 +52,19 @@ func (r *revision) readers() readers {
 	return to
 }
 
+// addReadersOfGone lists the readers of a table that is gone under its old name, of which their SQL may have more or fewer parts.
+func (c *comparison) addReadersOfGone() {
+	seen := map[string]bool{}
+	for _, f := range c.new.files {
+		for _, name := range f.inputs {
+			if was := c.old.resolve(name); !seen[name] && was != name && c.new.tables[name] == nil && c.new.tables[c.new.resolve(was)] == nil {
+				c.readers[key(was, "")] = append(c.readers[key(was, "")], c.readers[key(name, "")]...)
+			}
+			seen[name] = true
+		}
+	}
+}
+
 // follow sets what a change breaks, what it affects and how serious it is.
 func (c *comparison) follow(change *Change) {
 	change.Level = Changed
@@ -61,7 +74,7 @@ func (c *comparison) follow(change *Change) {
 		change.Level = Harmless
 		return
 	case TableRenamed, TableRemoved:
-		change.Broken = c.readers[key(cmp.Or(change.Was, change.Table), "")]
+		change.Broken = append(change.Broken, c.readers[key(cmp.Or(change.Was, change.Table), "")]...)
 		from = change.Broken
 	case ColumnRemoved, ColumnRenamed:
 		change.Broken = append(change.Broken, c.readersOfLost(change.Table, change.Column)...)

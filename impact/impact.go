@@ -61,6 +61,8 @@ type Table struct {
 	Name, Path string
 	Owners     []string
 	Columns    []string
+	// Types has those that are stated, by column.
+	Types map[string]string
 }
 
 // A Use is something outside of SQL that reads tables, such as a dashboard. Which columns it reads is not known.

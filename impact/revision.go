@@ -83,7 +83,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		added := r.table(t.Name, t.Path, 1)
 		added.owners = t.Owners
 		for _, c := range t.Columns {
-			added.addColumn(column{name: c, path: t.Path, line: 1})
+			added.addColumn(column{name: c, typ: t.Types[c], path: t.Path, line: 1})
 		}
 	}
 	r.files = make([]*analyzed, len(rev.Files))
@@ -193,22 +193,22 @@ func (f *analyzed) nameOf(t *sql.Table) string {
 }
 
 // targetName returns the name of the table that a target writes. A mere query is the table of the file. If there are several, the
-// others are numbered.
+// others are numbered. That of a model is the last, since those before it set variables.
 func (f *analyzed) targetName(t *sql.Target) string {
 	if t.Table.Kind != sql.QueryTable {
 		return f.nameOf(t.Table)
 	}
-	n := 1
-	for _, before := range f.Targets {
-		if before == t {
-			break
+	n, queries := 0, 0
+	for _, other := range f.Targets {
+		if other.Table.Kind == sql.QueryTable {
+			queries++
 		}
-		if before.Table.Kind == sql.QueryTable {
-			n++
+		if other == t {
+			n = queries
 		}
 	}
 	name := cmp.Or(f.Table, f.Path)
-	if n > 1 {
+	if f.Table == "" && n > 1 || f.Table != "" && n < queries {
 		name += fmt.Sprintf(" (query %d)", n)
 	}
 	return name

@@ -34,14 +34,14 @@ func (o Options) ofScan() scan.Options {
 func (r *Revision) addScripts(ctx context.Context, folder string, files, other map[string]string, o Options) error {
 	scripts, err := scan.Scripts(ctx, scan.WithPackages(scanned(files), folder), o.ofScan())
 	for _, s := range scripts {
-		f := impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem, Copies: s.Copies,
+		f := impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem, Fault: s.Fault, Copies: s.Copies,
 			Same: files[s.Path] == other[s.Path], Table: s.Table, Owners: s.Owners, MissingMacros: s.MissingMacros}
 		r.modelFiles[s.Path] = true
 		if s.Kind != "" {
 			f.Settings = []string{"materialized " + s.Kind}
 		}
 		if len(s.Columns) > 0 {
-			r.Tables = append(r.Tables, impact.Table{Name: s.Table, Path: s.Path, Owners: s.Owners, Columns: s.Columns})
+			r.Tables = append(r.Tables, impact.Table{Name: s.Table, Path: s.Path, Owners: s.Owners, Columns: s.Columns, Types: s.Types})
 		}
 		if s.Table == "" || s.SQL != "" || s.Problem != "" {
 			r.Files = append(r.Files, f)

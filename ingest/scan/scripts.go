@@ -24,6 +24,9 @@ type Script struct {
 	// stored. Columns are those of the table that no SQL defines.
 	Table, Kind     string
 	Columns, Owners []string
+	Types           map[string]string
+	// Fault says why the tool would refuse the model, if it certainly would.
+	Fault string
 	// MissingMacros are functions in SQL that stand for macros which could not be expanded.
 	MissingMacros []string
 }

@@ -171,14 +171,14 @@ func (p *toolProject) scripts() (scripts []Script) {
 	for i := range p.Models {
 		m := &p.Models[i]
 		script := Script{Path: p.file(m.File), SQL: m.SQL, Lines: m.Lines, Dialect: cmp.Or(m.Dialect, p.Dialect), Problem: m.Problem}
-		script.Owners, script.MissingMacros = m.Owners, m.MissingMacros
+		script.Owners, script.MissingMacros, script.Fault = m.Owners, m.MissingMacros, m.Fault
 		if m.Kind != models.Script {
 			script.Table, script.Kind, script.Columns = m.Table, strings.ToLower(string(m.Kind)), m.Added
 		}
 		if m.SQL == "" && m.Complete {
-			script.Columns = nil
+			script.Columns, script.Types = nil, map[string]string{}
 			for _, c := range m.Columns {
-				script.Columns = append(script.Columns, c.Name)
+				script.Columns, script.Types[c.Name] = append(script.Columns, c.Name), strings.ToLower(c.Type)
 			}
 		}
 		scripts = append(scripts, script)

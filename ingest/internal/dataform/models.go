@@ -25,6 +25,7 @@ func (g *graph) project() *models.Project {
 		p.Dialect = "tsql"
 	}
 	problems := g.problems(p)
+	allRead := len(p.Problems) == 0 // otherwise, a file that was not compiled may define what seems to be missing
 
 	// An action may also wait for assertions and for operations without a table. These are no parents.
 	isTable := map[target]bool{}
@@ -53,6 +54,9 @@ func (g *graph) project() *models.Project {
 		if m.Kind != models.Source {
 			a.setSQL(&m, p.Dialect)
 			m.Problem = cmp.Or(problems[a.Target], m.Problem)
+			if _, name, dangles := strings.Cut(m.Problem, "the project neither defines nor declares "); dangles && allRead {
+				m.Fault = "it refers to " + name + ", which does not exist"
+			}
 			for _, t := range a.DependencyTargets {
 				parent := t.String()
 				if is, known := isTable[t]; (is || !known) && t != a.Target && !slices.Contains(m.Parents, parent) {

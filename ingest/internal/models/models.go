@@ -73,8 +73,8 @@ type Model struct {
 	// Parents are the tables that the tool knows the model to depend on.
 	Parents []string
 	Hooks   []Hook
-	// Problem is why the SQL is missing or may be wrong, or empty.
-	Problem string
+	// Problem is why the SQL is missing or may be wrong, or empty. Fault is why the tool would certainly refuse the model.
+	Problem, Fault string
 }
 
 // A Column is a column with its documentation.

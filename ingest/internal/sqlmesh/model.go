@@ -142,16 +142,13 @@ func (r *reader) setKind(d *definition, kind *jinja.Dict) {
 	}
 }
 
-// readSeed sets the columns of a seed from the first line of its file, unless the model states them.
+// readSeed sets the columns of a seed from the first line of its file, or checks those that the model states.
 func (r *reader) readSeed(m *models.Model, kind *jinja.Dict) error {
 	file := path.Join(path.Dir(m.File), text(kind.At("path")))
 	if rest, ok := strings.CutPrefix(text(kind.At("path")), "$root/"); ok {
 		file = path.Clean(rest)
 	}
 	r.used = append(r.used, file)
-	if m.Complete {
-		return nil
-	}
 	// A hidden file may have a secret in its first line.
 	_, isListed := slices.BinarySearch(r.files.Paths, file)
 	if extension := path.Ext(file); extension != ".csv" && extension != ".tsv" && (!isListed || path.Base(file)[0] == '.') {
@@ -172,6 +169,15 @@ func (r *reader) readSeed(m *models.Model, kind *jinja.Dict) error {
 	header, err := rows.Read()
 	if err = cmp.Or(err, budget.ModelParts.Check(len(header))); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
+	}
+	if m.Complete {
+		for _, c := range m.Columns {
+			if !slices.ContainsFunc(header, func(name string) bool { return strings.EqualFold(strings.TrimSpace(name), c.Name) }) {
+				r.fail(file, fmt.Errorf("the seed has no column %s, which %s states", c.Name, m.File))
+				break
+			}
+		}
+		return nil
 	}
 	for _, name := range header {
 		m.Columns, m.Complete = append(m.Columns, models.Column{Name: strings.Clone(strings.TrimSpace(name))}), true
