@@ -267,6 +267,7 @@ func (c *comparison) addContext(report *Report) {
 		}
 	}
 	report.Problems = append(report.Problems, c.changedVariables()...)
+	report.Problems = append(report.Problems, c.changedControl()...)
 	for _, p := range c.new.rivals {
 		if p.Changed {
 			report.Problems = append(report.Problems, p)
