@@ -202,9 +202,11 @@ func (k *nodeFacts) has(tail uint64) bool {
 func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	n := Node{ID: id, Name: k.name, Facts: k.facts, Updated: k.updated, Deleted: k.deleted, Declared: k.declared}
 	if !id.IsColumn() {
-		n.Aliases, n.documented = k.aliases, k.documented
+		n.Aliases = k.aliases
 		if want&WantColumns != 0 {
 			n.Facts.Columns = k.columns
+		} else if want&wantDocumented != 0 && len(n.Facts.Columns) == 0 && len(k.documented) > 0 {
+			n.Facts.Columns = append(slices.Clip(k.documented), graph.Field{Path: "*"})
 		}
 		n.ApplyDeclared()
 		return n, !id.IsHub()

@@ -78,6 +78,8 @@ const (
 	// WantUncached is for a scan of a local store: what is read does not enter the cache, which at 100,000 tasks would grow by
 	// 175 MB. It is fastest for IDs that are neighbours in their order.
 	WantUncached
+	// wantDocumented gives a table without a schema its documented columns, if any, and a star.
+	wantDocumented
 )
 
 // Union returns what satisfies both.
@@ -110,9 +112,6 @@ type Node struct {
 	// Updated is since when the newest contribution has reported what it does now. Deleted is when the node was
 	// deleted. Both are in nanoseconds since 1970; 0 means never.
 	Updated, Deleted int64
-
-	// documented are the columns of a table without a schema that reports document. Only a store sets them.
-	documented []graph.Field
 }
 
 // A Partition is a partition of a data store. Created is in nanoseconds since 1970.
