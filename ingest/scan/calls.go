@@ -15,6 +15,7 @@ func (s *scanner) listCalls() {
 			index.Add(c.routines)
 		}
 	}
+	s.listSwaps()
 	l := &s.listing
 	for _, j := range s.jobs {
 		s.listOpenNames(j)

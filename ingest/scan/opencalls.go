@@ -1,6 +1,8 @@
 package scan
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 
 	"headwater/ingest"
@@ -27,6 +29,37 @@ func (u *unit) noteOpenNames(texts []procedures.OpenText) {
 		}
 		u.rest.openNames.Add(tables...)
 	}
+}
+
+var (
+	// nameLiteral matches a string that may be the name of a table.
+	nameLiteral = regexp.MustCompile(`'([\pL_\[][\pL\d_.\[\]]*)'`)
+	// notOfTable matches an argument of sp_rename which shows that it renames something else than a table.
+	notOfTable = regexp.MustCompile(`(?i)^(column|index|statistics|database|userdatatype)$|(^|[.\[])(pk|fk|uq|ak|df|ck|ix)_`)
+)
+
+// noteOpenRenames adds to the remainder of a unit the calls of sp_rename that the parser has not understood, as with computed names.
+// Any name in a string of the unit, or that a call passes to it, may be one of these.
+func (u *unit) noteOpenRenames(all *objects) {
+	i := slices.IndexFunc(u.outline.Calls, func(c procedures.Call) bool {
+		return c.Last() == "sp_rename" && !slices.ContainsFunc(c.Constants(), notOfTable.MatchString)
+	})
+	if i < 0 {
+		return
+	}
+	u.rest.hasOpenText, u.rest.openLine = true, cmp.Or(u.rest.openLine, u.Line(int(u.outline.Calls[i].Start)))
+	var tables []mention.Table
+	for _, m := range nameLiteral.FindAllStringSubmatch(u.SQL, -1) {
+		tables = append(tables, mentionOfArgument(m[1]))
+	}
+	for _, calls := range all.callsOf[u] {
+		for _, c := range calls {
+			for _, argument := range c.Constants() {
+				tables = append(tables, mentionOfArgument(argument))
+			}
+		}
+	}
+	u.rest.openNames.Add(tables...)
 }
 
 // notePassedNames adds to the remainder of a unit whose dynamic SQL is partly unknown the literals that its callers get from

@@ -73,6 +73,7 @@ func (s *scanner) linkProcedures() {
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
 		u.job.isLibrary = u.job.isLibrary || u.isLibrary() || u.keepsCursors(qualified)
+		u.noteOpenRenames(objects)
 		u.notePassedNames(objects)
 		edits := append(s.renames(u, objects, shared[u]), objects.columnLists(u, layouts, borrowingLimit(units))...)
 		u.SQL, u.Lines = procedures.Apply(u.SQL, u.Lines, edits)

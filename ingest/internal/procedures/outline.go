@@ -271,7 +271,7 @@ func (r *reader) onlyQuery(b *syntax.Block) (query string) {
 func (r *reader) readNames(tree syntax.Node) {
 	var tables []*syntax.Table
 	local, qualifiers := map[string]bool{}, map[string]bool{}
-	var created *syntax.Table
+	var created, newName *syntax.Table
 	written, drops := map[*syntax.Table]bool{}, false
 	qualify := func(parts []syntax.Ident) {
 		if len(parts) > 0 {
@@ -284,7 +284,13 @@ func (r *reader) readNames(tree syntax.Node) {
 		}
 		switch x := n.(type) {
 		case *syntax.Table:
-			tables = append(tables, x)
+			if x != newName {
+				tables = append(tables, x)
+			}
+		case *syntax.AlterAction:
+			if x.Verb == "RENAME" && r.dialect.TSQLSyntax { // the table stays in its schema
+				newName = x.To
+			}
 		case *syntax.Alias:
 			local[strings.ToLower(x.Name.Text)] = true
 		case *syntax.CTE:

@@ -57,6 +57,9 @@ var createObjects = wordSet(`
 
 // otherStatement parses one of otherStatements.
 func (p *parser) otherStatement(start int32) Body {
+	if b := p.systemRename(start); b != nil {
+		return b
+	}
 	w := p.word()
 	if p.isSystemCall() {
 		return p.knownStatement(start, "EXEC")
