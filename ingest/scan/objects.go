@@ -23,6 +23,8 @@ type objects struct {
 	synonyms map[objectName]synonym
 	// routines has those of a package under package.routine. Overloads and versions share a name.
 	routines map[objectName][]routine
+	// specifications are those of packages.
+	specifications map[objectName]specification
 	// callsOf has the calls of the routines in a unit, by the offsets of their names.
 	callsOf map[*unit]map[int32][]procedures.Call
 }
@@ -38,8 +40,17 @@ type routine struct {
 }
 
 func newObjects(units []*unit) *objects {
-	o := &objects{map[objectName]bool{}, map[objectName]synonym{}, map[objectName][]routine{}, map[*unit]map[int32][]procedures.Call{}}
+	o := &objects{
+		tables: map[objectName]bool{}, synonyms: map[objectName]synonym{}, routines: map[objectName][]routine{},
+		specifications: map[objectName]specification{}, callsOf: map[*unit]map[int32][]procedures.Call{},
+	}
 	for _, u := range units {
+		for i := range u.outline.Packages {
+			p := &u.outline.Packages[i]
+			if n := u.nameToCreate(p.Reference); !p.IsBody && o.specifications[n].Package == nil {
+				o.specifications[n] = specification{p, u}
+			}
+		}
 		for _, t := range u.outline.Tables {
 			if t.Creates || len(t.Parts) > 1 {
 				n := u.nameToCreate(t.Reference)

@@ -3,7 +3,6 @@ package scan
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,21 +11,27 @@ import (
 )
 
 // completePLSQL tells apart from columns the names that PL/SQL uses like them: variables of packages, and functions without parameters.
+// It also shows each unit what it uses of the packages in other files.
 func (s *scanner) completePLSQL(units []*unit) {
 	units = slices.DeleteFunc(slices.Clone(units), func(u *unit) bool { return u.dialect.Name != "oracle" })
 	variables, columns := map[objectName]string{}, map[string]bool{}
 	for _, u := range units {
+		u.job.isLibrary = u.job.isLibrary || u.keepsCursors()
 		maps.Copy(columns, u.outline.Columns)
 		for _, p := range u.outline.Packages {
 			if n := u.nameToCreate(p.Reference); !p.IsBody && variables[n] == "" {
-				variables[n] = procedures.Variables(p.Declarations.In(u.SQL))
+				variables[n] = procedures.Variables(p.Declarations.In(u.SQL), nil)
 			}
 		}
 	}
 	all := newObjects(units)
 	edits := make([][]procedures.Edit, len(units))
 	s.each("", len(units), func(i int) {
-		edits[i] = append(units[i].declarations(variables, borrowingLimit(units)), all.parentheses(units[i], columns)...)
+		u := units[i]
+		edits[i] = append(u.declarations(variables, borrowingLimit(units)), all.parentheses(u, columns)...)
+		if text := all.borrowedPackages(u, borrowingLimit(units)); text != "" {
+			edits[i], u.borrowed = append(edits[i], insertion(0, text)), len(text)
+		}
 	})
 	s.edit(units, edits)
 }
@@ -54,39 +59,9 @@ func (o *objects) parentheses(u *unit, columns map[string]bool) (edits []procedu
 	return edits
 }
 
-// qualifiedName matches the last two parts of a name.
-var qualifiedName = regexp.MustCompile(`(?:[\w$#]+\.)*([\w$#]+\.[\w$#]+)`)
-
-// qualifiedNames returns the last two parts of the names with a dot in PL/SQL, in lower case. It returns nil unless the
-// specification of some package has a cursor.
-func qualifiedNames(units []*unit) map[string]bool {
-	hasCursors := func(u *unit) bool {
-		return slices.ContainsFunc(u.outline.Packages, func(p procedures.Package) bool { return len(p.Cursors) > 0 })
-	}
-	if !slices.ContainsFunc(units, hasCursors) {
-		return nil
-	}
-	names := map[string]bool{}
-	for _, u := range units {
-		for _, m := range qualifiedName.FindAllStringSubmatch(u.SQL, -1) {
-			names[strings.ToLower(m[1])] = true
-		}
-	}
-	return names
-}
-
-// keepsCursors reports whether the queries of a unit are cursors of a specification that only its body uses, which gets a copy of
-// them. The rows of a cursor that is used with the name of its package are not followed.
-func (u *unit) keepsCursors(qualified map[string]bool) (has bool) {
-	for _, p := range u.outline.Packages {
-		for _, cursor := range p.Cursors {
-			if qualified[p.Last()+"."+cursor] {
-				return false
-			}
-			has = true
-		}
-	}
-	return has && !u.outline.HasQuery
+// keepsCursors reports whether the queries of a unit are cursors of a specification. The files that use them get a copy.
+func (u *unit) keepsCursors() bool {
+	return !u.outline.HasQuery && slices.ContainsFunc(u.outline.Packages, func(p procedures.Package) bool { return len(p.Cursors) > 0 })
 }
 
 func insertion(at int32, text string) procedures.Edit {

@@ -19,6 +19,8 @@ type unit struct {
 	outline *procedures.Outline
 	// callers are the units that call one of its procedures.
 	callers []*unit
+	// borrowed is the length of the packages of other files that precede its own text when dynamic SQL is folded.
+	borrowed int
 	// rest has what its lineage may not account for.
 	rest remainder
 }
@@ -69,10 +71,10 @@ func (s *scanner) linkProcedures() {
 	objects := newObjects(units)
 	objects.linkCalls(units)
 	shared := s.shareTemporaryTables(units)
-	layouts, qualified := layoutsOf(units), qualifiedNames(units)
+	layouts := layoutsOf(units)
 	s.remainders = map[string][]remainder{}
 	for _, u := range units {
-		u.job.isLibrary = u.job.isLibrary || u.isLibrary() || u.keepsCursors(qualified)
+		u.job.isLibrary = u.job.isLibrary || u.isLibrary()
 		u.noteOpenRenames(objects)
 		u.notePassedNames(objects)
 		edits := append(s.renames(u, objects, shared[u]), objects.columnLists(u, layouts, borrowingLimit(units))...)
@@ -141,7 +143,7 @@ func (u *unit) fold(all *objects) (edits []procedures.Edit, byCalls bool) {
 		u.rest.openLine = u.Line(int(folded.Open[0]))
 	}
 	if len(folded.Followed) > 0 {
-		u.rest.text = strings.Repeat("\n", u.Line(0)-1) + u.Without(folded.Followed)
+		u.rest.text = strings.Repeat("\n", u.Line(0)-1) + u.Without(folded.Followed)[u.borrowed:]
 	}
 	return folded.Edits, byCalls
 }

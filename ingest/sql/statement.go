@@ -228,7 +228,11 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 		r.defineResult(x, r.functions.open)
 	}
 	// The variables of a DECLARE remain visible to the statements after it.
-	if x.Kind != "DECLARE" {
+	switch x.Kind {
+	case "DECLARE":
+	case "PACKAGE":
+		r.leavePackage(x, before)
+	default:
 		r.leaveBlock(before)
 	}
 }

@@ -15,8 +15,9 @@ const (
 // foreignQuery is the reason of an Unresolved for a function such as dblink.
 const foreignQuery = "it reads another system, or tables that it does not name"
 
-// IsForeign reports whether u is the call of a function whose tables are not known, because it queries another system.
-func (u *Unresolved) IsForeign() bool { return u.Reason == foreignQuery }
+// IsForeign reports whether u is the call of a function whose tables are not known, because it queries another system, or a
+// cursor whose query is not known.
+func (u *Unresolved) IsForeign() bool { return u.Reason == foreignQuery || u.Reason == unknownCursor }
 
 // IsMissing reports whether u is a column that does not exist, according to the schemas of all tables that could have it.
 func (u *Unresolved) IsMissing() bool {

@@ -255,7 +255,10 @@ func (r *resolver) assignRows(to []syntax.Name, rel *relation, at syntax.Node) {
 // resolveSet resolves assignments, calls of procedures, and FETCH.
 func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 	for i := range x.Assignments {
-		a := &x.Assignments[i]
+		a := x.Assignments[i]
+		if x.Name == "FETCH" {
+			a.Value = r.fetchedCursor(a.Value)
+		}
 		if rel := r.resolveScriptQuery(a.Value, outer); rel != nil {
 			r.assignRows(a.Targets, rel, a.Value)
 			if x.Name == "RETURN" {

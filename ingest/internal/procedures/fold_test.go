@@ -62,7 +62,7 @@ func FuzzScripts(f *testing.F) {
 		for _, name := range []string{"tsql", "oracle", "postgres"} {
 			o := Read(script, syntax.Lookup(name))
 			for _, p := range o.Packages {
-				Variables(p.Declarations.In(script))
+				Variables(p.Declarations.In(script), nil)
 			}
 			for _, table := range o.Tables {
 				_ = table.In(script) // it must not panic

@@ -23,6 +23,8 @@ type Outline struct {
 	// that the script defines. Both are in lower case.
 	Words   map[string]*Word
 	Columns map[string]bool
+	// Members has the names of several parts in the expressions of PL/SQL, any of which may be in a package, by their text.
+	Members map[string]*Word
 	// Databases are those that USE chooses, in lower case.
 	Databases []string
 	// IsDynamic is set if the script runs a text that it computes.
@@ -96,7 +98,7 @@ func Read(text string, d *syntax.Dialect) *Outline {
 	script := syntax.Parse(text, d)
 	r := reader{text: text, dialect: script.Dialect, scope: &Scope{}, routine: -1}
 	if r.dialect.Name == "oracle" {
-		r.Words, r.Columns = map[string]*Word{}, map[string]bool{}
+		r.Words, r.Members, r.Columns = map[string]*Word{}, map[string]*Word{}, map[string]bool{}
 	}
 	for _, s := range script.Statements {
 		r.readStatement(s)
@@ -298,6 +300,7 @@ func (r *reader) readNames(tree syntax.Node) {
 		case *syntax.Ref:
 			qualify(x.Parts[:max(0, len(x.Parts)-1)])
 			r.addWord(x)
+			r.addMember(x.Name)
 		case *syntax.ColumnDef:
 			if r.Columns != nil && len(x.Name.Parts) == 1 {
 				r.Columns[strings.ToLower(x.Name.Parts[0].Text)] = true
@@ -307,6 +310,7 @@ func (r *reader) readNames(tree syntax.Node) {
 		case *syntax.Call:
 			if len(x.Name.Parts) > 0 {
 				r.addCall(x)
+				r.addMember(x.Name)
 			}
 		case *syntax.Set:
 			if x.Name == "CALL" && len(x.Assignments) == 1 {

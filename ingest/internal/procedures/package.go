@@ -33,12 +33,24 @@ func (r *reader) addPackage(b *syntax.Block) {
 	}
 }
 
+// addMember adds a name to Members, if it has several parts.
+func (r *reader) addMember(n syntax.Name) {
+	if r.Members == nil || len(n.Parts) < 2 {
+		return
+	}
+	ref := r.reference(n)
+	key := strings.Join(ref.Parts, ".")
+	if r.Members[key] == nil {
+		r.Members[key] = &Word{Reference: ref}
+	}
+}
+
 // declarationPart matches a string, a comment, a semicolon, or the text between these.
 var declarationPart = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/|[^'/;-]+|.`)
 
 // Variables returns the declarations of the variables, constants and cursors among those of a specification, on one line. The body
-// uses their names like those of columns.
-func Variables(declarations string) string {
+// uses their names like those of columns. keepCursor, unless nil, chooses the cursors by their names.
+func Variables(declarations string, keepCursor func(name string) bool) string {
 	var all, one strings.Builder
 	for _, part := range declarationPart.FindAllString(declarations, -1) {
 		switch {
@@ -49,7 +61,11 @@ func Variables(declarations string) string {
 		default:
 			words := strings.Fields(one.String())
 			one.Reset()
-			if len(words) > 1 && !notVariable.MatchString(words[0]) {
+			if len(words) < 2 || notVariable.MatchString(words[0]) {
+				continue
+			}
+			name, _, _ := strings.Cut(words[1], "(")
+			if keepCursor == nil || !strings.EqualFold(words[0], "cursor") || keepCursor(strings.Trim(name, `"`)) {
 				all.WriteString(" " + strings.Join(words, " ") + ";")
 			}
 		}

@@ -320,7 +320,8 @@ func (p *parser) createPackage(start int32, body bool) Body {
 	p.ifNotExists()
 	b := &Block{Kind: "PACKAGE", Name: p.name()}
 	for p.tok().kind != tEnd && p.tok().kind != tDelimiter { // END name;
-		if p.is("CURSOR") && p.identAhead(1) && !p.toks[p.i-1].wordIs(p.text, "REF") && !p.failed {
+		isCursor := p.is("CURSOR") && p.identAhead(1) && !p.toks[p.i-1].wordIs(p.text, "REF")
+		if (isCursor || p.identAhead(0) && p.isAhead(1, "CONSTANT")) && !p.failed {
 			p.declaration(b)
 			continue
 		}

@@ -69,10 +69,13 @@ func (p *parser) intoVariables() {
 	p.into = p.targets(first)
 }
 
-// cursorAhead reports whether a loop over a cursor is here: c LOOP, c(1) DO.
+// cursorAhead reports whether a loop over a cursor is here: c LOOP, c(1) DO, package.c LOOP.
 func (p *parser) cursorAhead() bool {
 	n := 1
-	if at := p.ahead(1); at.ch == '(' && at.closer != 0 {
+	for p.atAhead(n, '.') && p.identAhead(n+1) {
+		n += 2
+	}
+	if at := p.ahead(n); at.ch == '(' && at.closer != 0 {
 		n = int(at.closer) - p.i + 1
 	}
 	return p.isAhead(n, "LOOP") || p.isAhead(n, "DO")
@@ -81,7 +84,7 @@ func (p *parser) cursorAhead() bool {
 // fetch parses FETCH [NEXT FROM] cursor [INTO variables].
 func (p *parser) fetch(start int32) Body {
 	p.next()
-	cursor := p.i
+	first, cursor := p.i, p.i
 	for !p.atEnd() && !p.is("INTO") && !(p.blocks > 0 && p.blockEnd()) && !(p.hasClass(statementWord) && p.newLine()) {
 		if p.d.TSQLSyntax && inlineStatements[p.word()] {
 			break
@@ -94,10 +97,15 @@ func (p *parser) fetch(start int32) Body {
 	s := &Set{Name: "FETCH"}
 	id := p.identOf(&p.toks[cursor])
 	value := &Ref{Name{Span: id.Span, Parts: []Ident{id}}}
+	const maxParts = 3 // schema.package.cursor
+	for ; cursor >= first+2 && p.toks[cursor-1].ch == '.' && len(value.Parts) < maxParts; cursor -= 2 {
+		id = p.identOf(&p.toks[cursor-2])
+		value.Start, value.Parts = id.Start, append([]Ident{id}, value.Parts...)
+	}
 	if p.take("INTO") {
-		first := p.i
+		into := p.i
 		p.list(func() { p.expr() })
-		s.assign(p.targets(first), value)
+		s.assign(p.targets(into), value)
 		if p.take("LIMIT") {
 			p.expr()
 		}
