@@ -56,7 +56,22 @@ func (o *objects) parentheses(u *unit, columns map[string]bool) (edits []procedu
 			}
 		}
 	}
+
+	// A name such as package.function is also a call if all parameters have defaults.
+	isPackaged := func(r routine) bool { return !r.IsProcedure && r.Package != "" }
+	for _, member := range u.outline.Members {
+		if slices.ContainsFunc(o.called(u, member.Reference), isPackaged) && !u.isQualifier(member.Parts[0]) {
+			for _, end := range member.Ends {
+				edits = append(edits, insertion(end, "()"))
+			}
+		}
+	}
 	return edits
+}
+
+// isQualifier reports whether the unit has a table with a name.
+func (u *unit) isQualifier(name string) bool {
+	return slices.ContainsFunc(u.outline.Tables, func(t procedures.Table) bool { return t.Last() == name })
 }
 
 // keepsCursors reports whether the queries of a unit are cursors of a specification. The files that use them get a copy.

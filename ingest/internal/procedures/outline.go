@@ -300,7 +300,7 @@ func (r *reader) readNames(tree syntax.Node) {
 		case *syntax.Ref:
 			qualify(x.Parts[:max(0, len(x.Parts)-1)])
 			r.addWord(x)
-			r.addMember(x.Name)
+			r.addMember(x.Name, false)
 		case *syntax.ColumnDef:
 			if r.Columns != nil && len(x.Name.Parts) == 1 {
 				r.Columns[strings.ToLower(x.Name.Parts[0].Text)] = true
@@ -310,7 +310,7 @@ func (r *reader) readNames(tree syntax.Node) {
 		case *syntax.Call:
 			if len(x.Name.Parts) > 0 {
 				r.addCall(x)
-				r.addMember(x.Name)
+				r.addMember(x.Name, true)
 			}
 		case *syntax.Set:
 			if x.Name == "CALL" && len(x.Assignments) == 1 {

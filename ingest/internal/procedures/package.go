@@ -33,8 +33,8 @@ func (r *reader) addPackage(b *syntax.Block) {
 	}
 }
 
-// addMember adds a name to Members, if it has several parts.
-func (r *reader) addMember(n syntax.Name) {
+// addMember adds a name to Members, if it has several parts. Only the ends of those without parentheses are recorded.
+func (r *reader) addMember(n syntax.Name, hasParentheses bool) {
 	if r.Members == nil || len(n.Parts) < 2 {
 		return
 	}
@@ -42,6 +42,9 @@ func (r *reader) addMember(n syntax.Name) {
 	key := strings.Join(ref.Parts, ".")
 	if r.Members[key] == nil {
 		r.Members[key] = &Word{Reference: ref}
+	}
+	if !hasParentheses {
+		r.Members[key].Ends = append(r.Members[key].Ends, n.End)
 	}
 }
 

@@ -1,9 +1,9 @@
 // Package routines finds the flows that calls of functions hide.
 //
 // The analysis of SQL follows a call only if the same script defines the function before, and that returns one value or is one query. If a statement calls
-// any other function that reads tables, these are missing among its sources. An [Index] of all scripts of a source turns such calls
-// into parts that are [ingest.Unread], so that answers in both directions have a doubt. It does the same for values that
-// reach a table through the parameters of a procedure.
+// any other function that reads tables, or uses a variable with its result, these are missing among its sources.
+// An [Index] of all scripts of a source turns such calls into parts that are [ingest.Unread], so that answers in both directions
+// have a doubt. It does the same for values that reach a table through the parameters of a procedure.
 package routines
 
 import (
@@ -38,8 +38,8 @@ type function struct {
 type write struct {
 	table  string
 	offset int
-	// calls are those that the analysis has not followed.
-	calls []string
+	// calls are those that the analysis has not followed, and cursors those whose queries it does not know.
+	calls, cursors []string
 }
 
 // Summarize returns the functions and the calls of an analysis.
@@ -70,15 +70,21 @@ func Summarize(a *sql.Analysis) (s Script) {
 		}
 	}
 
+	variables := newOrigins(a)
 	for _, flow := range a.Flows {
 		if flow.Table == nil || flow.Table.Kind == sql.QueryTable {
 			continue
 		}
 		// The steps of a flow fill its temporary tables.
 		w := write{table: flow.Table.String(), offset: int(flow.Statement.Start)}
-		calls := callsIn(flow.Statement.Tree)
+		statements := []*syntax.Statement{flow.Statement.Tree}
 		for _, step := range flow.Steps {
-			calls = append(calls, callsIn(step.Statement.Tree)...)
+			statements = append(statements, step.Statement.Tree)
+		}
+		var calls []string
+		calls, w.cursors = variables.reaching(statements)
+		for _, statement := range statements {
+			calls = append(calls, callsIn(statement)...)
 		}
 		visit(calls, func(name string) []string {
 			if f, ok := followed[name]; ok && f.end <= flow.Statement.Start {
@@ -87,7 +93,7 @@ func Summarize(a *sql.Analysis) (s Script) {
 			w.calls = append(w.calls, name)
 			return nil
 		})
-		if w.calls != nil {
+		if len(w.calls)+len(w.cursors) > 0 {
 			s.writes = append(s.writes, w)
 		}
 	}
@@ -238,6 +244,9 @@ func (x *Index) AddText(name, definition string) {
 // for each call whose arguments a procedure stores. lineOf returns the line of an offset in the script.
 func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (parts []ingest.Unread) {
 	for _, w := range s.writes {
+		if len(w.cursors) > 0 {
+			parts = append(parts, w.unreadCursors(where, lineOf(w.offset)))
+		}
 		u := ingest.Unread{Where: where, Extent: ingest.UnreadInPart}
 		var readers []string
 		anyColumn := false
@@ -264,4 +273,13 @@ func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (par
 		parts = append(parts, u)
 	}
 	return append(parts, x.unreadCalls(where, s, lineOf)...)
+}
+
+// unreadCursors returns the part for a write whose values come from cursors that may read any table.
+func (w *write) unreadCursors(where string, line int) ingest.Unread {
+	u := ingest.Unread{Where: where, Line: line, Extent: ingest.UnreadInPart}
+	u.Reason = fmt.Sprintf("%s depends on the cursor %s, whose query is not known", w.table, strings.Join(w.cursors, ", "))
+	u.Mentions.Unnamed, u.Mentions.UnnamedLine = mention.Reads, int32(line)
+	u.Mentions.Add(mention.Named(w.table, mention.Writes))
+	return u
 }
