@@ -110,6 +110,11 @@ var clues = []clue{
 	{"NVARCHAR", "NVARCHAR", "tsql", 4},
 	{"GETDATE", "GETDATE (", "tsql redshift", 3},
 	{"NOLOCK", "NOLOCK", "tsql", 7},
+	{"SET NOCOUNT", "SET NOCOUNT", "tsql", 7},
+	{"CREATE PROC", "CREATE PROC", "tsql", 6},
+	{"sp_executesql", "SP_EXECUTESQL", "tsql", 7},
+	{"sp_rename", "SP_RENAME", "tsql", 7},
+	{"dbo", "DBO .", "tsql", 1}, // warehouses that have left SQL Server keep the schema
 	{"ISNULL", "ISNULL (", "tsql mysql", 1},
 	{"CONNECT BY", "CONNECT BY", "oracle snowflake", 5},
 	{"ROWNUM", "ROWNUM", "oracle", 5},
@@ -171,8 +176,28 @@ func Votes(text string) (votes map[string]int, seen []string) {
 		}
 	}
 	p.quotes(vote)
+	if p.hasBatches() {
+		vote("GO", "tsql", 5)
+	}
 	return votes, seen
 }
+
+// hasBatches reports whether GO is alone on a line, and ends the text or precedes a statement. Elsewhere it may be a name.
+func (p *parser) hasBatches() bool {
+	breaksAfter := func(i int) bool { return strings.Contains(p.text[p.toks[i].end:p.toks[i+1].start], "\n") }
+	for i := 1; i+1 < len(p.toks); i++ {
+		if !p.wordAt(i, "GO") || !breaksAfter(i-1) {
+			continue
+		}
+		if next := &p.toks[i+1]; next.kind == tEnd || breaksAfter(i) && batchStarts[strings.ToUpper(p.textOf(next))] {
+			return true
+		}
+	}
+	return false
+}
+
+// batchStarts are the words with which batches of T-SQL commonly begin.
+var batchStarts = wordSet(`CREATE ALTER DROP USE SET IF INSERT UPDATE DELETE MERGE SELECT TRUNCATE EXEC EXECUTE DECLARE PRINT BEGIN`)
 
 // quotes votes according to the kinds of quotes and variables.
 func (p *parser) quotes(vote func(name, dialects string, weight int)) {
