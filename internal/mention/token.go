@@ -244,6 +244,8 @@ func (l *lexer) readName(continued bool) {
 			next, isPath = l.at+len("://"), true
 		case strings.HasPrefix(l.text[next:], "..") && isLetter(l.byteAt(next+2)):
 			next, t.name = next+2, 0
+		case strings.HasPrefix(l.text[next:], "..[") || strings.HasPrefix(l.text[next:], `.."`) && l.language == SQL:
+			next, t.name = next+3, 0
 		case l.byteAt(next) == '.' && (next == l.at || l.text[next-1] == ']' && l.isBracketed(begin) || !isCall(l.text[next+1:])), isPath && l.byteAt(l.at) == '/':
 			next++
 			next += len(l.text[next:]) - len(strings.TrimLeft(l.text[next:], "\\\"`["))
