@@ -9,12 +9,7 @@ import (
 // listCalls lists the statements that call a function of the folder whose tables are missing in their lineage, and
 // those whose arguments are not followed into a procedure.
 func (s *scanner) listCalls() {
-	var index routines.Index
-	for _, j := range s.jobs {
-		for _, c := range j.scripts {
-			index.Add(c.routines)
-		}
-	}
+	index := s.routineIndex()
 	s.listSwaps()
 	l := &s.listing
 	for _, j := range s.jobs {
@@ -26,4 +21,15 @@ func (s *scanner) listCalls() {
 			}
 		}
 	}
+}
+
+// routineIndex returns the routines of all jobs.
+func (s *scanner) routineIndex() *routines.Index {
+	var index routines.Index
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			index.Add(c.routines)
+		}
+	}
+	return &index
 }

@@ -112,7 +112,7 @@ type account struct {
 	isTask, isModel    bool
 	// isMacro is set for a file of macros, which read for the models that call them.
 	isMacro bool
-	// hasTarget is set unless it is only queries.
+	// hasTarget is set unless it is only queries, of which some return rows.
 	hasTarget bool
 	// writesOnlyItself is set for a model of dbt, also one that has no job.
 	writesOnlyItself bool
@@ -129,10 +129,13 @@ func (s *scanner) accounts(tasks map[*job]bool) map[string]*account {
 		}
 		return all[file]
 	}
+	index := s.routineIndex()
+	returnsRows := func(c *script) bool { return !index.KeepsRows(c.routines) }
 	for _, j := range s.jobs {
 		a := of(j.File)
 		a.isTask, a.isModel = a.isTask || tasks[j], j.Type == "dbt"
 		a.hasTarget = a.hasTarget || j.defined || j.isLibrary || len(j.callers) > 0 || j.Type != sqlKind
+		a.hasTarget = a.hasTarget || len(j.scripts) > 0 && !slices.ContainsFunc(j.scripts, returnsRows)
 		a.addJob(j)
 		if j.isOfTool() {
 			a.expanded = append(a.expanded, j.steps...)

@@ -26,6 +26,9 @@ type Script struct {
 	writes     []write
 	procedures []procedure
 	calls      []call
+	// defined has the names of all its routines that have statements.
+	defined []string
+	results results
 }
 
 type function struct {
@@ -97,7 +100,12 @@ func Summarize(a *sql.Analysis) (s Script) {
 			s.writes = append(s.writes, w)
 		}
 	}
-	s.procedures, s.calls = proceduresOf(a), callsOf(a)
+	s.procedures, s.calls, s.results = proceduresOf(a), callsOf(a), resultsOf(a)
+	for _, statement := range a.Statements {
+		if b, ok := statement.Tree.Body.(*syntax.Block); ok && len(b.Name.Parts) > 0 && len(b.Statements) > 0 {
+			s.defined = append(s.defined, lastPart(b.Name))
+		}
+	}
 	return s
 }
 
@@ -220,12 +228,16 @@ func visit(names []string, next func(name string) []string) {
 type Index struct {
 	functions  map[string][]function
 	procedures map[string][]procedure
+	defined    map[string]bool
 }
 
 // Add adds the functions that a script defines.
 func (x *Index) Add(s Script) {
 	if x.functions == nil {
-		x.functions, x.procedures = map[string][]function{}, map[string][]procedure{}
+		x.functions, x.procedures, x.defined = map[string][]function{}, map[string][]procedure{}, map[string]bool{}
+	}
+	for _, name := range s.defined {
+		x.defined[name] = true
 	}
 	for _, p := range s.procedures {
 		x.procedures[p.name] = append(x.procedures[p.name], p)
