@@ -33,8 +33,8 @@ func (o *objects) specificationOf(u *unit, ref procedures.Reference) (specificat
 	return specification{}, false
 }
 
-// borrowedPackages returns the specifications of other files whose cursors a unit uses, to precede its text. They have no other
-// cursors, since the tables of these would count as read.
+// borrowedPackages returns the specifications of other files whose cursors a unit uses, or whose constants its dynamic SQL may use,
+// to precede its text. They have no other cursors, since the tables of these would count as read.
 func (o *objects) borrowedPackages(u *unit, limit int) (text string) {
 	type borrowed struct {
 		specification
@@ -50,7 +50,7 @@ func (o *objects) borrowedPackages(u *unit, limit int) (text string) {
 		if !ok || p.in == u && p.Last() == ref.Last() || !plainName.MatchString(ref.Last()) {
 			continue
 		}
-		if slices.Contains(p.Cursors, member) {
+		if slices.Contains(p.Cursors, member) || u.outline.IsDynamic && slices.Contains(p.Constants, member) {
 			b := borrowed{p, ref.Last()}
 			if used[b] == nil {
 				order = append(order, b)

@@ -146,7 +146,8 @@ func (f *folder) findNeeded(script *syntax.Script) {
 	f.needed = map[string]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		syntax.Inspect(queue[0], func(n syntax.Node) bool {
-			if name := variableOf(n); name != "" && !f.needed[name] && !shell.IsSecret(strings.TrimLeft(name, "@")) {
+			_, constant, _ := strings.Cut(memberOf(n), ".")
+			if name := cmp.Or(variableOf(n), constant); name != "" && !f.needed[name] && !shell.IsSecret(strings.TrimLeft(name, "@")) {
 				f.needed[name], queue = true, append(queue, assigned[name]...)
 			}
 			return true

@@ -15,6 +15,8 @@ type Package struct {
 	Declarations syntax.Span
 	// Cursors are the names of those with a query in a specification, in lower case.
 	Cursors []string
+	// Constants are the names of those in a specification, in lower case.
+	Constants []string
 }
 
 // packageHead matches what is between the name of a package and its declarations.
@@ -29,7 +31,53 @@ func (r *reader) addPackage(b *syntax.Block) {
 				p.Cursors = append(p.Cursors, strings.ToLower(q.Variables[0].Parts[0].Text))
 			}
 		}
+		if !p.IsBody {
+			p.Constants = constantsOf(b, r.text)
+		}
 		r.Packages = append(r.Packages, p)
+	}
+}
+
+// afterConstant matches what follows the name of a constant in its declaration.
+var afterConstant = regexp.MustCompile(`(?i)\A(?:\s|--.*|/\*(?s:.*?)\*/)*constant\b`)
+
+// constantsOf returns the names of the constants in the specification of a package, in lower case.
+func constantsOf(b *syntax.Block, text string) (names []string) {
+	for _, p := range b.Params {
+		if afterConstant.MatchString(text[p.End:]) {
+			names = append(names, strings.ToLower(p.Text))
+		}
+	}
+	return names
+}
+
+// memberOf returns package.name for an expression that may be the constant of a package, or an empty string.
+func memberOf(e syntax.Node) string {
+	x, ok := e.(*syntax.Ref)
+	if !ok || len(x.Parts) < 2 {
+		return ""
+	}
+	return strings.ToLower(x.Parts[len(x.Parts)-2].Text + "." + x.Parts[len(x.Parts)-1].Text)
+}
+
+// runSpecification gives the constants of a package their values, under names such as package.constant.
+func (f *folder) runSpecification(b *syntax.Block, worlds []world) {
+	if len(b.Name.Parts) == 0 {
+		return
+	}
+	prefix := strings.ToLower(b.Name.Parts[len(b.Name.Parts)-1].Text) + "."
+	inner := []world{{}}
+	f.declare(b, b.Params, inner)
+	if inner = f.run(b.Statements, inner); len(inner) != 1 {
+		return
+	}
+	for _, name := range constantsOf(b, f.text) {
+		if v, ok := inner[0][name]; ok {
+			for _, w := range worlds {
+				f.budget.Step(1)
+				w[prefix+name] = v
+			}
+		}
 	}
 }
 

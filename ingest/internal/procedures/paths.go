@@ -53,6 +53,9 @@ func (f *folder) runBlock(b *syntax.Block, worlds []world) []world {
 			f.forgetResults(f.text[min(b.Conditions[0].Range().End, b.End):b.End], worlds)
 		}
 		return worlds
+	case "PACKAGE":
+		f.runSpecification(b, worlds)
+		return worlds
 	case "IF", "CASE":
 		return f.runBranches(b, worlds)
 	case "WHILE", "LOOP", "REPEAT", "FOR", "FOREACH", "FORALL":

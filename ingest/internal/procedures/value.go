@@ -1,6 +1,7 @@
 package procedures
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -53,7 +54,7 @@ func (f *folder) evaluate(e syntax.Expr, w world) value {
 			return value{}
 		}
 	case *syntax.Variable, *syntax.Ref:
-		if v, ok := w[variableOf(x)]; ok {
+		if v, ok := w[cmp.Or(variableOf(x), memberOf(x))]; ok {
 			return v
 		}
 	case *syntax.Cast:
