@@ -48,6 +48,8 @@ type folder struct {
 	executions map[int32]*execution
 	// arguments are the constants of the call that is being evaluated.
 	arguments []string
+	// branches has the index of the branch that each CASE takes in the value that is being evaluated, by its conditions.
+	branches map[string]int
 }
 
 // An execution is a place that runs a computed text, with the values that this may have.
@@ -182,8 +184,11 @@ func (f *folder) execute(e syntax.Expr, worlds []world) *execution {
 		x = &execution{Span: e.Range(), arguments: map[string][]string{}}
 		f.executions[x.Start] = x
 	}
+	var values []value
 	for _, w := range worlds {
-		v := f.evaluate(e, w)
+		values = append(values, f.alternatives(e, w, maxWorlds/len(worlds))...)
+	}
+	for _, v := range values {
 		f.budget.Step(len(x.values) + len(f.arguments))
 		if len(f.arguments) > 0 {
 			x.arguments[v.text] = append(x.arguments[v.text], f.arguments...)
@@ -216,12 +221,7 @@ func (f *folder) statementsIn(text string) (known string, whole bool) {
 	if upkeep.MatchString(text) && !strings.Contains(strings.ToLower(text), "select") {
 		return "", true
 	}
-	whole = true
-	for _, at := range holeOrQuoted.FindAllStringIndex(text, -1) {
-		const context = 200
-		f.budget.Step(1)
-		whole = whole && (text[at[0]] != hole[0] || beforeValue.MatchString(text[max(0, at[0]-context):at[0]]))
-	}
+	whole = f.hasOnlyValueHoles(text)
 	text = strings.TrimRight(text, "; \t\r\n")
 	if f.isUnderstood(text) {
 		return text, whole
@@ -230,6 +230,18 @@ func (f *folder) statementsIn(text string) (known string, whole bool) {
 		return start, false // further clauses may follow
 	}
 	return "", false
+}
+
+// hasOnlyValueHoles reports whether each hole in a text is a value, or in a string or a comment.
+func (f *folder) hasOnlyValueHoles(text string) bool {
+	for _, at := range holeOrQuoted.FindAllStringIndex(text, -1) {
+		const context = 200
+		f.budget.Step(1)
+		if text[at[0]] == hole[0] && !beforeValue.MatchString(text[max(0, at[0]-context):at[0]]) {
+			return false
+		}
+	}
+	return true
 }
 
 // isUnderstood reports whether a text can be parsed, and has no hole in a name.

@@ -21,6 +21,9 @@ func TestFold(t *testing.T) {
 		{"further letters", "tsql", "EXEC ('SELECT a FROM t' + @rest)", "", true},
 		{"else", "oracle", "declare s long := 'x'; begin if a then s := 'delete t'; else s := 'delete u'; end if; execute immediate s; end;",
 			"'delete t\n;\ndelete u'", false},
+		{"case", "tsql", "EXEC ('DELETE ' + CASE @m WHEN 1 THEN 't' ELSE 'u' END)", "N'DELETE t\n;\nDELETE u'", false},
+		{"case with an unknown branch", "tsql", "SET @t = CASE @m WHEN 1 THEN 't' ELSE @u END EXEC ('DELETE ' + @t)", "N'DELETE t'", true},
+		{"case as a value", "tsql", "EXEC ('DELETE t WHERE a = ' + CASE @m WHEN 1 THEN '2' ELSE '3' END)", "N'DELETE t WHERE a = ${?}'", false},
 		{"passed without a value", "oracle", "declare s long; begin pick(s); execute immediate 'delete t' || s; end;", "", true},
 		{"set by another routine", "oracle", `create package body p as s long := 't';
 			procedure a is begin execute immediate 'delete ' || s; end; procedure b is begin s := 'u'; end; end;`, "", true},

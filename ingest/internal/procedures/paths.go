@@ -23,7 +23,7 @@ func (f *folder) run(statements []*syntax.Statement, worlds []world) []world {
 		if text := insertedText(s.Body); text != nil {
 			f.execute(text, worlds).isQuery = true
 		}
-		eachAssignment(s.Body, f.dialect, func(name string, e syntax.Expr) { f.assign(name, e, worlds) })
+		eachAssignment(s.Body, f.dialect, func(name string, e syntax.Expr) { worlds = f.assignBranches(name, e, worlds) })
 		switch x := s.Body.(type) {
 		case *syntax.Other, *syntax.Insert, *syntax.Update, *syntax.Delete:
 			f.forgetResults(s.In(f.text), worlds)

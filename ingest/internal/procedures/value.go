@@ -57,6 +57,8 @@ func (f *folder) evaluate(e syntax.Expr, w world) value {
 		if v, ok := w[cmp.Or(variableOf(x), memberOf(x))]; ok {
 			return v
 		}
+	case *syntax.Case:
+		return f.evaluateCase(x, w)
 	case *syntax.Cast:
 		return f.evaluate(x.X, w)
 	case *syntax.Op:
