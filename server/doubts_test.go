@@ -262,7 +262,7 @@ func TestComputedNamesAreFoundByColumnsAndComments(t *testing.T) {
 			"dbt/models/old_fares.sql": "{{ config(enabled=false) }} select id from mart.tolls",
 		})
 		c.wantDoubts("reader", lineageOf("mart.trips", "direction: UPSTREAM"), "UNREAD trips.py:1")
-		c.wantDoubts("reader", lineageOf("mart.stops", "direction: UPSTREAM"), "PARTLY_UNDERSTOOD stops.sql:2")
+		c.wantDoubts("reader", lineageOf("mart.stops", "direction: UPSTREAM"), "GUESSED_NAME stops.sql:0")
 		c.wantDoubts("reader", lineageOf("mart.tolls", "direction: BOTH"))
 	})
 }
