@@ -58,9 +58,8 @@ func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]str
 		}
 		first := len(r.Files)
 		p := project{Revision: r, Built: b, other: other, compiled: o.Compiled, packages: packages, names: map[string]string{}}
-		p.add()
+		dialect := p.add()
 		if o.SQL.Dialect == "auto" {
-			dialect := b.Project().Dialect
 			if dialect == "" {
 				dialect = guess(b.Root, r.texts, other)
 			}
@@ -117,9 +116,9 @@ type project struct {
 	packages, names map[string]string
 }
 
-// add adds the models, seeds, snapshots and exposures.
-func (p *project) add() {
-	m := &p.Manifest
+// add adds the models, seeds, snapshots and exposures. It returns their dialect, which is empty if the project does not state one.
+func (p *project) add() (dialect string) {
+	m, project := &p.Manifest, p.Project()
 	for _, id := range slices.Sorted(maps.Keys(m.Sources)) {
 		n := m.Sources[id]
 		p.name(id, &n, n.SourceName+"."+n.Name)
@@ -128,7 +127,7 @@ func (p *project) add() {
 	for name, latest := range m.Latest {
 		p.Names[strings.ToLower(name)] = latest
 	}
-	for _, model := range p.Project().Models {
+	for _, model := range project.Models {
 		n, ok := m.Nodes[model.ID]
 		if !ok {
 			continue
@@ -180,6 +179,7 @@ func (p *project) add() {
 		file := path.Join(p.Root, problem.Path)
 		p.Files = append(p.Files, impact.File{Path: file, Problem: problem.Reason, Same: p.other[file] == p.texts[file]})
 	}
+	return project.Dialect
 }
 
 // name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.

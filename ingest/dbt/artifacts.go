@@ -27,8 +27,6 @@ type Artifacts struct {
 	Manifest Manifest
 	Catalog  Catalog
 	Results  Results
-	// manifest is the text of Manifest.
-	manifest []byte
 	// messages are those of the nodes that have failed, by ID.
 	messages map[string]string
 }
@@ -117,8 +115,6 @@ type Node struct {
 	MissingMacros []string `json:"-"`
 	// Settings are set by Compile: its hooks, how it is updated, and where its sources are.
 	Settings []string `json:"-"`
-	// TargetSchema is set by Compile for a snapshot that names its whole schema.
-	TargetSchema string `json:"-"`
 	// Rendered is set if CompiledCode was expanded from the source, and not by dbt.
 	Rendered bool `json:"-"`
 	// Fault is set by Build if dbt would certainly refuse the model: for its syntax, or for a reference to nothing.
@@ -129,6 +125,8 @@ type Node struct {
 	// path is that of its file, relative to the root project. added are the columns that dbt adds to those of its query.
 	path  string
 	added []string
+	// customSchema is the setting schema in a manifest of dbt.
+	customSchema string
 	// external is the setting that has the location of a source which is files.
 	external string
 	// hooks are those that move data. hookTemplates has all in a manifest of dbt, by their setting.
@@ -263,7 +261,7 @@ func ReadFrom(prefix string, read func(path string) ([]byte, error)) (*Artifacts
 			return nil, err
 		}
 		if f.name == "manifest.json" {
-			a.manifest, err = b, decodeManifest(b, &a.Manifest)
+			err = decodeManifest(b, &a.Manifest)
 		} else {
 			err = json.Unmarshal(b, f.to)
 		}

@@ -174,7 +174,7 @@ func (p *project) parseNode(n *node) {
 		n.Header = strings.ReplaceAll(n.Header, cmp.Or(textOf(config.At("delimiter")), ","), ",")
 	case "snapshot":
 		n.Database = cmp.Or(literal(config.At("target_database")), n.Database)
-		n.TargetSchema, n.added = textOf(config.At("target_schema")), snapshotColumns(plainMeta(config))
+		n.added = snapshotColumns(plainMeta(config))
 	}
 }
 

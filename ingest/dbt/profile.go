@@ -2,7 +2,6 @@ package dbt
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -170,16 +169,11 @@ func (p profile) output(name string) (settings map[string]string) {
 
 // SourceName returns a name for the project in one place, which differs between the builds of developers and of production.
 func (a *Artifacts) SourceName(namespace, jobs string) string {
-	var configured struct {
-		Nodes map[string]struct{ Config struct{ Schema string } }
-	}
-	_ = json.Unmarshal(a.manifest, &configured) // it has been decoded before
 	var schemas []string
-	for id, n := range a.Manifest.Nodes {
+	for _, n := range a.Manifest.Nodes {
 		// A custom schema extends that of the target, unless the project has its own rule.
-		custom := configured.Nodes[id].Config.Schema
-		schema, extends := strings.CutSuffix(n.Schema, "_"+custom)
-		if isTable(&n) && (extends || custom == "") {
+		schema, extends := strings.CutSuffix(n.Schema, "_"+n.customSchema)
+		if isTable(&n) && (extends || n.customSchema == "") {
 			schemas = append(schemas, join(n.Database, schema))
 		}
 	}

@@ -45,3 +45,16 @@ func TestMacroThatDelegatesKeepsSchemas(t *testing.T) {
 		}
 	}
 }
+
+func TestSourceName_withoutCustomSchemas(t *testing.T) {
+	const manifest = `{"metadata": {"project_name": "ferry"}, "nodes": {
+		"model.ferry.a": {"resource_type": "model", "database": "dw", "schema": "ann_mart", "config": {"materialized": "table", "schema": "mart"}},
+		"model.ferry.b": {"resource_type": "model", "database": "dw", "schema": "all", "config": {"materialized": "table", "schema": "all"}}}}`
+	var a Artifacts
+	if err := decodeManifest([]byte(manifest), &a.Manifest); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := a.SourceName("duckdb", "dbt"), "dbt ferry in duckdb dw.ann"; got != want {
+		t.Errorf("the name is %q, want %q", got, want)
+	}
+}

@@ -35,6 +35,7 @@ func (s *storedNode) node() Node {
 	configured, _ := s.Config["meta"].(map[string]any)
 	n.Meta = joinMeta(s.SourceMeta, n.Meta, configured)
 	n.TestMetadata.Name, n.ColumnName = s.TestMetadata.Name, cmp.Or(n.ColumnName, textOf(s.TestMetadata.Arguments["column_name"]))
+	n.customSchema, _ = s.Config["schema"].(string)
 	n.external = externalOf(s.Config, n.Meta, s.External)
 	n.Columns = make(map[string]Column, len(s.Columns))
 	for name, c := range s.Columns {
