@@ -160,6 +160,9 @@ func (r *renaming) find(ctx context.Context, v view.View) (aliases []graph.Alias
 		all = append(all, s)
 	}
 	all = slices.DeleteFunc(all, func(s succession) bool { return len(s.gone) == 0 || len(s.added) == 0 })
+	if len(all) == 0 {
+		return nil, nil
+	}
 	names, gone := map[graph.ID]graph.Name{}, map[graph.ID]bool{}
 	var ids []graph.ID
 	for _, s := range all {

@@ -55,7 +55,8 @@ func (s *scanner) readJobs(models []*job) {
 	s.setSQLCMDVariables()
 	roots := s.findRoots()
 	s.reportDialects(roots)
-	s.guessVariables(roots)
+	around := s.newSurroundings()
+	s.guessVariables(roots, around)
 	s.shareVariables(roots)
 	s.arrange(roots, models)
 	asked := slices.DeleteFunc(slices.Clone(roots), func(r *root) bool {
@@ -67,7 +68,7 @@ func (s *scanner) readJobs(models []*job) {
 		s.each("", len(asked), func(i int) { s.parse(asked[i], 0) })
 		s.arrange(roots, models)
 	}
-	s.findTargets()
+	s.findTargets(around)
 }
 
 // arrange makes the jobs and the catalog from what the roots do.

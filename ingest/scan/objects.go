@@ -160,13 +160,19 @@ func (o *objects) called(u *unit, ref procedures.Reference) []routine {
 
 // findRoutines returns the routines with a name, or with a suffix those in the package of that name.
 func (o *objects) findRoutines(u *unit, ref procedures.Reference, suffix string) []routine {
+	found, _ := lookUpObject(o, u, ref, o.routines, suffix)
+	return found
+}
+
+// lookUpObject returns the entry for the name that a reference resolves to, also through synonyms. The suffix is appended to that name.
+func lookUpObject[T any](o *objects, u *unit, ref procedures.Reference, entries map[objectName]T, suffix string) (found T, ok bool) {
 	for range maxSynonyms {
 		var next synonym
 		for _, n := range u.candidates(ref) {
 			next = cmp.Or(next, o.synonyms[n])
 			n.name += suffix
-			if found := o.routines[n]; found != nil {
-				return found
+			if found, ok = entries[n]; ok {
+				return found, true
 			}
 		}
 		if next.Synonym == nil {
@@ -174,7 +180,7 @@ func (o *objects) findRoutines(u *unit, ref procedures.Reference, suffix string)
 		}
 		u, ref = next.in, next.Target
 	}
-	return nil
+	return found, false
 }
 
 // linkCalls makes each job a caller of the jobs with the procedures that it runs, unless that would close a cycle.

@@ -52,14 +52,7 @@ func (u *unit) noteOpenRenames(all *objects) {
 	for _, m := range nameLiteral.FindAllStringSubmatch(u.SQL, -1) {
 		tables = append(tables, mentionOfArgument(m[1]))
 	}
-	for _, calls := range all.callsOf[u] {
-		for _, c := range calls {
-			for _, argument := range c.Constants() {
-				tables = append(tables, mentionOfArgument(argument))
-			}
-		}
-	}
-	u.rest.openNames.Add(tables...)
+	u.rest.openNames.Add(append(tables, all.passedTo(u)...)...)
 }
 
 // notePassedNames adds to the remainder of a unit whose dynamic SQL is partly unknown the literals that its callers get from
@@ -76,15 +69,21 @@ func (u *unit) notePassedNames(all *objects) {
 			continue
 		}
 		visited[caller], queue = true, append(queue, caller.callers...)
-		for _, calls := range all.callsOf[caller] {
-			for _, c := range calls {
-				for _, argument := range c.Constants() {
-					tables = append(tables, mentionOfArgument(argument))
-				}
+		tables = append(tables, all.passedTo(caller)...)
+	}
+	u.rest.openNames.Add(tables...)
+}
+
+// passedTo returns the tables that the literals in the calls of a unit may name.
+func (o *objects) passedTo(u *unit) (tables []mention.Table) {
+	for _, calls := range o.callsOf[u] {
+		for _, c := range calls {
+			for _, argument := range c.Constants() {
+				tables = append(tables, mentionOfArgument(argument))
 			}
 		}
 	}
-	u.rest.openNames.Add(tables...)
+	return tables
 }
 
 // mentionOfArgument returns the table that a literal may name.

@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -17,20 +16,7 @@ type specification struct {
 
 // specificationOf returns the specification of the package that a name refers to, also through synonyms.
 func (o *objects) specificationOf(u *unit, ref procedures.Reference) (specification, bool) {
-	for range maxSynonyms {
-		var next synonym
-		for _, n := range u.candidates(ref) {
-			if found, ok := o.specifications[n]; ok {
-				return found, true
-			}
-			next = cmp.Or(next, o.synonyms[n])
-		}
-		if next.Synonym == nil {
-			break
-		}
-		u, ref = next.in, next.Target
-	}
-	return specification{}, false
+	return lookUpObject(o, u, ref, o.specifications, "")
 }
 
 // borrowedPackages returns the specifications of other files whose cursors a unit uses, or whose constants its dynamic SQL may use,

@@ -56,7 +56,7 @@ var (
 )
 
 // findTargets gives bare queries the tables that they fill.
-func (s *scanner) findTargets() {
+func (s *scanner) findTargets(around *surroundings) {
 	var queries []*bareQuery
 	for _, j := range s.jobs {
 		if isBareQuery(j) {
@@ -70,7 +70,6 @@ func (s *scanner) findTargets() {
 	if len(queries) == 0 {
 		return
 	}
-	around := s.newSurroundings()
 	var open []*bareQuery
 	for _, q := range queries {
 		if q.table = s.settings.targetOf(q.File); q.table != "" {

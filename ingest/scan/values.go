@@ -23,6 +23,8 @@ type surroundings struct {
 	*scanner
 	// callers has the programs and configurations that have the name of a file of SQL, by that name.
 	callers func() map[string][]string
+	// callerTexts has their texts, once callers has returned.
+	callerTexts map[string]string
 	// configs has the configurations by their folder. pairs caches the settings in a file.
 	configs map[string][]string
 	// programs are those in Python.
@@ -48,7 +50,7 @@ func isConfig(file string) bool {
 }
 
 func (s *scanner) newSurroundings() *surroundings {
-	around := &surroundings{scanner: s, configs: map[string][]string{}}
+	around := &surroundings{scanner: s, configs: map[string][]string{}, callerTexts: map[string]string{}}
 	for _, file := range s.all.Paths {
 		if isConfig(file) {
 			around.configs[path.Dir(file)] = append(around.configs[path.Dir(file)], file)
@@ -60,8 +62,9 @@ func (s *scanner) newSurroundings() *surroundings {
 		callers := map[string][]string{}
 		for _, file := range s.all.Paths {
 			if isConfig(file) || hasExtension(file, ".py", ".tf") {
-				for _, name := range slices.Compact(slices.Sorted(slices.Values(sqlFileName.FindAllString(around.text(file), -1)))) {
-					callers[name] = append(callers[name], file)
+				text := around.text(file)
+				for _, name := range slices.Compact(slices.Sorted(slices.Values(sqlFileName.FindAllString(text, -1)))) {
+					callers[name], around.callerTexts[file] = append(callers[name], file), text
 				}
 			}
 		}
@@ -170,7 +173,7 @@ func (a *surroundings) callersOf(file string) []string {
 		return a.callers()[base]
 	}
 	return slices.DeleteFunc(slices.Clone(a.callers()[base]), func(caller string) bool {
-		return !strings.Contains(a.text(caller), path.Base(path.Dir(file))+"/"+base)
+		return !strings.Contains(a.callerTexts[caller], path.Base(path.Dir(file))+"/"+base)
 	})
 }
 
@@ -180,7 +183,7 @@ func (a *surroundings) inCall(file, key string) guessedValue {
 	if len(callers) != 1 || isConfig(callers[0]) || a.settingsIn(callers[0])[key] == nil {
 		return guessedValue{}
 	}
-	text := a.text(callers[0])
+	text := a.callerTexts[callers[0]]
 	at := slices.DeleteFunc(sqlFileName.FindAllStringIndex(text, -1), func(at []int) bool { return text[at[0]:at[1]] != path.Base(file) })
 	if len(at) != 1 {
 		return guessedValue{}
@@ -213,8 +216,7 @@ func outermostCall(text string, offset int) (from, to int) {
 }
 
 // guessVariables expands the templates of the files of SQL that no script runs, and gives their variables the values around them.
-func (s *scanner) guessVariables(roots []*root) {
-	around := s.newSurroundings()
+func (s *scanner) guessVariables(roots []*root, around *surroundings) {
 	guessed := make([]map[string]guessedValue, len(roots))
 	s.each("", len(roots), func(i int) {
 		r := roots[i]
@@ -264,6 +266,9 @@ func variablesInTables(r *root) (names []string) {
 	return names
 }
 
+// nameQuotes removes the quotes from a name.
+var nameQuotes = strings.NewReplacer("`", "", `"`, "")
+
 // reportGuessedValues records a guess for the tables of a file whose names have guessed values in them.
 func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) {
 	for _, name := range slices.Sorted(maps.Keys(guessed)) {
@@ -271,7 +276,7 @@ func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) 
 		var tables []string
 		for _, step := range r.parsed.Steps {
 			for _, word := range strings.FieldsFunc(comments.ReplaceAllString(step.SQL, ""), func(c rune) bool { return strings.ContainsRune(" \t\n(),;", c) }) {
-				if word = strings.NewReplacer("`", "", `"`, "").Replace(word); strings.Contains(word, v.text) && !strings.Contains(word, "'") {
+				if word = nameQuotes.Replace(word); strings.Contains(word, v.text) && !strings.Contains(word, "'") {
 					tables = append(tables, word)
 				}
 			}
