@@ -86,7 +86,7 @@ func (f *folder) assignBranches(name string, e syntax.Expr, worlds []world) (aft
 		return worlds
 	}
 	for _, w := range worlds {
-		for i, v := range f.alternatives(e, w, maxWorlds/len(worlds)) {
+		for i, v := range f.alternatives(e, w, maxPaths/len(worlds)) {
 			if i > 0 {
 				w = f.clone([]world{w})[0]
 			}

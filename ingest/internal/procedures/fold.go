@@ -186,7 +186,7 @@ func (f *folder) execute(e syntax.Expr, worlds []world) *execution {
 	}
 	var values []value
 	for _, w := range worlds {
-		values = append(values, f.alternatives(e, w, maxWorlds/len(worlds))...)
+		values = append(values, f.alternatives(e, w, maxPaths/len(worlds))...)
 	}
 	for _, v := range values {
 		f.budget.Step(len(x.values) + len(f.arguments))

@@ -44,7 +44,7 @@ type Reference struct {
 // Last returns the last part of the name.
 func (r *Reference) Last() string { return r.Parts[len(r.Parts)-1] }
 
-// A Scope is what a script has said of the names at some place, in lower case.
+// A Scope has the defaults for resolving names at a position in a script, in lower case.
 type Scope struct {
 	// Database is that of the last USE, and SearchPath that of PostgreSQL.
 	Database   string

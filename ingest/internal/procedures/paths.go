@@ -9,8 +9,8 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
-// maxWorlds is how many paths through a script are told apart. Beyond it, the variables in which they differ are unknown.
-const maxWorlds = 16
+// maxPaths is the maximum number of execution paths that are tracked. Beyond it, the variables in which they differ are unknown.
+const maxPaths = 16
 
 // run evaluates statements on each path, and returns the paths after them. It takes ownership of the worlds.
 func (f *folder) run(statements []*syntax.Statement, worlds []world) []world {
@@ -177,7 +177,7 @@ func (f *folder) clone(worlds []world) []world {
 	return copies
 }
 
-// merge returns at most maxWorlds paths that cover some. Of two that differ only by optional clauses, the one with these stays.
+// merge returns at most maxPaths paths that cover some. Of two that differ only by optional clauses, the one with these stays.
 func (f *folder) merge(worlds []world) (kept []world) {
 	covers := func(a, b world) bool {
 		f.budget.Step(1 + len(a))
@@ -188,7 +188,7 @@ func (f *folder) merge(worlds []world) (kept []world) {
 			kept = append(slices.DeleteFunc(kept, func(k world) bool { return covers(w, k) }), w)
 		}
 	}
-	if len(kept) <= maxWorlds {
+	if len(kept) <= maxPaths {
 		return kept
 	}
 	for _, w := range kept[1:] {

@@ -13,7 +13,7 @@ import (
 // A value is a string that a script builds. It has a hole for each part that is only known at run time.
 type value struct {
 	text string
-	// from has the literals that it is made of.
+	// from has the positions of the literals that were concatenated.
 	from []syntax.Span
 }
 

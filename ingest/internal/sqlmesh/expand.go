@@ -231,7 +231,7 @@ func (e *expander) tableName(table string) []token {
 	return e.sql("%s", strings.Join(parts, "."))
 }
 
-// variable returns what a word such as @x stands for.
+// variable resolves a reference such as @x.
 func (e *expander) variable(t token, isName bool) []token {
 	name := t.text[1:]
 	value, ok := e.lookup(name)

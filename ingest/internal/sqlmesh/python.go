@@ -19,7 +19,7 @@ type module struct {
 	budget      budget.Budget
 }
 
-// computed stands for a value that only Python can compute.
+// computed is a placeholder for a value that only Python can compute.
 var computed = &jinja.Unknown{What: "a value that Python computes"}
 
 func parseModule(text string, environment map[string]string) *module {
