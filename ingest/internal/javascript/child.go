@@ -40,6 +40,7 @@ type host struct {
 
 // serve runs the program that the parent sends.
 func serve() {
+	time.Local = time.UTC // before any timer runs, since timers read it
 	h := &host{vm: goja.New(), to: gob.NewEncoder(os.Stdout), from: gob.NewDecoder(os.Stdin)}
 	var r request
 	exitOn(h.from.Decode(&r))
@@ -54,7 +55,6 @@ func serve() {
 	go watch()
 
 	// The clock shows the start of the month. So a script gives the same text each day, and one that lists months gives the right ones.
-	time.Local = time.UTC
 	year, month, _ := time.Now().Date()
 	now := time.Date(year, month, 1, 0, 0, 0, 0, time.UTC)
 	h.vm.SetTimeSource(func() time.Time {
@@ -159,12 +159,13 @@ func (w *lastWords) Write(b []byte) (int, error) {
 // cause returns why the child has ended without a result. exit is the error of its process.
 func (w *lastWords) cause(exit error) error {
 	has := func(words string) bool { return bytes.Contains(w.text, []byte(words)) }
+	killed := len(w.text) == 0 && fmt.Sprint(exit) == "signal: killed" // as the kernel does when memory runs out
 	switch {
 	case has(stackOverflow):
 		return &budget.Error{Limit: budget.JavaScriptStack}
 	case has(tooManyCalls):
 		return &budget.Error{Limit: budget.JavaScriptCalls}
-	case has(outOfMemory) || has("out of range") && has("makeslice") || len(w.text) == 0: // the kernel kills without a word
+	case has(outOfMemory) || has("out of range") && has("makeslice") || killed:
 		return &budget.Error{Limit: budget.JavaScriptMemory}
 	}
 	first, _, _ := bytes.Cut(w.text, []byte("\n"))

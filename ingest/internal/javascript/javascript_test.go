@@ -2,6 +2,7 @@ package javascript
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"strings"
@@ -87,5 +88,13 @@ func TestIsolation(t *testing.T) {
 	}
 	if second, _ := run(t, 0, scripts...); second[3] != first[3] {
 		t.Errorf("one run has %s, and another %s", first[3], second[3])
+	}
+}
+
+func TestSilentCrashIsNoLackOfMemory(t *testing.T) {
+	for signal, isCrash := range map[string]bool{"killed": false, "segmentation fault": true} {
+		if err := new(lastWords).cause(errors.New("signal: " + signal)); errors.Is(err, errCrash) != isCrash {
+			t.Errorf("%s: got %v", signal, err)
+		}
 	}
 }
