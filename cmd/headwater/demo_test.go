@@ -16,6 +16,7 @@ import (
 
 	"headwater/demo"
 	"headwater/demo/shop"
+	"headwater/internal/servertest"
 )
 
 // An upstream is the answer to shop.Query.
@@ -153,7 +154,16 @@ func TestDemoOverRegions(t *testing.T) {
 		}
 		return a, regions, via
 	}
-	whole, regions, via := ask()
+	// A region that runs is a gap too, until the gateway has a recent heartbeat of it.
+	askUntil := func(gaps int) (a answer, regions, via map[string]int) {
+		t.Helper()
+		servertest.Eventually(t, "only stopped regions are gaps", func() bool {
+			a, regions, via = ask()
+			return len(a.Lineage.Gaps) <= gaps
+		})
+		return a, regions, via
+	}
+	whole, regions, via := askUntil(0)
 	if !whole.Lineage.Complete || regions[shop.Apps] == 0 || regions[shop.Lake] == 0 || regions[shop.Reports] == 0 {
 		t.Errorf("complete %v, nodes %v", whole.Lineage.Complete, regions)
 	}
@@ -172,7 +182,7 @@ func TestDemoOverRegions(t *testing.T) {
 		}
 	}
 	switchTo("stop")
-	part, some, _ := ask()
+	part, some, _ := askUntil(1)
 	if part.Lineage.Complete || len(part.Lineage.Gaps) != 1 || part.Lineage.Gaps[0].Region != shop.Apps {
 		t.Errorf("without %s: complete %v, gaps %v", shop.Apps, part.Lineage.Complete, part.Lineage.Gaps)
 	}
@@ -180,8 +190,8 @@ func TestDemoOverRegions(t *testing.T) {
 		t.Errorf("without %s: nodes %v, before %v", shop.Apps, some, regions)
 	}
 	switchTo("start")
-	if again, _, _ := ask(); !again.Lineage.Complete || len(again.Lineage.Nodes) != len(whole.Lineage.Nodes) {
-		t.Errorf("after the region has returned: complete %v, %d nodes; gaps %v", again.Lineage.Complete, len(again.Lineage.Nodes), again.Lineage.Gaps)
+	if again, _, _ := askUntil(0); !again.Lineage.Complete || len(again.Lineage.Nodes) != len(whole.Lineage.Nodes) {
+		t.Errorf("after the region has returned: complete %v, %d nodes", again.Lineage.Complete, len(again.Lineage.Nodes))
 	}
 }
 
