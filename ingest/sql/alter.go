@@ -2,6 +2,7 @@ package sql
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -24,6 +25,12 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 		case "RENAME":
 			if a.To != nil {
 				r.renameTable(id, r.renamedTable(x.Table, a.To, id), a.Span)
+			}
+		case "SET SCHEMA":
+			old := r.tables[id]
+			parts := append(slices.Clone(old.Parts[:max(0, len(old.Parts)-2)]), a.Schema, old.Name)
+			if to := r.internTable(parts, make([]bool, len(parts)), BaseTable); to != id {
+				r.renameTable(id, to, a.Span)
 			}
 		case "SWAP":
 			if a.To != nil {

@@ -17,6 +17,8 @@ func (p *parser) alter(start int32) Body {
 	case p.is("VIEW"), (p.is("ALGORITHM") || p.is("DEFINER") || p.is("SQL")) && p.viewAttributes():
 		p.next()
 		a.Object = "VIEW"
+	case p.is("SCHEMA") && p.ahead(2).wordIs(p.text, "TRANSFER"):
+		return p.transfer(start)
 	case p.is("FUNCTION"), p.is("PROCEDURE"), p.is("PROC"), p.is("TRIGGER"):
 		if x := p.createRoutine(start, p.word()); x != nil {
 			return x
@@ -163,6 +165,10 @@ func (p *parser) alterAction(a *Alter) {
 	case "MODIFY", "ALTER":
 		p.alterType(&act)
 	case "SET":
+		if p.identAhead(2) && p.take("SET", "SCHEMA") {
+			act.Verb, act.Schema = "SET SCHEMA", p.ident().Text
+			break
+		}
 		if p.take("SET", "LOCATION") {
 			act.Verb, act.Location = "SET LOCATION", p.value()
 			break

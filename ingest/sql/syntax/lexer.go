@@ -241,7 +241,7 @@ func (l *lexer) word() {
 		l.quoted(end+1, '\'', tString, false)
 		return
 	}
-	if l.d.GoLines && len(w) == 2 && equalFold(w, "GO") && l.lineStart() && isGoLine(l.text[end:l.lineEnd()]) {
+	if l.d.GoLines && len(w) == 2 && equalFold(w, "GO") && l.lineStart() && isGoLine(l.text[end:l.lineEnd()]) && !l.expectsName() {
 		l.brackets.reset()
 		l.emit(tDelimiter, 2+len(strings.TrimRight(l.text[end:l.lineEnd()], " \t\r")))
 		return
@@ -267,6 +267,17 @@ func (l *lexer) word() {
 	l.emit(tWord, len(w))
 	l.toks[len(l.toks)-1].word = id
 }
+
+// expectsName reports whether a statement can't end here, so that GO is a name. The clients of T-SQL end it all the same.
+func (l *lexer) expectsName() bool {
+	if l.d.TSQLSyntax || len(l.toks) == 0 {
+		return false
+	}
+	last := &l.toks[len(l.toks)-1]
+	return len(l.brackets.open) > 0 || last.ch == ',' || beforeName[vocabulary.words[last.word]]
+}
+
+var beforeName = wordSet("SELECT DISTINCT AS FROM JOIN BY WHERE AND OR")
 
 // isGoLine reports whether the rest of a line after GO is empty or a repeat
 // count, apart from a comment.

@@ -105,3 +105,19 @@ func (p *parser) embeddedTable(t *token) *Table {
 	}
 	return table
 }
+
+// transfer parses SQL Server's other way to rename a table, ALTER SCHEMA s TRANSFER t, as ALTER TABLE t SET SCHEMA s.
+func (p *parser) transfer(start int32) Body {
+	p.next()
+	schema := p.ident().Text
+	p.next()
+	if p.tok().wordIs(p.text, "XML") && p.identAhead(1) || p.textOf(p.ahead(1)) == "::" {
+		if !p.tok().wordIs(p.text, "OBJECT") {
+			return p.knownStatement(start, "ALTER")
+		}
+		p.step(2)
+	}
+	table := p.tableName()
+	action := AlterAction{Span: Span{table.End, table.End}, Verb: "SET SCHEMA", Schema: schema}
+	return &Alter{Span: p.spanFrom(start), Object: "TABLE", Table: table, Actions: []AlterAction{action}}
+}

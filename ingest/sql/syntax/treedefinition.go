@@ -91,6 +91,7 @@ type (
 	//	CHANGE COLUMN       OldName and its new definition, Columns[0]
 	//	RENAME COLUMN       OldName and its new name, Columns[0]
 	//	SET LOCATION        Location
+	//	SET SCHEMA          the table moves to Schema
 	//	ADD, DROP PARTITION Partition
 	//	AS                  Query
 	//	OTHER               nothing that matters for data
@@ -102,6 +103,7 @@ type (
 		OldName   Ident
 		Partition []PartitionItem
 		Location  string
+		Schema    string
 		Query     *Query
 		// References are the tables named by foreign keys. Inspect does not
 		// visit them.
