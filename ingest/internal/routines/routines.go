@@ -74,6 +74,7 @@ func Summarize(a *sql.Analysis) (s Script) {
 	}
 
 	variables := newOrigins(a)
+	s.functions = append(s.functions, variables.outputs...)
 	for _, flow := range a.Flows {
 		if flow.Table == nil || flow.Table.Kind == sql.QueryTable {
 			continue

@@ -14,11 +14,16 @@ type origin struct {
 	calls, cursors []string
 	// from has the variables that a statement uses, or the statements that set a variable.
 	from []*origin
+	// statement is nil for a variable.
+	statement *syntax.Statement
 }
 
 // origins links the statements of a script through its variables. Any statement that sets a variable counts for all its uses.
 type origins struct {
-	of map[*syntax.Statement]*origin
+	text string
+	of   map[*syntax.Statement]*origin
+	// outputs has the procedures that set their parameters. For a caller they are like functions.
+	outputs []function
 	// visible has the variables by their names in lower case, the innermost last.
 	visible map[string][]*origin
 	// unknown has the names of what the analysis could not read, by their offsets.
@@ -32,7 +37,7 @@ type origins struct {
 const maxSteps = 5_000_000
 
 func newOrigins(a *sql.Analysis) *origins {
-	o := &origins{of: map[*syntax.Statement]*origin{}, visible: map[string][]*origin{}, unknown: map[int32]string{}}
+	o := &origins{text: a.Text, of: map[*syntax.Statement]*origin{}, visible: map[string][]*origin{}, unknown: map[int32]string{}}
 	for _, u := range a.Unresolved {
 		if u.IsForeign() {
 			o.unknown[u.Start] = u.Name
@@ -61,6 +66,9 @@ func (o *origins) addBlock(b *syntax.Block) {
 		o.visible[name] = append(o.visible[name], &origin{})
 	}
 	o.addStatements(b.Statements)
+	if b.Kind == "PROCEDURE" {
+		o.addOutputs(b)
+	}
 	if b.Kind == "DECLARE" { // its variables remain visible
 		return
 	}
@@ -79,14 +87,15 @@ func (o *origins) variable(name string) *origin {
 }
 
 func (o *origins) addStatement(s *syntax.Statement) {
-	assigned := assignedBy(s.Body)
+	callee, passed := o.passedBy(s.Body)
+	assigned := append(assignedBy(s.Body), passed...)
 	if len(o.visible) == 0 && len(assigned) == 0 {
 		return
 	}
-	own := &origin{}
+	own := &origin{statement: s}
 	o.of[s] = own
 	syntax.Inspect(s, func(n syntax.Node) bool {
-		if v := o.variable(nameOf(n)); v != nil {
+		if v := o.variable(nameOf(n)); v != nil && callee == "" {
 			own.from = append(own.from, v)
 		}
 		return true
@@ -96,6 +105,9 @@ func (o *origins) addStatement(s *syntax.Statement) {
 	}
 
 	own.calls = callsIn(s)
+	if callee != "" {
+		own.calls = []string{callee}
+	}
 	if x, ok := s.Body.(*syntax.Set); ok && x.Name == "FETCH" {
 		for _, a := range x.Assignments {
 			if name, ok := o.unknown[a.Start]; ok {
@@ -159,15 +171,23 @@ func (o *origins) reaching(statements []*syntax.Statement) (calls, cursors []str
 	if len(queue) > 0 && o.steps > maxSteps {
 		return slices.Clip(o.all.calls), o.all.cursors
 	}
+	for _, x := range o.upstream(queue) {
+		calls, cursors = append(calls, x.calls...), append(cursors, x.cursors...)
+	}
+	return sortedSet(calls), sortedSet(cursors)
+}
+
+// upstream returns some origins, and all that their values come from.
+func (o *origins) upstream(queue []*origin) (all []*origin) {
 	visited := map[*origin]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		o.steps++
 		if x := queue[0]; !visited[x] {
 			visited[x], queue = true, append(queue, x.from...)
-			calls, cursors = append(calls, x.calls...), append(cursors, x.cursors...)
+			all = append(all, x)
 		}
 	}
-	return sortedSet(calls), sortedSet(cursors)
+	return all
 }
 
 func sortedSet(names []string) []string {
