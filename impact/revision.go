@@ -180,7 +180,11 @@ func (f *analyzed) analyze(o sql.Options) {
 		f.schemas = &usedSchemas{catalog: o.Catalog}
 		o.Catalog = f.schemas
 	}
-	f.Analysis = sql.Analyze(f.SQL, o)
+	if f.Analysis == nil {
+		f.Analysis = sql.Analyze(f.SQL, o)
+	} else { // parsing is two fifths of the work
+		f.Analysis = sql.AnalyzeScript(f.Script, f.DialectReason, o)
+	}
 }
 
 // nameOf returns the name that a table of a file has in the revision, in which temporary tables of several files can have the same
