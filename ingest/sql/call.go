@@ -45,8 +45,12 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	for i := range x.Order {
 		r.walkExpr(x.Order[i].Expr, s, windowRole(role), in, to)
 	}
+	within := inner // a percentile is one of these values
+	if strings.HasSuffix(name, "AGG") || name == "GROUP_CONCAT" {
+		within = windowRole(role)
+	}
 	for i := range x.Within {
-		r.walkExpr(x.Within[i].Expr, s, inner, in, to)
+		r.walkExpr(x.Within[i].Expr, s, within, in, to)
 	}
 	if x.Query != nil {
 		rel := r.resolveQuery(x.Query, s)

@@ -209,6 +209,11 @@ func (r *resolver) walkField(x *syntax.Field, s *scope, role Kind, in selectClau
 		}
 		return
 	}
+	if call, ok := e.(*syntax.Call); ok && len(path) > 0 && pickingFunctions[strings.ToUpper(call.Func)] {
+		slices.Reverse(path)
+		r.walkPickedField(call, path, s, transformedRole(role), in, to)
+		return
+	}
 	r.walkExpr(e, s, transformedRole(role), in, to)
 }
 

@@ -342,6 +342,7 @@ func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Tabl
 	rel.deps = w.rel.deps
 	r.inheritOpenSources(rel, inner, items)
 	r.releaseList(list)
+	r.assignRows(r.current.Tree.Returned, rel, &items[0])
 	if into != nil {
 		id := r.resolveTable(into)
 		names := rel.names

@@ -62,9 +62,10 @@ type resolver struct {
 	// fields are the names of the columns that are a field of their only input. It is nil if references is.
 	fields map[int32]string
 
-	functions   userFunctions
-	variables   []variable       // parameters and variables of the enclosing blocks and the session
-	variableIDs map[string]int32 // ID + 1 of the innermost variable by lower-case name
+	functions    userFunctions
+	variables    []variable                     // parameters and variables of the enclosing blocks and the session
+	variableIDs  map[string]int32               // ID + 1 of the innermost variable by lower-case name
+	placeholders map[*syntax.Variable]*variable // the values that dynamic SQL gets by position
 
 	// The statement being resolved.
 	current         *Statement

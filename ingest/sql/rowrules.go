@@ -70,11 +70,7 @@ func (d *Definer) addJoin(p *PlanNode, add func(syntax.Node, string)) {
 	}
 	kind := strings.ToLower(x.Kind)
 	if kind != "" && kind != "inner" && kind != "cross" {
-		right := ""
-		if t, ok := x.Right.(*syntax.Table); ok {
-			right = " of " + d.scanned(p, t)
-		}
-		add(x.Right, kind+" join"+strings.TrimSuffix(right, " of "))
+		add(x.Right, strings.TrimSuffix(kind+" join of "+d.scanned(p), " of "))
 	}
 	if x.On != nil {
 		for _, c := range conjuncts(x.On) {
@@ -86,15 +82,21 @@ func (d *Definer) addJoin(p *PlanNode, add func(syntax.Node, string)) {
 	}
 }
 
-// scanned returns the name of the stored table that the right side of a join scans, or "" if it is a CTE.
-func (d *Definer) scanned(p *PlanNode, t *syntax.Table) string {
-	for _, in := range p.Inputs {
-		n := &d.a.r.nodes[in]
-		if n.op == OpScan && n.table >= 0 && n.tree != nil && n.tree.Range() == t.Span {
-			return strings.TrimSuffix(d.name(d.a.r.tables[n.table], ""), ".")
-		}
+// scanned returns the name of the stored table that the right side of a join scans, or "" if that has several or none.
+func (d *Definer) scanned(join *PlanNode) string {
+	nodes := d.a.r.nodes
+	if len(nodes[join.ID].inputs) < 2 {
+		return ""
 	}
-	return ""
+	const maxSteps = 100 // a recursive CTE is a cycle
+	n := &nodes[nodes[join.ID].inputs[1]]
+	for i := 0; i < maxSteps && len(n.inputs) == 1; i++ {
+		n = &nodes[n.inputs[0]]
+	}
+	if n.op != OpScan || n.table < 0 {
+		return ""
+	}
+	return strings.TrimSuffix(d.name(d.a.r.tables[n.table], ""), ".")
 }
 
 // clauseColumns returns the definitions of the columns that the clause of an operator refers to, sorted.

@@ -264,8 +264,10 @@ func (r *resolver) inheritOpenSources(rel *relation, s *scope, items []syntax.Se
 		}
 		return
 	}
+	hasStructStar := false
 	for i := range items {
 		if field, ok := items[i].Expr.(*syntax.Field); ok && field.Star {
+			hasStructStar = true
 			r.inheritChosenRows(rel, field, s)
 		}
 		star, ok := items[i].Expr.(*syntax.Star)
@@ -275,10 +277,22 @@ func (r *resolver) inheritOpenSources(rel *relation, s *scope, items []syntax.Se
 		if len(star.Qualifier) > 0 {
 			if b := s.findTable(r, star.Qualifier); b != nil {
 				rel.openSources = append(rel.openSources, b.rel.openSources...)
+			} else {
+				hasStructStar = true
 			}
 			continue
 		}
 		r.inheritOpenSources(rel, s, nil)
+	}
+
+	// Without a table that could have further columns, a star that is left is one over a struct whose fields are not known.
+	if len(rel.openSources) > 0 || !hasStructStar {
+		return
+	}
+	for i, c := range rel.cols {
+		if rel.names[i] == "*" && c >= 0 && len(r.columns[c].inputs) == 1 {
+			rel.openSources = append(rel.openSources, []openSource{{generator: r.columns[c].inputs[0] + 1}})
+		}
 	}
 }
 

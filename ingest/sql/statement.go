@@ -209,6 +209,7 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	if x.Kind == "EXECUTE IMMEDIATE" && len(x.Statements) == 0 {
 		r.addUnresolved(Unresolved{Span: x.Span, Name: "EXECUTE", Reason: "the statement is only known when the script runs"})
 	}
+	r.bindPlaceholders(x, outer)
 	catalog, database := r.currentCatalog, r.currentDatabase
 	for _, st := range x.Statements {
 		r.resolveStatement(st)
@@ -230,6 +231,8 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	// The variables of a DECLARE remain visible to the statements after it.
 	switch x.Kind {
 	case "DECLARE":
+	case "EXECUTE IMMEDIATE":
+		r.leaveBindings(x, before)
 	case "PACKAGE":
 		r.leavePackage(x, before)
 	default:

@@ -87,6 +87,24 @@ func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
 // pickingFunctions return one of the values of their first argument, or an array of them.
 var pickingFunctions = wordSet(`ANY_VALUE ARRAY_AGG FIRST LAST FIRST_VALUE LAST_VALUE MAX_BY MIN_BY ARG_MAX ARG_MIN ARBITRARY`)
 
+// walkPickedField handles a path into the result of one of pickingFunctions, as in ARRAY_AGG(t ORDER BY day)[0].price.
+func (r *resolver) walkPickedField(call *syntax.Call, path []string, s *scope, role Kind, in selectClause, to *accumulator) {
+	acc := r.acquire()
+	r.walkExpr(call, s, Identity, in, acc)
+	c := r.computedColumn(acc, column{node: -1, item: call, masked: acc.masked, flags: acc.flags})
+	to.flags |= acc.flags & (hasAggregate | hasWindow)
+	to.subqueries = append(to.subqueries, acc.subqueries...)
+	r.release(acc)
+
+	r.recordStruct(c, call, s)
+	if r.structs[c] != nil {
+		for _, name := range path {
+			c = r.fieldColumn(c, name, call)
+		}
+	}
+	r.addColumn(c, role, to)
+}
+
 // rowIn returns the relation whose row an expression refers to, among the inputs of column c, or nil.
 func (r *resolver) rowIn(c int32, e syntax.Expr) *relation {
 	for _, in := range r.columns[c].inputs {

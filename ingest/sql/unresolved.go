@@ -27,6 +27,12 @@ func (u *Unresolved) IsMissing() bool {
 // ambiguous resolves a name that several tables of s have. If all of them have the same column, it
 // is that; otherwise the name is reported as unresolved.
 func (r *resolver) ambiguous(ref *syntax.Ref, name string, s *scope) resolution {
+	// In BigQuery the alias of UNNEST hides a column.
+	if b := s.findTable(r, ref.Parts[:1]); b != nil && r.rules.name == "bigquery" && b.name == nil {
+		if c := r.findColumn(b.rel, name); c >= 0 {
+			return resolution{c, 1, true}
+		}
+	}
 	u := Unresolved{Span: ref.Span, Name: name, Reason: "several tables have this column"}
 	buf := r.acquire()
 	defer r.release(buf)

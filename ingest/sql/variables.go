@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -214,7 +215,7 @@ func (r *resolver) walkVariable(x *syntax.Variable, role Kind, to *accumulator) 
 		return
 	}
 	name, path, _ := strings.Cut(x.Name, ".")
-	v := r.findVariable(name)
+	v := cmp.Or(r.placeholders[x], r.findVariable(name))
 	if v != nil && path != "" {
 		field, rest, _ := strings.Cut(path, ".")
 		var isField bool
@@ -271,16 +272,7 @@ func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 				continue
 			}
 		}
-		acc := r.acquire()
-		r.walkExpr(a.Value, outer, Identity, inItems, acc)
-		v := value{col: -1, nodes: slices.Clone(acc.subqueries[:min(len(acc.subqueries), maxValueNodes)])}
-		switch {
-		case len(acc.inputs) == 1 && isRef(a.Value):
-			v.col = acc.inputs[0]
-		case len(acc.deps) > 0:
-			v.col = r.computedColumn(acc, column{node: -1, item: a.Value, masked: acc.masked})
-		}
-		r.release(acc)
+		v := r.valueOf(a.Value, outer)
 		r.recordCall(a.Value, v.col)
 		if x.Name == "RETURN" {
 			r.addReturned(v, a.Value)

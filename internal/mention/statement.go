@@ -132,7 +132,7 @@ func (f *finder) isUpdatedAlias() bool {
 	if target.qualified || f.token(2).keyword() != "set" {
 		return false
 	}
-	for i := 3; i < maxStatement && f.token(i).mark != ';' && f.token(i).keyword() != "update"; i++ {
+	for i := 3; i < maxStatement && f.token(i).mark != ';' && (f.token(i).keyword() != "update" || f.token(i).quoted); i++ {
 		t, before := f.token(i), f.token(i-1)
 		inFrom = inFrom || t.keyword() == "from"
 		follows := before.keyword() == "as" || before.isName() && before.keyword() == "" || before.mark == ']' || before.mark == ')'

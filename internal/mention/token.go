@@ -224,6 +224,7 @@ func (l *lexer) readName(continued bool) {
 		for l.at < len(l.text) {
 			c := l.text[l.at]
 			if isLetter(c) || isDigit(c) || c == '-' && (t.opened || l.language == Config) && isLetter(l.byteAt(l.at+1)) ||
+				c == '#' && l.at > begin && (l.language == SQL || l.language == BrokenSQL) || // Oracle's names may have it
 				(c == '-' || c == ' ') && (l.isBracketed(begin) || l.isQuotedPart(start, begin)) {
 				l.at++
 			} else if n := l.placeholder(l.at); n > 0 && (c != '@' || l.at == begin) {

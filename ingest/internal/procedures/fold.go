@@ -23,7 +23,7 @@ type Folded struct {
 	Followed []syntax.Span
 	// Open has the offsets of the expressions whose statements may use more tables or columns than the edits show.
 	Open []int32
-	// OpenTexts are the values of these expressions of which nothing could be analyzed.
+	// OpenTexts are the values of these expressions of which nothing could be analyzed, or that store values of unknown origin.
 	OpenTexts []OpenText
 }
 
@@ -84,7 +84,7 @@ func Fold(text string, d *syntax.Dialect, callsOf func(routine int32) []Call) (f
 func (f *folder) fold(script *syntax.Script, to *Folded) (err error) {
 	defer budget.Catch(&err)
 	f.run(script.Statements, []world{{}})
-	followed := map[syntax.Span]bool{}
+	followed, readsRows := map[syntax.Span]bool{}, fetching.MatchString(f.text)
 	for _, at := range slices.Sorted(maps.Keys(f.executions)) {
 		x := f.executions[at]
 		var texts []string
@@ -94,8 +94,9 @@ func (f *folder) fold(script *syntax.Script, to *Folded) (err error) {
 			if text != "" && !slices.Contains(texts, text) {
 				texts = append(texts, text)
 			}
-			isOpen = isOpen || !whole
-			if text == "" && !whole {
+			hidesRows := readsRows && storedHole.MatchString(v.text)
+			isOpen = isOpen || !whole || hidesRows
+			if text == "" && !whole || hidesRows {
 				to.OpenTexts = append(to.OpenTexts, OpenText{at, v.text, x.arguments[v.text]})
 			}
 		}
@@ -206,6 +207,9 @@ var (
 	upkeep = regexp.MustCompile(`(?i)^\s*(grant|revoke|deny|kill|dbcc|backup|restore|analyze|vacuum|reindex|comment|lock|refresh|` +
 		`update\s+statistics|(create|alter|drop)\s+(unique\s+|(non)?clustered\s+|bitmap\s+|columnstore\s+|public\s+)*` +
 		`(index|session|system|sequence|user|login|role|database|schema|statistics|partition))\s[^;]*;?\s*$`)
+	// storedHole matches a statement that stores an unknown value. That may be from a table, if the script matches fetching.
+	storedHole = regexp.MustCompile(`(?is)\binsert\b[^;]*\bvalues\s*\([^;]*\$\{\?\}|\bupdate\b[^;]*\bset\s+(\S+\s*=\s*[^\s,]+\s*,\s*)*\S+\s*=\s*'?\$\{\?\}`)
+	fetching   = regexp.MustCompile(`(?i)\b(fetch|dbms_sql|cursor)\b|(\bin|=)\s*\(?\s*select\b|\bselect\s+(top\s*\S+\s+)?@|\bselect\b[^;']*\binto\b`)
 	// holeOrQuoted matches a hole, and the strings and comments in which one means nothing.
 	holeOrQuoted = regexp.MustCompile(`'[^']*'|--.*|/\*(?s:.*?)\*/|\$\{\?\}`)
 	// beforeName matches the end of a text after which a hole may be a table, or the rest of a name.

@@ -34,7 +34,9 @@ func (p *parser) returning() []SelectItem {
 		p.step(2)
 	}
 	if p.take("INTO") {
-		p.list(func() { p.expr() })
+		p.take("STRICT")
+		p.intoVariables()
+		p.returned = p.into
 	}
 	return items
 }

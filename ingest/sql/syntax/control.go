@@ -251,14 +251,17 @@ func (p *parser) executeImmediate(start int32) *Block {
 			first := p.i
 			p.list(func() { p.expr() })
 			b.queryInto(p.targets(first))
-		case p.at(','), p.d.TSQLSyntax && p.withOption(): // parameters and options of SP_EXECUTESQL
+		case p.eat(','):
+			b.Bindings = append(b.Bindings, p.declaredBindings()...)
+		case p.d.TSQLSyntax && p.withOption(): // options of SP_EXECUTESQL
 			p.skipStatement()
-		case p.take("USING"), p.take("RETURNING", "INTO"):
-			p.list(func() {
-				p.take("IN")
-				p.take("OUT")
-				p.exprItem()
-			})
+		case p.take("USING"):
+			b.Bindings = p.usingBindings()
+		case p.take("RETURNING", "INTO"):
+			p.intoVariables()
+			for _, s := range b.Statements {
+				s.Returned = p.into
+			}
 		default:
 			b.Span = p.spanFrom(start)
 			return b

@@ -44,7 +44,8 @@ func (p *parser) mentions(first int, body Body) []Span {
 		case t.kind == tSemi, t.wordIs(p.text, "OUTPUT") && p.d.TSQLSyntax, block && t.wordIs(p.text, "LOOP"), t.kind == tSymbol && t.end-t.start == 2 && p.textOf(t) == "|>":
 			here.from = false
 		}
-		if t.kind != tWord || t.word == 0 || i == first && !t.wordIs(p.text, "FROM") {
+		if t.kind != tWord || t.word == 0 || i == first && !t.wordIs(p.text, "FROM") ||
+			i > first && p.toks[i-1].ch == '.' && p.toks[i-1].end == t.start { // a field may be named from
 			continue
 		}
 		word := vocabulary.words[t.word]

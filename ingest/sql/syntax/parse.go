@@ -130,6 +130,7 @@ func (p *parser) statement() *Statement {
 		return p.clientStatement()
 	}
 	st.Body = p.body()
+	st.Returned, p.returned = p.returned, nil
 	if !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) && !p.statementFollows() {
 		p.skipRest()
 	}
@@ -160,7 +161,10 @@ func (p *parser) statementFollows() bool {
 		return true
 	}
 	if p.statementOnNewLine() && !p.failed {
-		p.warn(Span{p.pos(), p.tok().end}, "missing delimiter before this statement")
+		// These can't be a part of the statement before. Exports put its semicolon into a comment if it ends with one.
+		if !p.is("GRANT") && !p.is("COMMENT") {
+			p.warn(Span{p.pos(), p.tok().end}, "missing delimiter before this statement")
+		}
 		return true
 	}
 	return false

@@ -27,6 +27,7 @@ type parser struct {
 	whenBlocks int    // number of those in which WHEN starts a part
 	outfile    string // path of the last INTO OUTFILE
 	into       []Name // variables of the last SELECT … INTO
+	returned   []Name // the variables of RETURNING … INTO
 	warnings   []Warning
 	// remote is set within OPENQUERY. Another one there is not parsed, since each level tries several dialects.
 	remote bool

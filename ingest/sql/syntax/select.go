@@ -193,6 +193,10 @@ func (p *parser) statementOnNewLine() bool {
 	switch p.word() {
 	case "SELECT", "INSERT", "CREATE", "DROP", "ALTER", "UPDATE", "DELETE", "MERGE", "WITH", "SET":
 		return p.i > 0 && p.newLine()
+	case "GRANT":
+		return p.i > 0 && p.newLine()
+	case "COMMENT":
+		return p.i > 0 && p.newLine() && p.isAhead(1, "ON")
 	}
 	return false
 }

@@ -151,6 +151,10 @@ func (p *parser) bareAlias() bool {
 			return true
 		case "TO":
 			return p.ahead(1).kind == tSymbol || p.isAhead(1, "FROM")
+		case "GRANT":
+			return !p.newLine() || p.ahead(1).kind != tWord || p.isAhead(1, "FROM")
+		case "COMMENT":
+			return !p.statementOnNewLine()
 		case "LOG":
 			return !p.isAhead(1, "ERRORS")
 		case "LOCK":
@@ -165,7 +169,8 @@ func (p *parser) bareAlias() bool {
 	}
 	switch vocabulary.words[t.word] {
 	case "DO", "LOOP", "WHILE", "UNTIL":
-		return p.blocks == 0 && !p.atAhead(1, '(') && !(p.d.TSQLSyntax && p.is("WHILE"))
+		mayBeOfLoop := p.blocks > 0 && !(p.is("DO") && (p.d.Name == "oracle" || p.d.Name == "tsql"))
+		return !mayBeOfLoop && !p.atAhead(1, '(') && !(p.d.TSQLSyntax && p.is("WHILE"))
 	case "START":
 		return !p.isAhead(1, "WITH")
 	case "CONNECT":

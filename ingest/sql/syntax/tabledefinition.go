@@ -23,7 +23,7 @@ func (p *parser) definition(t *definition) {
 	for !p.failed && !p.atEnd() {
 		i := p.i
 		switch {
-		case p.nextTSQLStatement():
+		case p.nextTSQLStatement(), p.seq("COMMENT", "ON"):
 			return
 		case p.seq("WITH", "OBJECT") && p.atAhead(3, '('): // the identifier of Oracle's object views
 			p.step(3)

@@ -55,7 +55,7 @@ func (p *parser) tableName() *Table {
 		p.next()
 		link := p.name()
 		last := &t.Name.Parts[n-1]
-		last.Text += "@" + link.In(p.text)
+		last.Text += "@" + strings.ReplaceAll(link.In(p.text), `"`, "")
 		last.End = link.End
 		t.Name.End = link.End
 	}

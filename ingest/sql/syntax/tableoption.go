@@ -152,6 +152,8 @@ func (p *parser) option(t *definition) bool {
 			return p.otherOption(t, start)
 		}
 		p.partitionTail()
+	case "NEVER":
+		return p.take("NEVER", "REFRESH")
 	case "REFRESH", "BUILD":
 		return p.refresh()
 	case "TABLE": // Redshift's TABLE PROPERTIES

@@ -47,6 +47,8 @@ type Statement struct {
 	// Mentions are the first words of the names that follow FROM, JOIN, INTO and similar words in the text, whether
 	// or not the tree has them as tables. A statement within a block has none; those of the block include them.
 	Mentions []Span
+	// Returned are the variables of RETURNING … INTO. Inspect does not visit them.
+	Returned []Name
 }
 
 // A Warning describes a part of a statement that was skipped. After one with

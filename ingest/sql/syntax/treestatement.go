@@ -172,7 +172,8 @@ type (
 		Parameters int             // how many of Params, at the start, are the parameters of a routine
 		Defaults   map[int]Literal // of the parameters whose default is a literal, by their index; Inspect does not visit them
 		Conditions []Expr
-		On         *Table // table of a trigger
+		Bindings   []Binding // of EXECUTE IMMEDIATE; Inspect does not visit them
+		On         *Table    // table of a trigger
 		Statements []*Statement
 	}
 
