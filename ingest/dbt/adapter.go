@@ -179,6 +179,9 @@ func snapshotColumns(config map[string]any) []string {
 
 // SeedColumns returns the columns in the first line of a CSV file.
 func SeedColumns(header string) (columns []string) {
+	if strings.HasPrefix(header, "version https://git-lfs") { // only a pointer to the file is here
+		return nil
+	}
 	quoted := false
 	for c := range strings.FieldsFuncSeq(strings.TrimPrefix(header, "\ufeff"), func(c rune) bool {
 		quoted = quoted != (c == '"')

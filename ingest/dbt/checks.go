@@ -76,6 +76,40 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 	}
 }
 
+// addSettingChecks adds checks for the columns that the configuration of a node names, if they are asked for.
+func (p *project) addSettingChecks(n *node) {
+	if !p.options.Checks {
+		return
+	}
+	add := func(setting string, expressions ...string) {
+		for _, e := range expressions {
+			if literal(e) != "" && e != "all" {
+				query := fmt.Sprintf("select 1 from %s where (%s) is null", p.relationOf(n), e)
+				p.Manifest.Checks = append(p.Manifest.Checks, Check{Name: "the " + setting + " of " + n.VersionedName(), SQL: query, Path: n.path, Line: 1})
+			}
+		}
+	}
+	var settings []string
+	switch {
+	case n.ResourceType == "snapshot":
+		settings = []string{"unique_key", "updated_at", "check_cols"}
+	case n.Config.Materialized == "incremental":
+		settings = []string{"unique_key", "partition_by", "cluster_by"}
+	case n.Config.Materialized == "table":
+		settings = []string{"partition_by", "cluster_by"}
+	}
+	for _, setting := range settings {
+		v := n.config.At(setting)
+		add(setting, textsOf(firstOf(dictOf(v).At("field"), v))...)
+	}
+	if dictOf(n.config.At("contract")).At("enforced") == true {
+		for _, column := range slices.Sorted(maps.Keys(n.Columns)) {
+			outer, _, _ := strings.Cut(column, ".")
+			add("contract", p.quote(outer))
+		}
+	}
+}
+
 // testCall returns the name and the arguments of a test, and its setting enabled.
 func testCall(test any) (name string, args map[string]any, enabled string) {
 	args, _ = test.(map[string]any)

@@ -20,7 +20,7 @@ func plainYAMLError(err error) error {
 	}
 	wrong, ok := errors.AsType[*yaml.TypeError](err)
 	if !ok || len(wrong.Errors) == 0 {
-		return errors.New("the YAML is broken: " + strings.TrimPrefix(err.Error(), "yaml: "))
+		return errors.New(brokenYAML + ": " + strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	reason := wrong.Errors[0]
 	if m := wrongYAMLType.FindStringSubmatch(reason); m != nil {
@@ -37,4 +37,14 @@ func plainYAMLError(err error) error {
 		reason += fmt.Sprintf(" (and %d more)", more)
 	}
 	return errors.New("the YAML is not what dbt expects: " + strings.Join(strings.Fields(reason), " "))
+}
+
+const brokenYAML = "the YAML is broken"
+
+// Fault returns why dbt would certainly refuse the project for a problem, or an empty string.
+func (p Problem) Fault() string {
+	if strings.HasPrefix(p.Reason, brokenYAML) {
+		return brokenYAML
+	}
+	return ""
 }

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/metadata"
 	"headwater/ingest/openlineage"
+	"headwater/ingest/sql"
 )
 
 // An event is an OpenLineage event.
@@ -52,15 +53,21 @@ type (
 type converter struct {
 	*Artifacts
 	namespace, jobs string
-	tests           map[string][]string // their IDs, by the ID of the node that they are about
-	status          map[string]string   // of what ran, by ID
+	tests           map[tableTest]string // their IDs
+	status          map[string]string    // of what ran, by ID
 	ended           map[string]time.Time
 	events          []event
 }
 
+// A tableTest is a test of the table with a name in lower case.
+type tableTest struct {
+	table string
+	models.Test
+}
+
 // Events returns the events, and then the messages of the metrics, one a line. namespace is that of the datasets, and jobs that of the jobs.
 func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
-	c := &converter{Artifacts: a, namespace: namespace, jobs: jobs, tests: a.Manifest.testsByNode(), status: map[string]string{}, ended: map[string]time.Time{}}
+	c := &converter{Artifacts: a, namespace: namespace, jobs: jobs, tests: map[tableTest]string{}, status: map[string]string{}, ended: map[string]time.Time{}}
 	for _, r := range a.Results.Results {
 		c.status[r.UniqueID], c.ended[r.UniqueID] = r.Status, a.Results.Metadata.GeneratedAt
 		for _, t := range r.Timing {
@@ -69,8 +76,23 @@ func (a *Artifacts) Events(namespace, jobs string) ([]byte, error) {
 			}
 		}
 	}
-	for _, m := range a.Project().Models {
-		c.addDataset(&m)
+	project, tests := a.Project(), a.Manifest.testsByNode()
+	last := map[string]string{} // of the nodes of one table, this has the documentation of all
+	for _, m := range project.Models {
+		table := strings.ToLower(m.Table)
+		last[table] = m.ID
+		for _, id := range tests[m.ID] {
+			c.tests[tableTest{table, a.Manifest.testOf(id)}] = id
+		}
+	}
+	for _, m := range project.Models {
+		if m.Kind == models.Script {
+			c.addProjectHook(&m)
+			continue
+		}
+		if last[strings.ToLower(m.Table)] == m.ID {
+			c.addDataset(&m)
+		}
 		if m.Kind != models.Source {
 			c.addJob(&m)
 		}
@@ -131,12 +153,12 @@ func (c *converter) addDataset(m *models.Model) {
 	if len(tags) > 0 {
 		d.Facets["tags"] = object{"tags": tags}
 	}
-	for i, t := range m.Tests {
+	for _, t := range m.Tests {
 		assertion := object{"assertion": t.Kind, "name": t.Name}
 		if t.Column != "" {
 			assertion["column"] = t.Column
 		}
-		if status, ran := c.status[c.tests[m.ID][i]]; ran && status != "skipped" {
+		if status, ran := c.status[c.tests[tableTest{strings.ToLower(m.Table), t}]]; ran && status != "skipped" {
 			if assertion["success"] = status == "pass" || status == "success"; status == "warn" {
 				assertion["severity"] = "warn"
 			}
@@ -212,12 +234,8 @@ func (c *converter) addJob(m *models.Model) {
 	for _, parent := range m.Parents {
 		e.Inputs = append(e.Inputs, dataset{Namespace: c.namespace, Name: parent})
 	}
-	for _, h := range m.Hooks { // the model's table names the database of the others
-		hook := job{Namespace: c.jobs, Name: j.Name + "." + h.Name, Facets: object{
-			"jobType": object{"integration": "DBT", "jobType": "HOOK", "processingType": "BATCH"},
-			"sql":     object{"query": h.SQL, "dialect": c.Manifest.Metadata.AdapterType},
-		}}
-		c.add(event{EventTime: e.EventTime, Job: &hook, Inputs: e.Outputs})
+	for _, h := range m.Hooks {
+		c.addHook(j.Name+"."+h.Name, h.SQL, e.Outputs)
 	}
 	status, ran := c.status[id]
 	if ran && status == "success" {
@@ -231,6 +249,28 @@ func (c *converter) addJob(m *models.Model) {
 		}
 		c.add(event{EventType: "FAIL", EventTime: c.ended[id], Run: failed, Job: &job{Namespace: j.Namespace, Name: j.Name}})
 	}
+}
+
+// addHook adds the event of a hook. Its inputs tell the database of the tables in its SQL.
+func (c *converter) addHook(name, text string, inputs []dataset) {
+	hook := job{Namespace: c.jobs, Name: name, Facets: object{
+		"jobType": object{"integration": "DBT", "jobType": "HOOK", "processingType": "BATCH"},
+		"sql":     object{"query": text, "dialect": c.Manifest.Metadata.AdapterType},
+	}}
+	c.add(event{EventTime: c.Manifest.Metadata.GeneratedAt, Job: &hook, Inputs: inputs})
+}
+
+// addProjectHook adds the event of on-run-start or on-run-end.
+func (c *converter) addProjectHook(m *models.Model) {
+	p := c.Manifest.asProject()
+	o := sql.Options{Dialect: p.dialect(), Defaults: sql.Defaults{Catalog: p.Target.Database, Database: p.Target.Schema}}
+	var inputs []dataset
+	for _, t := range sql.Analyze(m.SQL, o).Inputs {
+		if t.Kind == sql.BaseTable && !t.Temporary {
+			inputs = append(inputs, dataset{Namespace: c.namespace, Name: t.String()})
+		}
+	}
+	c.addHook(join(p.Target.Database, p.Target.Schema, p.own.name, m.ID), m.SQL, inputs)
 }
 
 // run returns the run of a node in the last invocation of dbt. It has the same ID each time.

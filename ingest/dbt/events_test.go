@@ -84,3 +84,25 @@ func TestVersionsOfAModelAreJobsOfTheirOwn(t *testing.T) {
 		t.Errorf("%v: %s", err, events)
 	}
 }
+
+func TestEventsHaveProjectHooksAndSourcesOfSeeds(t *testing.T) {
+	files := fstest.MapFS{"manifest.json": {Data: []byte(`{"metadata": {"project_name": "p", "adapter_type": "postgres"},
+		"sources": {"source.p.r.t": {"resource_type": "source", "database": "d", "schema": "s", "name": "t", "tags": ["pii"]}},
+		"nodes": {
+			"seed.p.t": {"resource_type": "seed", "database": "d", "schema": "s", "name": "t"},
+			"model.p.m": {"resource_type": "model", "package_name": "p", "database": "d", "schema": "s", "name": "m"},
+			"operation.p.p-on-run-end-0": {"resource_type": "operation", "raw_code": "insert into s.copy select id from {{ ref('m') }}"}}}`)}}
+	a, err := ReadFrom("", files.ReadFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	events, err := a.Events("postgres://db:5432", "dbt")
+	for _, want := range []string{
+		`"d.s.p.on-run-end"`, `insert into s.copy select id from d.s.m`, `"inputs":[{"namespace":"postgres://db:5432","name":"d.s.m"}]`,
+		`{"key":"pii","source":"DBT","value":""},{"key":"seed"`,
+	} {
+		if err != nil || !strings.Contains(string(events), want) {
+			t.Errorf("%s is missing in\n%s%v", want, events, err)
+		}
+	}
+}

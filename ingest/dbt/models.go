@@ -26,13 +26,20 @@ func (a *Artifacts) Project() models.Project {
 			p.Schema = join(database, textOf(m.project.target.At("schema")))
 		}
 	}
-	tests := m.testsByNode()
+	tests, sources := m.testsByNode(), map[string]models.Model{}
 	for _, nodes := range []map[string]Node{m.Sources, m.Nodes} {
 		for _, id := range slices.Sorted(maps.Keys(nodes)) {
 			if n := nodes[id]; m.hasTable(&n) {
 				model := a.modelOf(id, &n)
 				for _, test := range tests[id] {
 					model.Tests = append(model.Tests, m.testOf(test))
+				}
+				table := strings.ToLower(model.Table)
+				if source, ok := sources[table]; ok {
+					model.AddDocumentation(&source)
+				}
+				if model.Kind == models.Source {
+					sources[table] = model
 				}
 				p.Models = append(p.Models, model)
 			}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"headwater/ingest/internal/jinja"
@@ -45,7 +46,21 @@ func (p *project) place(t Target, compiled *Manifest) {
 		if !ok && literal(t.Schema) == "" && n.ResourceType != "source" && strings.Contains(n.Schema, p.own.name) {
 			p.Manifest.GuessedSchema = p.own.name
 		}
+		n.fitName(p.Target.Type)
 		n.isPlaced = true
+	}
+}
+
+// adaptersWithoutDatabase name tables by schema and identifier alone. Spark's does too, but its dialect is also that of Databricks.
+var adaptersWithoutDatabase = []string{"clickhouse", "doris", "hive", "impala", "mariadb", "mysql", "mysql5", "starrocks", "teradata"}
+
+// fitName removes the database of a node if the adapter leaves it out of SQL.
+func (n *Node) fitName(adapter string) {
+	if adapter == "clickhouse" && n.ResourceType == "source" && n.Schema == n.SourceName {
+		n.Schema = cmp.Or(n.Database, n.Schema)
+	}
+	if slices.Contains(adaptersWithoutDatabase, adapter) {
+		n.Database = ""
 	}
 }
 

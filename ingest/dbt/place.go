@@ -93,6 +93,26 @@ func (m *Manifest) expandHooks() {
 		n.hookTemplates = nil
 		m.Nodes[id] = n
 	}
+	if m.project == nil && m.hooks == nil {
+		m.expandOperations()
+	}
+}
+
+// expandOperations sets the hooks of the project. A manifest has each statement as a numbered node.
+func (m *Manifest) expandOperations() {
+	for _, setting := range projectHookSettings {
+		var texts []jinja.Value
+		for i := 0; ; i++ {
+			n, ok := m.Nodes[fmt.Sprintf("operation.%s.%[1]s-%s-%d", m.Metadata.ProjectName, setting, i)]
+			if !ok {
+				break
+			}
+			texts = append(texts, cmp.Or(n.CompiledCode, n.CompiledSQL, n.RawCode))
+		}
+		if texts != nil {
+			m.hooks = append(m.hooks, m.asProject().expandProjectHooks(setting, texts)...)
+		}
+	}
 }
 
 // asProject returns a project with the macros and the tables of a manifest of dbt. It lacks the variables.

@@ -116,6 +116,7 @@ func (p *project) render(n *node) {
 	}
 	n.MissingMacros = slices.Compact(slices.Sorted(slices.Values(e.missingMacros)))
 	n.Settings = p.settingsOf(n, references)
+	p.addSettingChecks(n)
 	n.hooks = p.writing("run_query", e.statements, nil)
 	for _, setting := range hookSettings {
 		n.hooks = append(n.hooks, p.expandHooks(n, setting, listOf(n.config.At(setting)))...)
@@ -290,11 +291,17 @@ func (p *project) writing(name string, statements, problems []string) []models.H
 	return []models.Hook{hook}
 }
 
-// addProjectHooks adds those that run before and after all models.
+// projectHookSettings have the hooks that run before and after all models.
+var projectHookSettings = []string{"on-run-start", "on-run-end"}
+
 func (p *project) addProjectHooks() {
-	for _, setting := range []string{"on-run-start", "on-run-end"} {
-		n := p.newNode(p.own, "operation", setting, resourceFile{path: p.Root + ProjectFile, relative: ProjectFile})
-		n.config = new(jinja.Dict)
-		p.Manifest.hooks = append(p.Manifest.hooks, p.expandHooks(n, setting, listOf(p.own.settings.At(setting)))...)
+	for _, setting := range projectHookSettings {
+		p.Manifest.hooks = append(p.Manifest.hooks, p.expandProjectHooks(setting, listOf(p.own.settings.At(setting)))...)
 	}
+}
+
+func (p *project) expandProjectHooks(setting string, hooks []jinja.Value) []models.Hook {
+	n := p.newNode(p.own, "operation", setting, resourceFile{path: p.Root + ProjectFile, relative: ProjectFile})
+	n.config = new(jinja.Dict)
+	return p.expandHooks(n, setting, hooks)
 }

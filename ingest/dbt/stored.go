@@ -29,8 +29,9 @@ type storedNode struct {
 	} `json:"columns"`
 }
 
-func (s *storedNode) node() Node {
+func (s *storedNode) node(adapter string) Node {
 	n := s.Node
+	n.fitName(adapter)
 	n.Version, n.Config.Materialized, n.RawCode = textOf(s.Version), textOf(s.Config["materialized"]), cmp.Or(n.RawCode, s.RawSQL)
 	configured, _ := s.Config["meta"].(map[string]any)
 	n.Meta = joinMeta(s.SourceMeta, n.Meta, configured)
@@ -85,10 +86,10 @@ func decodeManifest(text []byte, m *Manifest) error {
 	}
 	m.Nodes, m.Sources, m.macros = map[string]Node{}, map[string]Node{}, slices.Collect(maps.Values(stored.Macros))
 	for id, n := range stored.Nodes {
-		m.Nodes[id] = n.node()
+		m.Nodes[id] = n.node(m.Metadata.AdapterType)
 	}
 	for id, n := range stored.Sources {
-		m.Sources[id] = n.node()
+		m.Sources[id] = n.node(m.Metadata.AdapterType)
 	}
 	return nil
 }

@@ -155,7 +155,7 @@ func (s *scanner) addExposures(p *project) (jobs []*job) {
 		for _, tag := range x.Tags {
 			t.Tags[tag] = ""
 		}
-		s.addTable(t)
+		s.catalog.described[nameOf(ref)] = t
 
 		j := &job{Task: task.Task{Namespace: s.name, ID: p.root + id, Type: p.Tool, Owners: x.Owner.Names(), Settings: task.Settings{File: file}}}
 		j.steps = []task.Step{{Outputs: []task.Dataset{{Ref: ref}}}}

@@ -184,3 +184,15 @@ func plural(n int, noun string) string {
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }
+
+// DialectOfModels guesses the dialect of a project that states none, from the SQL of its models.
+func DialectOfModels(texts []string) string {
+	total := map[string]int{}
+	for i := 0; i < len(texts); i += len(texts)/sampleTexts + 1 {
+		votes, _ := syntax.Votes(texts[i])
+		for dialect, count := range votes {
+			total[dialect] += count
+		}
+	}
+	return electAndParse(total, texts, "snowflake", "bigquery", "postgres", "spark")
+}

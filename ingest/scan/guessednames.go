@@ -8,6 +8,8 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/dbt"
+	"headwater/ingest/internal/models"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/internal/mention"
@@ -58,4 +60,45 @@ func (s *scanner) doubtDefaultSchemas() {
 			}
 		}
 	}
+}
+
+// doubtGuessedSchema records a guess for each model whose database or schema is not known, if SQL reads a table of its name that
+// nothing defines. A table that the model is made of is another one.
+func (s *scanner) doubtGuessedSchema(p *project) {
+	schema := p.manifest.GuessedSchema
+	guessed := map[mention.Word]graph.Name{}
+	for _, m := range p.Models {
+		if m.Kind != models.Source && m.Table != "" {
+			guessed[mention.Named(m.Table, 0).Name] = nameOf(p.ref(m.Table))
+		}
+	}
+	sources := map[graph.Name][]graph.Name{}
+	var read []graph.Name
+	for _, j := range s.jobs {
+		for _, c := range j.scripts {
+			read = append(read, c.reads...)
+			for _, n := range c.writes {
+				sources[n] = append(sources[n], c.reads...)
+			}
+		}
+	}
+	slices.SortFunc(read, graph.Name.Compare)
+	for _, n := range slices.Compact(read) {
+		model, ok := guessed[mention.Named(n.Name, 0).Name]
+		mayBeOne := schema != "" && strings.Contains(strings.ToLower(model.Name), strings.ToLower(schema)) || strings.HasSuffix(n.Name, "."+model.Name)
+		if ok && mayBeOne && s.catalog.described[n] == nil && sources[n] == nil && !isMadeOf(model, n, sources, map[graph.Name]bool{}) {
+			guess := "tables that SQL names without ref are not the models of the same names in the dbt project " + p.Name +
+				", whose database or schema is not known (a profiles.yml or a manifest tells it)"
+			s.guess("%s", guess)
+			s.guessNames(p.file(dbt.ProjectFile), guess, n.Name, model.Name)
+		}
+	}
+}
+
+// isMadeOf reports whether a table is another one, or downstream of it.
+func isMadeOf(table, other graph.Name, sources map[graph.Name][]graph.Name, visited map[graph.Name]bool) bool {
+	visited[table] = true
+	return table == other || slices.ContainsFunc(sources[table], func(n graph.Name) bool {
+		return !visited[n] && isMadeOf(n, other, sources, visited)
+	})
 }

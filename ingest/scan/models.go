@@ -33,13 +33,15 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 	for _, problem := range p.Problems {
 		s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: p.file(problem.Path), Reason: problem.Reason, Unread: true})
 	}
+	byID := map[string]*job{}
 	for i := range p.Models {
 		m := &p.Models[i]
 		if m.Table != "" {
-			s.addTable(p.tableOf(m))
+			s.addTable(p, *m)
 		}
 		if m.Kind != models.Source && m.Kind != models.Seed {
-			jobs = append(jobs, p.jobOf(s.name, m))
+			byID[m.ID] = p.jobOf(s.name, m)
+			jobs = append(jobs, byID[m.ID])
 		}
 		for _, h := range m.Hooks {
 			hook := p.jobOf(s.name, &models.Model{File: m.File, Job: m.Job + "/" + h.Name, Kind: models.Script, Owners: m.Owners, Dialect: m.Dialect, SQL: h.SQL, Problem: h.Problem})
@@ -50,45 +52,46 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 			jobs = append(jobs, hook)
 		}
 	}
+	for i := range p.Models {
+		for _, id := range p.Models[i].After {
+			if j, first := byID[p.Models[i].ID], byID[id]; j != nil && first != nil {
+				j.Upstream = append(j.Upstream, first.key())
+			}
+		}
+	}
 	return jobs
 }
 
-// addTable adds a table to the catalog. A model says more about it than another project's source, which may still document columns.
-func (s *scanner) addTable(t *table) {
-	n := nameOf(t.Ref)
-	other := s.catalog.described[n]
-	switch {
-	case other == nil:
-	case t.Kind == "":
-		t, other = other, t
-		fallthrough
-	default:
-		t.Description = cmp.Or(t.Description, other.Description)
-		if len(t.Columns) == 0 && other.Partial {
-			t.Columns, t.Partial = other.Columns, true
+// addTable adds the table of a model to the catalog. A model says more about it than another project's source, which may add to that.
+func (s *scanner) addTable(p *modelSet, m models.Model) {
+	n := nameOf(p.ref(m.Table))
+	m.File = p.file(m.File)
+	if other, ok := s.documented[n]; ok {
+		if m.Kind == models.Source {
+			m, other = other, m
+		}
+		m.AddDocumentation(&other)
+	} else if other := s.catalog.described[n]; other != nil { // by a file of metadata
+		m.Description = cmp.Or(m.Description, other.Description)
+		if m.Kind == models.Source {
+			other.Description = cmp.Or(other.Description, m.Description)
+			return
 		}
 	}
-	s.catalog.described[n] = t
+	s.documented[n], s.catalog.described[n] = m, p.tableOf(&m)
 }
 
 // locate sets the dialect and the database of a project.
 func (s *scanner) locate(p *modelSet, r rule) {
 	p.Dialect = cmp.Or(r.Dialect, p.Dialect, dialectAt(mainNamespace(r.Namespaces)))
 	if syntax.Lookup(p.Dialect) == nil {
-		total := map[string]int{}
 		var texts []string
 		for i := range p.Models {
 			if text := p.Models[i].SQL; text != "" {
 				texts = append(texts, text)
 			}
 		}
-		for i := 0; i < len(texts); i += len(texts)/sampleTexts + 1 {
-			votes, _ := syntax.Votes(texts[i])
-			for dialect, count := range votes {
-				total[dialect] += count
-			}
-		}
-		p.Dialect = electAndParse(total, texts, "snowflake", "bigquery", "postgres", "spark")
+		p.Dialect = DialectOfModels(texts)
 		s.guess("the dialect of the %s project %s is %s (--dialect)", p.Tool, p.Name, p.Dialect)
 	}
 	r.Dialect, p.database = p.Dialect, task.Database{Namespace: p.Namespace, Schema: p.Schema}
@@ -114,7 +117,7 @@ func (p *modelSet) ref(table string) task.Ref {
 }
 
 func (p *modelSet) tableOf(m *models.Model) *table {
-	t := &table{file: p.file(m.File)}
+	t := &table{file: m.File}
 	t.DataStore = metadata.DataStore{
 		Ref: p.ref(m.Table), Kind: string(m.Kind), Description: m.Description, Owners: m.Owners, Tags: m.Tags, Tests: []metadata.Test{},
 		Location: m.Location, Partial: !m.Complete && len(m.Columns) > 0,

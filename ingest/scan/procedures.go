@@ -60,8 +60,10 @@ func (s *scanner) linkProcedures() {
 	if s.ctx.Err() != nil {
 		return
 	}
-	if !s.keepSchemas {
+	if !s.keepSchemas || len(s.sqlProjects) > 1 {
 		s.chooseDatabases(units)
+	}
+	if !s.keepSchemas {
 		s.chooseOwner(units)
 	}
 	s.completePLSQL(units)

@@ -26,7 +26,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/models"
 	"headwater/ingest/redact"
 )
 
@@ -61,6 +63,8 @@ type scanner struct {
 	// unread has the files of kinds that are not read. guessedNames has the tables whose names are a guess, by the reason.
 	unread       []ingest.Unread
 	guessedNames map[string]*ingest.Unread
+	// documented has what all projects say about a table, with the path of its file in the folder.
+	documented map[graph.Name]models.Model
 	// keepSchemas is set if no current schema is guessed. The guess may differ between two revisions.
 	keepSchemas bool
 	// summaries caches what is known of scripts without schemas.
@@ -121,7 +125,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 		return nil, fmt.Errorf("%s: %w", SettingsFile, err)
 	}
 	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, repeated: o.Repeated, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
-	s.guessedNames = map[string]*ingest.Unread{}
+	s.guessedNames, s.documented = map[string]*ingest.Unread{}, map[graph.Name]models.Model{}
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}

@@ -19,6 +19,10 @@ type Script struct {
 	Problem string
 	// Copies is set if SQL was made for the jobs of the file that copy data.
 	Copies bool
+	// Check is set for the query of a test, which Table then describes.
+	Check bool
+	// Database is the current one of T-SQL, if the folder has projects for several.
+	Database string
 
 	// Table is the one that a bare query makes. The other fields are for the models of SQLMesh and Dataform. Kind says how it is
 	// stored. Columns are those of the table that no SQL defines.
@@ -50,7 +54,10 @@ func Scripts(ctx context.Context, files Files, o Options) (scripts []Script, err
 		first := len(scripts)
 		for _, c := range j.scripts {
 			script := Script{Path: j.File, SQL: c.SQL, Dialect: c.Dialect, Lines: c.Lines, Table: j.target}
-			if schema := c.Database.Schema; schema != "" && !strings.Contains(schema, ".") {
+			database, _, isQualified := strings.Cut(c.Database.Schema, ".")
+			if isQualified && c.Dialect == "tsql" && len(s.sqlProjects) > 1 {
+				script.Database = database
+			} else if schema := c.Database.Schema; schema != "" && !isQualified {
 				script.SQL = "USE " + schema + "; " + script.SQL
 			}
 			scripts = append(scripts, script)

@@ -182,6 +182,10 @@ func (p *toolProject) scripts() (scripts []Script) {
 			}
 		}
 		scripts = append(scripts, script)
+		for _, c := range m.Checks {
+			lines := slices.Repeat([]int{1}, 1+strings.Count(c.SQL, "\n"))
+			scripts = append(scripts, Script{Path: script.Path, SQL: c.SQL, Lines: lines, Dialect: script.Dialect, Table: c.Name, Check: true})
+		}
 		for _, h := range m.Hooks {
 			scripts = append(scripts, Script{Path: script.Path, SQL: h.SQL, Lines: []int{1}, Dialect: script.Dialect, Owners: m.Owners})
 		}

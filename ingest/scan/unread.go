@@ -234,6 +234,7 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 		if p.manifest != nil {
 			s.listDisabled(p)
 			s.addAliases(p)
+			s.doubtGuessedSchema(p)
 		}
 	}
 	s.loosenSchemas()

@@ -312,7 +312,7 @@
     };
   }
 
-  // defineAssertions defines the assertions in the configuration of a table. Their queries have only what tells their kind.
+  // defineAssertions defines the assertions in the configuration of a table. Their queries only tell their kind and their columns.
   function defineAssertions(action) {
     const { uniqueKey, uniqueKeys, nonNull, rowConditions } = action.settings.assertions || {};
     const t = action.getTarget();
@@ -321,9 +321,10 @@
       new Action("assertion", name, { query, disabled: action.settings.disabled }).parent = action;
     }
     const keys = list(uniqueKey).length > 0 ? [uniqueKey] : list(uniqueKeys).map((key) => key.uniqueKey || key);
-    keys.forEach((key, i) => define("uniqueKey_" + i, "GROUP BY " + list(key).join(", ")));
+    keys.forEach((key, i) => define("uniqueKey_" + i, `SELECT 1 FROM ${quoted(t)} GROUP BY ${list(key).join(", ")}`));
     const conditions = [...list(rowConditions), ...list(nonNull).map((column) => column + " IS NOT NULL")];
-    if (conditions.length > 0) define("rowConditions", conditions.map((c) => `'${c}' AS failing_row_condition`).join("\n"));
+    const failing = (c) => `SELECT '${String(c).replace(/[^\w.]/g, " ")}' AS failing_row_condition FROM ${quoted(t)} WHERE NOT (${c}\n)`;
+    if (conditions.length > 0) define("rowConditions", conditions.map(failing).join("\nUNION ALL\n"));
   }
 
   // The run.

@@ -32,7 +32,12 @@ func (g *graph) project() *models.Project {
 	for _, a := range slices.Concat(g.Assertions, g.Operations, g.Notebooks) {
 		isTable[a.Target] = a.HasOutput
 	}
-	tests := g.tests()
+	tests, checks := g.tests(), map[target][]models.Check{}
+	for _, a := range g.Assertions {
+		if a.ParentAction.Name != "" && !a.Disabled {
+			checks[a.ParentAction] = append(checks[a.ParentAction], models.Check{Name: "the assertion " + a.Target.Name, SQL: plain(a.Query)})
+		}
+	}
 	defined := map[target]string{}
 	var disabled []string
 	add := func(a *action, kind models.Kind) {
@@ -44,7 +49,7 @@ func (g *graph) project() *models.Project {
 		}
 		defined[a.Target] = a.FileName
 		m := a.documented(kind)
-		m.Tests = tests[a.Target]
+		m.Tests, m.Checks = tests[a.Target], checks[a.Target]
 		if a.Disabled {
 			disabled, m.Kind = append(disabled, a.FileName), models.Source
 			if _, isOther := isTable[a.Target]; isOther && !a.HasOutput {
@@ -59,8 +64,12 @@ func (g *graph) project() *models.Project {
 			}
 			for _, t := range a.DependencyTargets {
 				parent := t.String()
-				if is, known := isTable[t]; (is || !known) && t != a.Target && !slices.Contains(m.Parents, parent) {
+				switch is, known := isTable[t]; {
+				case t == a.Target || slices.Contains(m.Parents, parent) || slices.Contains(m.After, parent):
+				case (is || !known) && m.MayRead(t.Name):
 					m.Parents = append(m.Parents, parent)
+				default:
+					m.After = append(m.After, parent)
 				}
 			}
 		}

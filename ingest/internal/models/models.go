@@ -58,6 +58,8 @@ type Model struct {
 	// Added are the columns that the tool adds to those of the query.
 	Added []string
 	Tests []Test
+	// Checks read the columns that its tests and settings need.
+	Checks []Check
 	// Schedule is a cron expression, or empty.
 	Schedule string
 
@@ -72,7 +74,9 @@ type Model struct {
 	MissingMacros []string
 	// Parents are the tables that the tool knows the model to depend on.
 	Parents []string
-	Hooks   []Hook
+	// After has the IDs of the models that it waits for, although it does not read them.
+	After []string
+	Hooks []Hook
 	// Problem is why the SQL is missing or may be wrong, or empty. Fault is why the tool would certainly refuse the model.
 	Problem, Fault string
 }
@@ -88,6 +92,9 @@ type Test struct {
 	// Name is unique for the table. Kind is what it asserts, such as not_null.
 	Name, Kind, Column string
 }
+
+// A Check is a query that makes no table, and without whose columns the tool fails. Name describes it.
+type Check struct{ Name, SQL string }
 
 // A Hook has statements that run before or after a model, and that move data.
 type Hook struct {

@@ -37,3 +37,12 @@ func moves(t *sql.Target) bool {
 	}
 	return slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
 }
+
+// MayRead reports whether the SQL of a model or of its hooks may use a table, given the last part of its name.
+func (m *Model) MayRead(table string) bool {
+	name := regexp.MustCompile(`(?i)(^|\W)` + regexp.QuoteMeta(strings.ToValidUTF8(table, "")) + `($|\W)`)
+	has := func(text string) bool {
+		return name.MatchString(text) || strings.Contains(text, "*`") || hidden.MatchString(text) // a wildcard may match it
+	}
+	return m.Problem != "" || has(m.SQL) || slices.ContainsFunc(m.Hooks, func(h Hook) bool { return has(h.SQL) })
+}

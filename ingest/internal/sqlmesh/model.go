@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -122,6 +123,10 @@ func (e *expander) structured(v jinja.Value) *jinja.Dict {
 
 func (r *reader) setKind(d *definition, kind *jinja.Dict) {
 	m := &d.model
+	addCheck(m, "unique_key", list(kind.At("unique_key")))
+	if column := list(kind.At("time_column")); len(column) > 0 { // a format may follow
+		addCheck(m, "time_column", column[:1])
+	}
 	switch name := strings.ToUpper(text(kind.At("name"))); {
 	case name == "VIEW" || kind.At("name") == nil:
 		m.Kind = models.View
@@ -194,12 +199,26 @@ func addAudit(m *models.Model, audit *jinja.Dict) {
 	kind := strings.TrimSuffix(name, "_non_blocking")
 	columns := slices.Concat(list(audit.At("column")), list(audit.At("columns")))
 	columns = slices.DeleteFunc(columns, func(c jinja.Value) bool { return known(c) == "" })
+	addCheck(m, "audit "+name, columns)
 	if len(columns) == 0 || kind == "unique_combination_of_columns" {
 		addTest(m, models.Test{Name: name, Kind: kind})
 		return
 	}
 	for _, column := range columns {
 		addTest(m, models.Test{Name: name + "." + known(column), Kind: kind, Column: known(column)})
+	}
+}
+
+var plainColumn = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
+
+// addCheck records that a property of a model needs some columns.
+func addCheck(m *models.Model, property string, columns []jinja.Value) {
+	for _, c := range columns {
+		if name := known(c); plainColumn.MatchString(name) {
+			budget.ModelParts.Enforce(len(m.Checks) + 1)
+			query := "select 1 from " + m.Table + " where " + name + " is null"
+			m.Checks = append(m.Checks, models.Check{Name: "the " + property + " of " + m.Table, SQL: query})
+		}
 	}
 }
 

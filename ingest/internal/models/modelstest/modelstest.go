@@ -73,6 +73,7 @@ func render(p *models.Project, withLines bool) string {
 			line("  test", test.Name, test.Kind, test.Column)
 		}
 		line("  parents", m.Parents...)
+		line("  after", m.After...)
 		if withLines {
 			for i, text := range strings.Split(m.SQL, "\n") {
 				line(fmt.Sprint("  ", m.Lines[i]), text)
