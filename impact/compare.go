@@ -16,6 +16,7 @@ func Compare(before, after *Revision) *Report {
 	c := comparison{changes: []Change{}, old: old, new: analyze(after, e, old), renamed: make(map[string]string), tableWas: make(map[string]*table)}
 	c.readers = c.new.readers()
 	c.addReadersOfGone()
+	edited := c.editedFiles()
 	for _, r := range []*revision{c.old, c.new} { // from here on, checks are only readers
 		r.order = slices.DeleteFunc(r.order, func(t *table) bool { return t.check })
 		r.files = slices.DeleteFunc(r.files, func(f *analyzed) bool { return f.Check })
@@ -25,7 +26,7 @@ func Compare(before, after *Revision) *Report {
 	for i := range c.changes {
 		c.follow(&c.changes[i])
 	}
-	c.findMissing()
+	c.findMissing(edited)
 	suspect := c.findFaults()
 	report := &Report{Changes: c.changes, Files: len(c.new.files), Tables: len(c.new.order), Problems: suspect, revision: c.new}
 	c.addContext(report)
@@ -103,13 +104,16 @@ func (c *comparison) compareTables() {
 	}
 	var gone []*table
 	for _, t := range c.old.order {
-		if !kept[t] {
+		if !kept[t] && !t.isVariable() {
 			gone = append(gone, t)
 		}
 	}
 	for _, t := range c.new.order {
 		name := strings.ToLower(t.name)
 		was := c.tableWas[name]
+		if was == nil && t.isVariable() {
+			continue
+		}
 		if was == nil {
 			if i := slices.IndexFunc(gone, func(o *table) bool { return c.sameTable(o, t) }); i >= 0 {
 				was = gone[i]

@@ -172,37 +172,6 @@ func (c *comparison) readersOfLost(table, column string) []Reader {
 	return found
 }
 
-// findMissing finds columns that SQL reads since it was changed, but that do not exist. Those that are gone since then are in Broken.
-func (c *comparison) findMissing() {
-	old := make(map[string]*analyzed, len(c.old.files))
-	for _, f := range c.old.files {
-		old[f.Path] = f
-	}
-	for _, f := range c.new.files {
-		was := old[f.Path]
-		if f.Problem != "" || was != nil && was.SQL == f.SQL || f.hasUnknownColumns() {
-			continue
-		}
-		for i := range f.Unresolved {
-			u := &f.Unresolved[i]
-			if !u.IsMissing() || implicitColumn.MatchString(u.Name) || was != nil && slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Name == u.Name }) {
-				continue
-			}
-			line := f.line(u.Start)
-			known := slices.ContainsFunc(c.changes, func(c Change) bool {
-				return strings.EqualFold(c.Column, u.Name[strings.LastIndexByte(u.Name, '.')+1:]) &&
-					slices.ContainsFunc(c.Broken, func(r Reader) bool { return r.Path == f.Path && r.Line == line })
-			})
-			for _, t := range f.Targets {
-				if !known && t.Statement.Start <= u.Start && u.End <= t.Statement.End {
-					c.add(Change{Kind: ColumnMissing, Level: Breaking, Table: f.targetName(t), Column: u.Name, Path: f.Path, Line: line})
-					break
-				}
-			}
-		}
-	}
-}
-
 // missingName returns the line on which a file uses the name of a column that no table has, or 0.
 func missingName(f *analyzed, column string) int {
 	for _, u := range f.Unresolved {

@@ -56,7 +56,7 @@ func inOrder(files []*analyzed) []*analyzed {
 // follows returns the files that f has to follow because of some tables, given the files by table.
 func (f *analyzed) follows(tables []string, files map[string][]*analyzed) (before []*analyzed) {
 	for _, t := range tables {
-		if slices.Contains(f.created, t) {
+		if slices.Contains(f.created, t) || strings.EqualFold(f.Table, t) { // a model may read its own table, which its hooks write
 			continue
 		}
 		// Once a migration has created the table, the later ones of its series stay later.

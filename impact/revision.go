@@ -165,7 +165,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 				f.analyze(options)
 			}
 		} else if len(f.Unresolved) > 0 || slices.ContainsFunc(f.outputs, func(o string) bool { return r.tables[o] != nil && r.tables[o].creator != "" }) ||
-			r.Options.Catalog != nil {
+			r.Options.Catalog != nil || e.files[f.Path] { // only schemas show that an edit names a column which does not exist
 			f.analyze(options)
 		}
 		r.add(f)
@@ -241,7 +241,7 @@ func (r *revision) resolve(name string) string {
 	name = strings.ToLower(name)
 	if to, ok := r.Names[name]; ok {
 		return strings.ToLower(to)
-	} else if r.foreign[name] {
+	} else if r.foreign[name] || strings.Count(name, ".") > 2 { // a fourth part names another server
 		return name
 	}
 	found := ""
@@ -293,9 +293,7 @@ func (r *revision) Columns(name []string) ([]string, bool) {
 		for i := range t.columns {
 			names[i] = t.columns[i].name
 		}
-		// Statements that only fill a table need not name all its columns, nor name them rightly.
-		filled := t.creator == "" && len(t.writes) > 0 && t.writes[0].target.Table.Kind != sql.QueryTable
-		if filled && r.Options.Catalog != nil {
+		if t.isOnlyFilled() && r.Options.Catalog != nil {
 			if names, ok := r.Options.Catalog.Columns(name); ok {
 				return names, true
 			}
@@ -319,6 +317,16 @@ func (r *revision) table(name, path string, line int) *table {
 		r.order = append(r.order, t)
 	}
 	return t
+}
+
+// isOnlyFilled reports whether statements fill a table that nothing defines. They need not name all its columns, nor name them rightly.
+func (t *table) isOnlyFilled() bool {
+	return t.creator == "" && len(t.writes) > 0 && t.writes[0].target.Table.Kind != sql.QueryTable
+}
+
+// isVariable reports whether a table is only the query in the value of a variable.
+func (t *table) isVariable() bool {
+	return len(t.writes) > 0 && !slices.ContainsFunc(t.writes, func(w write) bool { return w.target.Statement.Verb != "SET" })
 }
 
 // columnKey returns the name of a column for comparisons. White space makes no difference, because some engines name a column after

@@ -61,7 +61,7 @@ func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]str
 		dialect := p.add()
 		if o.SQL.Dialect == "auto" {
 			if dialect == "" {
-				dialect = guess(b.Root, r.texts, other)
+				dialect = guess(r.Files[first:])
 			}
 			for i := range r.Files[first:] {
 				r.Files[first+i].Dialect = dialect
@@ -177,7 +177,7 @@ func (p *project) add() (dialect string) {
 	}
 	for _, problem := range problems {
 		file := path.Join(p.Root, problem.Path)
-		p.Files = append(p.Files, impact.File{Path: file, Problem: problem.Reason, Same: p.other[file] == p.texts[file]})
+		p.Files = append(p.Files, impact.File{Path: file, Problem: problem.Reason, Fault: problem.Fault(), Same: p.other[file] == p.texts[file]})
 	}
 	return project.Dialect
 }

@@ -14,10 +14,17 @@ var otherExtensions = []string{
 	".go", ".rs", ".cs", ".js", ".ts", ".rb", ".php", ".pl", ".ps1", ".r", ".rmd", ".sas",
 }
 
+// objectExtensions are those that tools for databases give to their projects and to the scripts of objects.
+var objectExtensions = []string{
+	".sqlproj", ".prc", ".proc", ".fnc", ".func", ".udf", ".trg", ".pck", ".pkg", ".pls", ".plb", ".spc", ".bdy", ".tps", ".typ",
+	".tab", ".tbl", ".vw", ".viw", ".view", ".mv", ".mvw", ".syn", ".dml",
+}
+
 // wanted reports whether a file may matter.
 func wanted(file string) bool {
 	extension := strings.ToLower(path.Ext(file))
 	isDescription := extension == ".md" && strings.Contains("/"+file, "/definitions/") // Dataform can include it
-	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || slices.Contains(otherExtensions, extension)) &&
+	isListed := slices.Contains(otherExtensions, extension) || slices.Contains(objectExtensions, extension)
+	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || isListed) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }

@@ -3,6 +3,7 @@ package repository
 import (
 	"context"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -12,7 +13,6 @@ import (
 	"headwater/ingest/dbt"
 	"headwater/ingest/scan"
 	"headwater/ingest/sql"
-	"headwater/ingest/sql/syntax"
 )
 
 // Options control how a revision is read.
@@ -40,6 +40,8 @@ type Revision struct {
 	built   map[string]string
 	// modelFiles are the files that package scan has read. They may be programs, such as those of Dataform.
 	modelFiles map[string]bool
+	// databases has the current ones of files of T-SQL.
+	databases map[string]string
 }
 
 // Read reads two revisions. An empty revision is the working tree.
@@ -71,7 +73,8 @@ func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, a
 // readRevision returns the revision with the given files. other are those of the revision that it is compared with.
 func (g *Git) readRevision(ctx context.Context, files, other map[string]string, o Options) (*Revision, error) {
 	r := &Revision{Stored: make(map[string]string), sources: map[string]bool{}, built: map[string]string{}, modelFiles: make(map[string]bool)}
-	r.Options, r.Names = o.SQL, make(map[string]string)
+	r.Options, r.Names, r.databases = o.SQL, map[string]string{}, map[string]string{}
+	other = withMoved(other, files)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)
 	r.texts, r.projects = files, projects
@@ -96,20 +99,32 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 	return r, nil
 }
 
-// guess returns the dialect of the SQL files whose paths begin with a prefix. It is the same for both revisions, so that they can be
-// compared.
-func guess(prefix string, a, b map[string]string) string {
-	var texts []string
-	for _, files := range []map[string]string{a, b} {
-		for file, text := range files {
-			if strings.HasPrefix(file, prefix) && scan.IsSQL(file) {
-				texts = append(texts, text)
-			}
+// withMoved returns the files of one revision. Those that another has unchanged in another folder are under that path too.
+func withMoved(files, other map[string]string) map[string]string {
+	gone := map[[2]string]bool{}
+	for file, text := range files {
+		if _, stays := other[file]; !stays {
+			gone[[2]string{path.Base(file), text}] = true
 		}
 	}
-	slices.Sort(texts)
-	dialect, _ := syntax.Guess(strings.Join(slices.Compact(texts), "\n;\n"))
-	return dialect.Name
+	files = maps.Clone(files)
+	for file, text := range other {
+		if _, stays := files[file]; !stays && gone[[2]string{path.Base(file), text}] {
+			files[file] = text
+		}
+	}
+	return files
+}
+
+// guess returns the dialect of the models among some files, as a scan does.
+func guess(files []impact.File) string {
+	var texts []string
+	for _, f := range files {
+		if f.Table != "" && !f.Check && f.SQL != "" {
+			texts = append(texts, f.SQL)
+		}
+	}
+	return scan.DialectOfModels(texts)
 }
 
 // projectOf returns the innermost project that a file belongs to.

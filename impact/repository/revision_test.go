@@ -27,7 +27,10 @@ func runEdits(t *testing.T, file string) {
 		}
 		for _, part := range strings.Split("\n"+d.Input, "\n== ")[1:] {
 			name, text, _ := strings.Cut(part, "\n")
-			if wanted(name) {
+			if from, to, moves := strings.Cut(name, " -> "); moves {
+				files[to] = files[from]
+				delete(files, from)
+			} else if wanted(name) {
 				files[name] = text
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/impact"
 	"headwater/ingest/scan"
@@ -35,7 +36,10 @@ func (r *Revision) addScripts(ctx context.Context, folder string, files, other m
 	scripts, err := scan.Scripts(ctx, scan.WithPackages(scanned(files), folder), o.ofScan())
 	for _, s := range scripts {
 		f := impact.File{Path: s.Path, SQL: s.SQL, Lines: s.Lines, Dialect: s.Dialect, Problem: s.Problem, Fault: s.Fault, Copies: s.Copies,
-			Same: files[s.Path] == other[s.Path], Table: s.Table, Owners: s.Owners, MissingMacros: s.MissingMacros}
+			Same: files[s.Path] == other[s.Path], Table: s.Table, Owners: s.Owners, MissingMacros: s.MissingMacros, Check: s.Check}
+		if s.Database != "" {
+			r.databases[s.Path] = s.Database
+		}
 		r.modelFiles[s.Path] = true
 		if s.Kind != "" {
 			f.Settings = []string{"materialized " + s.Kind}
@@ -62,6 +66,15 @@ func align(before, after *Revision) {
 	for i := range before.Files {
 		if f := &before.Files[i]; scan.IsSQL(f.Path) {
 			f.Dialect = cmp.Or(dialects[f.Path], f.Dialect)
+		}
+	}
+	// Both get the same current database too, without which the tables of two projects would be one.
+	for _, r := range []*Revision{before, after} {
+		for i := range r.Files {
+			f := &r.Files[i]
+			if database := cmp.Or(after.databases[f.Path], before.databases[f.Path]); database != "" {
+				f.SQL = "USE [" + strings.ReplaceAll(database, "]", "]]") + "].dbo; " + f.SQL
+			}
 		}
 	}
 	// The parser of a job that copies data leaves out a column that is gone. If the job has not changed, it still names it.

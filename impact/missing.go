@@ -1,0 +1,75 @@
+package impact
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/ingest/sql"
+)
+
+// An editedFile has new SQL. was has all that its path had before: a model comes with its hooks and checks.
+type editedFile struct {
+	*analyzed
+	was []*analyzed
+}
+
+// editedFiles returns the files and the checks whose SQL is new.
+func (c *comparison) editedFiles() (edited []editedFile) {
+	old, checks := map[string][]*analyzed{}, map[string]bool{}
+	for _, f := range c.old.files {
+		if f.Check {
+			checks[f.SQL] = true
+		} else {
+			old[f.Path] = append(old[f.Path], f)
+		}
+	}
+	for _, f := range c.new.files {
+		isSame := f.Check && checks[f.SQL] || slices.ContainsFunc(old[f.Path], func(was *analyzed) bool { return was.SQL == f.SQL })
+		if !isSame {
+			edited = append(edited, editedFile{f, old[f.Path]})
+		}
+	}
+	return edited
+}
+
+// checkedColumn matches the names that a check can only mean as a column: no path, template or pseudocolumn.
+var checkedColumn = regexp.MustCompile(`^\pL[\pL\d_]*$`)
+
+// findMissing finds columns that SQL reads since it was changed, but that do not exist. Those that are gone since then are in Broken.
+func (c *comparison) findMissing(edited []editedFile) {
+	for _, f := range edited {
+		if f.Problem != "" || f.hasUnknownColumns() || f.Check && len(f.problems(true)) > 0 {
+			continue
+		}
+		for i := range f.Unresolved {
+			u := &f.Unresolved[i]
+			isOld := slices.ContainsFunc(f.was, func(was *analyzed) bool {
+				return slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Name == u.Name })
+			})
+			if u.IsMissing() && !isOld && !implicitColumn.MatchString(u.Name) && (!f.Check || checkedColumn.MatchString(u.Name)) {
+				c.addMissing(f.analyzed, u)
+			}
+		}
+	}
+}
+
+// addMissing adds the change for a missing column, unless another change explains it or a table may have it after all.
+func (c *comparison) addMissing(f *analyzed, u *sql.Unresolved) {
+	line := f.line(u.Start)
+	isExplained := slices.ContainsFunc(c.changes, func(c Change) bool {
+		return strings.EqualFold(c.Column, u.Name[strings.LastIndexByte(u.Name, '.')+1:]) &&
+			slices.ContainsFunc(c.Broken, func(r Reader) bool { return r.Path == f.Path && r.Line == line })
+	})
+	i := slices.IndexFunc(f.Targets, func(t *sql.Target) bool { return t.Statement.Start <= u.Start && u.End <= t.Statement.End })
+	if isExplained || i < 0 {
+		return
+	}
+	mayExist := c.new.Options.Catalog == nil && slices.ContainsFunc(f.Targets[i].Inputs, func(in *sql.Table) bool {
+		t := c.new.tables[c.new.resolve(f.nameOf(in))]
+		return t != nil && t.isOnlyFilled()
+	})
+	if !mayExist {
+		c.add(Change{Kind: ColumnMissing, Level: Breaking, Table: f.targetName(f.Targets[i]), Column: u.Name, Path: f.Path, Line: line})
+	}
+}
