@@ -45,8 +45,8 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	for i := range x.Order {
 		r.walkExpr(x.Order[i].Expr, s, windowRole(role), in, to)
 	}
-	within := inner // a percentile is one of these values
-	if strings.HasSuffix(name, "AGG") || name == "GROUP_CONCAT" {
+	within := inner // a percentile is one of these values, and a rank is computed from them
+	if strings.HasSuffix(name, "AGG") || sortedAggregates[name] {
 		within = windowRole(role)
 	}
 	for i := range x.Within {
@@ -54,6 +54,7 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	}
 	if x.Query != nil {
 		rel := r.resolveQuery(x.Query, s)
+		r.recordStructQuery(x.Query, rel)
 		to.subqueries = append(to.subqueries, rel.node)
 		to.deps = appendRowDeps(to.deps, rel.deps, subqueryRowRole(role))
 		for _, c := range r.allColumns(rel) {
@@ -73,6 +74,25 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	to.compact()
 	r.release(args)
 }
+
+// sortedAggregates only sort or pick their arguments by WITHIN GROUP or KEEP.
+var sortedAggregates = wordSet(`GROUP_CONCAT MIN MAX SUM AVG COUNT`)
+
+// xmlReceiver returns the column or the variable whose method of T-SQL's type xml is called, or nil.
+func (r *resolver) xmlReceiver(x *syntax.Call) syntax.Expr {
+	parts := x.Name.Parts
+	if r.rules.name != "tsql" || len(parts) < 2 || !xmlMethods[strings.ToUpper(x.Func)] || strings.EqualFold(parts[len(parts)-2].Text, "dbo") {
+		return nil
+	}
+	parts = parts[:len(parts)-1]
+	at := syntax.Span{Start: x.Name.Start, End: parts[len(parts)-1].End}
+	if strings.HasPrefix(parts[0].Text, "@") {
+		return &syntax.Variable{Span: at, Name: parts[0].Text}
+	}
+	return &syntax.Ref{Name: syntax.Name{Span: at, Parts: parts}}
+}
+
+var xmlMethods = wordSet(`VALUE QUERY EXIST NODES`)
 
 // first returns the first argument, or nil.
 func first(args []syntax.Expr) syntax.Expr {
@@ -102,6 +122,9 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 	// DuckDB's email.lower() is lower(email).
 	if parts := x.Name.Parts; r.rules.name == "duckdb" && len(parts) > 1 && !duckdbSchemas[strings.ToUpper(parts[len(parts)-2].Text)] {
 		r.walkRef(&syntax.Ref{Name: syntax.Name{Span: x.Name.Span, Parts: parts[:len(parts)-1]}}, s, inner, in, to)
+	}
+	if receiver := r.xmlReceiver(x); receiver != nil {
+		r.walkExpr(receiver, s, inner, in, to)
 	}
 	switch name {
 	case "COUNT":

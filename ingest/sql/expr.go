@@ -251,6 +251,7 @@ func (r *resolver) walkSub(x *syntax.Subquery, s *scope, role Kind, in selectCla
 		return
 	}
 	rel := r.resolveQuery(x.Query, s)
+	r.recordStructQuery(x.Query, rel)
 	to.subqueries = append(to.subqueries, rel.node)
 	to.deps = appendRowDeps(to.deps, rel.deps, subqueryRowRole(role))
 	switch x.Kind {

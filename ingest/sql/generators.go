@@ -39,6 +39,9 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 	acc := r.acquire()
 	defer r.release(acc)
 	name := strings.ToUpper(call.Func)
+	if receiver := r.xmlReceiver(call); receiver != nil {
+		r.walkExpr(receiver, f.scope, Identity, inFrom, acc)
+	}
 	for _, a := range call.Args {
 		if _, ok := a.(*syntax.Lambda); ok {
 			continue
@@ -74,9 +77,13 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 	node := r.newNode(op, call.Func, call)
 	r.addInput(node, f.node)
 	r.addInputs(node, acc.subqueries)
-	return r.newColumn(column{
+	c := r.newColumn(column{
 		deps: r.deps.store(deps), inputs: r.ints.store(acc.inputs), node: node, item: call, flags: flags,
 	})
+	if flags == isElement && len(acc.inputs) == 1 && (name == "UNNEST" || name == "EXPLODE") {
+		r.recordOneOf(c, acc.inputs, Transformation)
+	}
+	return c
 }
 
 // mayBeTable reports whether an argument of a function in FROM is a name that can be neither a column, because no table is
@@ -212,7 +219,7 @@ func (f *fromBuilder) bindGenerator(
 	if paths := filePaths(call); len(paths) > 0 {
 		return f.bindFiles(paths, alias, call)
 	}
-	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] {
+	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && r.xmlReceiver(call) == nil {
 		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text), Reason: "it is not known what the function reads"})
 	}
 	c := f.generatorColumn(call)
@@ -285,7 +292,7 @@ func (f *fromBuilder) bindGenerator(
 // foreignQueries are functions that run a query given as a string, read another system, or all tables that match a pattern.
 var foreignQueries = wordSet(`
 EXEC EXTERNAL_QUERY OPENQUERY QUERY DBLINK POSTGRES_QUERY MYSQL_QUERY REMOTE_QUERY POSTGRES_SCAN MYSQL_SCAN READ_KAFKA
-READ_KINESIS READ_PUBSUB READ_PULSAR REMOTE REMOTESECURE POSTGRESQL MYSQL MONGODB REDIS JDBC ODBC MERGE MERGETREEINDEX
+READ_KINESIS READ_PUBSUB READ_PULSAR REMOTE REMOTESECURE POSTGRESQL MYSQL MONGODB REDIS JDBC ODBC MERGE MERGETREEINDEX RESULT_SCAN
 `)
 
 // systemSchemas have functions of the engine, which read no tables except through their arguments.

@@ -68,6 +68,10 @@ func (r *resolver) assignOne(name string, e syntax.Expr, at syntax.Node, s *scop
 	c := r.computedColumn(acc, column{
 		node: f.node, item: e, flags: acc.flags &^ (isStar | isRow), masked: acc.masked,
 	})
+	if strings.HasPrefix(name, "@") && r.isVariable(name) { // T-SQL's UPDATE t SET @a = b
+		r.setVariable(syntax.Name{Span: at.Range(), Parts: []syntax.Ident{{Text: name}}}, value{col: c, nodes: []int32{f.node}})
+		return
+	}
 	w.assigned = append(w.assigned, assignedColumn{name, c, at})
 }
 
@@ -239,8 +243,8 @@ func (r *resolver) resolveDelete(x *syntax.Delete, outer *scope) *relation {
 	return r.resolveReturning(x.Returning, x.OutputInto, w, s)
 }
 
-// resolveMerge resolves a MERGE. Its outputs are the columns that any of its actions sets.
-func (r *resolver) resolveMerge(x *syntax.Merge, outer *scope) {
+// resolveMerge resolves a MERGE. Its outputs are the columns that any of its actions sets. It returns the relation of its OUTPUT.
+func (r *resolver) resolveMerge(x *syntax.Merge, outer *scope) *relation {
 	s := r.resolveWith(x.With, outer)
 	target := r.changedCTE(x.Target, s)
 	if target == nil {
@@ -268,10 +272,8 @@ func (r *resolver) resolveMerge(x *syntax.Merge, outer *scope) {
 	}
 	w.rel = &relation{table: -1, node: f.node, deps: f.finish()}
 	w = r.emitChange(w, target)
-	if x.OutputInto != nil {
-		w.scopeTables = inner.tables
-		r.resolveReturning(x.Returning, x.OutputInto, w, s)
-	}
+	w.scopeTables = inner.tables
+	return r.resolveReturning(x.Returning, x.OutputInto, w, s)
 }
 
 // containsIdent reports whether a list has an identifier, ignoring case.

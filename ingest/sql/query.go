@@ -174,6 +174,9 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 		out.cols[i] = r.computedColumn(buf, column{
 			node: node, item: item, flags: buf.flags, masked: buf.masked,
 		})
+		if r.structs != nil && strings.HasPrefix(r.nodes[node].label, "UNION") {
+			r.recordOneOf(out.cols[i], buf.inputs, Identity)
+		}
 	}
 	r.combineOpenSources(out, rels)
 	buf.deps = buf.deps[:0]

@@ -53,7 +53,8 @@ type resolver struct {
 	ambiguousColumns map[ambiguousKey]int32
 	scalars          map[scalarKey]int32
 	patterns         map[string]columnPattern
-	structs          map[int32]*structValue // by column ID
+	structs          map[int32]*structValue      // by column ID
+	structQueries    map[*syntax.Query]*relation // the latest rows of each SELECT AS STRUCT
 	sourceCache      map[*dep][]Source
 
 	// references are the columns that names in the text refer to, by the start of the name. It is nil unless
@@ -62,10 +63,11 @@ type resolver struct {
 	// fields are the names of the columns that are a field of their only input. It is nil if references is.
 	fields map[int32]string
 
-	functions    userFunctions
-	variables    []variable                     // parameters and variables of the enclosing blocks and the session
-	variableIDs  map[string]int32               // ID + 1 of the innermost variable by lower-case name
-	placeholders map[*syntax.Variable]*variable // the values that dynamic SQL gets by position
+	functions      userFunctions
+	variables      []variable                     // parameters and variables of the enclosing blocks and the session
+	variableIDs    map[string]int32               // ID + 1 of the innermost variable by lower-case name
+	placeholders   map[*syntax.Variable]*variable // the values that dynamic SQL gets by position
+	outerVariables int                            // how many of variables are declared outside of the current routine
 
 	// The statement being resolved.
 	current         *Statement
@@ -98,6 +100,7 @@ type walkState struct {
 	depth           int                      // nesting of expressions and queries
 	branches        int                      // number of enclosing branches and loops
 	dryRun          bool                     // the statement is only explained, so that it has no effects
+	lookingAhead    bool                     // the dry run is that of carryValues, and sets variables
 	pendingCTEs     []*cte                   // CTEs of the statement, to be resolved even if nothing reads them
 	recursiveCTE    *cte                     // the innermost recursive CTE being resolved
 	activeFunctions []*syntax.CreateFunction // user functions whose bodies are being resolved

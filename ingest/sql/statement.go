@@ -186,8 +186,12 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	before := len(r.variables)
 	if x.Kind == "FUNCTION" || x.Kind == "PROCEDURE" {
 		outer, own := r.functions.open, &functionResult{returned: variable{value: noValue}}
-		r.functions.open = own
-		defer func() { r.functions.open = outer }()
+		outerVariables := r.outerVariables
+		r.functions.open, r.outerVariables = own, before
+		if r.rules.name == "tsql" { // its procedures share no variables
+			r.outerVariables = 0
+		}
+		defer func() { r.functions.open, r.outerVariables = outer, outerVariables }()
 	}
 	for _, p := range x.Params {
 		r.declareVariable(p.Text, noValue)
@@ -211,9 +215,16 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 	}
 	r.bindPlaceholders(x, outer)
 	catalog, database := r.currentCatalog, r.currentDatabase
-	for _, st := range x.Statements {
+	r.carryValues(x)
+	regular := len(x.Statements) - x.Handlers
+	for _, st := range x.Statements[:regular] {
 		r.resolveStatement(st)
 	}
+	r.branches++
+	for _, st := range x.Statements[regular:] {
+		r.resolveStatement(st)
+	}
+	r.branches--
 	if x.Kind == "EXECUTE IMMEDIATE" && r.rules.name == "tsql" { // a USE ends with the text
 		r.currentCatalog, r.currentDatabase = catalog, database
 	}

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,17 +12,19 @@ import (
 // named_struct('x', a, 'y', b), {'x': a}. A path into it depends on the expression of that field
 // only. It may also be a whole row, which the alias of a table refers to.
 type structValue struct {
-	row    *relation     // the row, or nil
-	from   int32         // column ID + 1 of the structs that this is one of, as in a[0] or ANY_VALUE(s), or 0
-	hops   int           // the length of the chain of from
-	keys   []syntax.Expr // what chooses the struct among others, such as the ORDER BY of ARRAY_AGG
-	keyCol int32         // column ID + 1 for keys, or 0 if not computed yet
-	role   Kind          // what the expression does with the struct: AGGREGATION for ANY_VALUE(t)
-	names  []string
-	index  map[string]int // of the first field with each name, in lower case
-	values []syntax.Expr  // the expressions of the fields
-	cols   []int32        // column ID + 1 of each field, or 0 if not computed yet
-	scope  *scope
+	row     *relation     // the row, or nil
+	from    int32         // column ID + 1 of the structs that this is one of, as in a[0] or ANY_VALUE(s), or 0
+	others  []int32       // the columns of further such structs, as in the branches of a UNION
+	filters depSet        // what chooses row, if that is of a subquery
+	hops    int           // the length of the chain of from
+	keys    []syntax.Expr // what chooses the struct among others, such as the ORDER BY of ARRAY_AGG
+	keyCol  int32         // column ID + 1 for keys, or 0 if not computed yet
+	role    Kind          // what the expression does with the struct: AGGREGATION for ANY_VALUE(t)
+	names   []string
+	index   map[string]int // of the first field with each name, in lower case
+	values  []syntax.Expr  // the expressions of the fields
+	cols    []int32        // column ID + 1 of each field, or 0 if not computed yet
+	scope   *scope
 }
 
 // recordStruct records the fields of column c if its expression builds a struct.
@@ -45,6 +48,8 @@ func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
 		if m.row = r.rowIn(c, x); m.row == nil && e != whole {
 			m.chooseFrom(r, x, s)
 		}
+	case *syntax.Subquery:
+		m.takeRows(r.structQueries[x.Query])
 	case *syntax.List:
 		for i := range x.Items {
 			m.add(x.Items[i].Alias.Text, x.Items[i].Expr)
@@ -57,6 +62,8 @@ func (r *resolver) recordStruct(c int32, e syntax.Expr, s *scope) {
 					m.add(l.Value, x.Args[i+1])
 				}
 			}
+		case "ARRAY":
+			m.takeRows(r.structQueries[x.Query])
 		case "STRUCT", "STRUCT_PACK":
 			for i, a := range x.Args {
 				switch {
@@ -103,6 +110,38 @@ func (r *resolver) walkPickedField(call *syntax.Call, path []string, s *scope, r
 		}
 	}
 	r.addColumn(c, role, to)
+}
+
+// recordStructQuery records the rows of a subquery, if it is a SELECT AS STRUCT.
+func (r *resolver) recordStructQuery(q *syntax.Query, rel *relation) {
+	if sel, ok := q.Body.(*syntax.Select); ok && sel.AsStruct {
+		if r.structQueries == nil {
+			r.structQueries = map[*syntax.Query]*relation{}
+		}
+		r.structQueries[q] = rel
+	}
+}
+
+// takeRows makes m a row of a subquery, unless that is nil.
+func (m *structValue) takeRows(rel *relation) {
+	if rel != nil {
+		m.row, m.filters = rel, rel.deps
+	}
+}
+
+// recordOneOf records that column c has the structs of some others, if the script builds them all, with the same fields.
+func (r *resolver) recordOneOf(c int32, of []int32, role Kind) {
+	var first *structValue
+	for _, other := range of {
+		m, _ := r.structOf(other)
+		first = cmp.Or(first, m)
+		if m == nil || m.hops >= maxStructHops || len(of) > 1 && (len(m.names) == 0 || !slices.Equal(m.names, first.names)) {
+			return
+		}
+	}
+	if first != nil {
+		r.structs[c] = &structValue{from: of[0] + 1, others: slices.Clone(of[1:]), hops: first.hops + 1, role: role}
+	}
 }
 
 // rowIn returns the relation whose row an expression refers to, among the inputs of column c, or nil.
@@ -226,6 +265,10 @@ func (m *structValue) field(r *resolver, in int32, name string) int32 {
 		acc := r.acquire()
 		defer r.release(acc)
 		r.addColumn(from, m.role, acc)
+		for _, other := range m.others {
+			r.addColumn(r.structField(other, name), m.role, acc)
+		}
+		acc.deps = appendRowDeps(acc.deps, m.filters, Identity)
 		m.addKeys(r, in, acc)
 		return r.computedColumn(acc, column{
 			node: r.columns[in].node, item: r.columns[in].item, masked: acc.masked, flags: acc.flags,

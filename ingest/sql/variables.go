@@ -15,6 +15,8 @@ type variable struct {
 	value
 	shadows int32 // ID + 1 of the variable of the same name in an enclosing block
 	values  int   // how many values it may have
+	// shared is set if a routine sets it that does not declare it. A constant may then only be its initial value.
+	shared bool
 	// fields are those of a record that have been set one by one. The others are those of row, its last value as a whole.
 	fields []*variable
 	row    value
@@ -92,7 +94,7 @@ func (r *resolver) isVariable(name string) bool { return r.findVariable(name) !=
 
 // setVariable sets a variable. In a branch or a loop, and for a field of a record, the earlier value remains possible.
 func (r *resolver) setVariable(to syntax.Name, x value) {
-	if len(to.Parts) == 0 || r.dryRun {
+	if len(to.Parts) == 0 || r.dryRun && !r.lookingAhead {
 		return
 	}
 	name := to.Parts[0].Text
@@ -106,9 +108,10 @@ func (r *resolver) setVariable(to syntax.Name, x value) {
 			return
 		}
 	}
+	v.shared = v.shared || x.col >= 0 && int(r.variableIDs[v.name]) <= r.outerVariables
 	if len(to.Parts) > 1 {
 		r.setField(v, &to, x)
-	} else if r.branches == 0 {
+	} else if r.branches == 0 && (!v.shared || x.col >= 0) {
 		v.value, v.values, v.fields = x, 1, nil
 		return
 	} else if len(v.fields) > 0 {
@@ -346,7 +349,7 @@ func (r *resolver) assignItems(q *syntax.Query, rel *relation) {
 	}
 	for i := range sel.Items {
 		op, ok := sel.Items[i].Expr.(*syntax.Op)
-		if !ok || len(op.Args) != 2 || op.Op != ":=" && (op.Op != "=" || r.rules.name != "tsql") {
+		if !ok || len(op.Args) != 2 || op.Op != ":=" && (op.Op != "=" && op.Op != "+=" && op.Op != "-=" || r.rules.name != "tsql") {
 			continue
 		}
 		if v, ok := op.Args[0].(*syntax.Variable); ok {

@@ -224,6 +224,8 @@ func (r *resolver) resolveModifying(b syntax.Body, s *scope) *relation {
 		return r.resolveUpdate(b, s)
 	case *syntax.Delete:
 		return r.resolveDelete(b, s)
+	case *syntax.Merge:
+		return r.resolveMerge(b, s)
 	}
 	r.resolveBody(b, s)
 	return r.emptyRelation(b)

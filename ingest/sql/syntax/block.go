@@ -62,18 +62,23 @@ func (p *parser) begin(start int32) Body {
 		}
 	}
 	p.next()
+	catches := p.is("CATCH")
 	p.takeOne("TRY", "CATCH", "NOT", "ATOMIC")
 	p.take("ATOMIC")
 	if p.is("WITH") && p.atAhead(1, '(') { // T-SQL's natively compiled routines
 		p.next()
 		p.skip()
 	}
-	return p.beginBody(start, "BEGIN")
+	b := p.beginBody(start, "BEGIN")
+	if catches {
+		b.Handlers = len(b.Statements)
+	}
+	return b
 }
 
 // beginBody parses the statements after BEGIN up to END, including exception
 // handlers.
-func (p *parser) beginBody(start int32, what string) Body {
+func (p *parser) beginBody(start int32, what string) *Block {
 	b := &Block{Kind: what}
 	p.blockBody(b)
 	b.Span = p.spanFrom(start)
@@ -84,6 +89,7 @@ func (p *parser) beginBody(start int32, what string) Body {
 func (p *parser) blockBody(b *Block) {
 	first := p.i
 	p.statements(b)
+	regular := len(b.Statements)
 	for p.is("EXCEPTION") && !p.failed {
 		p.next()
 		p.whenBlocks++
@@ -96,6 +102,7 @@ func (p *parser) blockBody(b *Block) {
 		}
 		p.whenBlocks--
 	}
+	b.Handlers = len(b.Statements) - regular
 	if p.failed {
 		return
 	}

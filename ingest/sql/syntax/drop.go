@@ -120,6 +120,13 @@ func (p *parser) rename(start int32) Body {
 		return p.knownStatement(start, "RENAME")
 	}
 	p.takeOne("TABLE", "TABLES", "VIEW")
+	if p.d.TSQLSyntax && p.take("OBJECT") { // Synapse's leaves the table in its schema
+		p.eatOp("::")
+		from := p.tableName()
+		p.take("TO")
+		to := p.tableName()
+		return &Alter{Span: p.spanFrom(start), Object: "TABLE", Table: from, Actions: []AlterAction{{Span: to.Span, Verb: "RENAME", To: to}}}
+	}
 	p.take("IF", "EXISTS")
 	p.list(func() {
 		a := p.tableName()

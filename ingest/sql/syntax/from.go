@@ -57,6 +57,12 @@ func (p *parser) tablePrimary() TableRef {
 	}
 	var ref TableRef
 	switch t := p.tok(); {
+	case t.ch == '(' && p.d.TSQLSyntax && changeVerbs[p.wordAhead(1)]: // the rows of its OUTPUT
+		d := &Derived{}
+		p.inParens(func() { d.Body = p.body() })
+		p.alias(&d.Alias, true)
+		d.Span = p.spanFrom(start)
+		ref = d
 	case t.ch == '(':
 		ref = p.parenRef(start, lateral)
 	case t.kind == tStage:
@@ -95,6 +101,8 @@ func (p *parser) tablePrimary() TableRef {
 	}
 	return p.refSuffixes(start, ref)
 }
+
+var changeVerbs = wordSet("INSERT UPDATE DELETE MERGE")
 
 // changedRows parses Db2's FINAL TABLE (INSERT …), which returns all columns of
 // the rows that the statement changes.

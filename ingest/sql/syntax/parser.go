@@ -17,17 +17,18 @@ type parser struct {
 	toks       []token
 	i          int
 	depth      int
-	nesting    int    // number of strings around the text, each of which doubles its quotes
-	colonEnds  bool   // a colon ends the current expression, as in a[i:j]
-	work       int    // number of tokens looked at or consumed
-	idleSince  int    // value of i when idleLooks was last reset
-	idleLooks  int    // number of looks since i last changed
-	failed     bool   // the rest of the statement is skipped without further warnings
-	blocks     int    // number of open BEGIN … END blocks
-	whenBlocks int    // number of those in which WHEN starts a part
-	outfile    string // path of the last INTO OUTFILE
-	into       []Name // variables of the last SELECT … INTO
-	returned   []Name // the variables of RETURNING … INTO
+	nesting    int               // number of strings around the text, each of which doubles its quotes
+	colonEnds  bool              // a colon ends the current expression, as in a[i:j]
+	work       int               // number of tokens looked at or consumed
+	idleSince  int               // value of i when idleLooks was last reset
+	idleLooks  int               // number of looks since i last changed
+	failed     bool              // the rest of the statement is skipped without further warnings
+	blocks     int               // number of open BEGIN … END blocks
+	whenBlocks int               // number of those in which WHEN starts a part
+	outfile    string            // path of the last INTO OUTFILE
+	into       []Name            // variables of the last SELECT … INTO
+	returned   []Name            // the variables of RETURNING … INTO
+	constants  map[string]string // the strings in variables of Snowflake, by $name in lower case
 	warnings   []Warning
 	// remote is set within OPENQUERY. Another one there is not parsed, since each level tries several dialects.
 	remote bool

@@ -28,6 +28,9 @@ func (p *parser) set(start int32) Body {
 	if p.is("AUTHORIZATION") || p.is("CHARACTERISTICS") || p.is("SESSION") || p.is("TRANSACTION") {
 		return p.knownStatement(start, "SET "+p.word())
 	}
+	if p.tok().kind == tVar && p.atAhead(1, '=') && p.isAhead(2, "CURSOR") && p.d.TSQLSyntax {
+		return p.setCursor(start)
+	}
 	if p.setText(s) {
 		s.Span = p.spanFrom(start)
 		return s
@@ -39,6 +42,17 @@ func (p *parser) set(start int32) Body {
 	}
 	s.Span = p.spanFrom(start)
 	return s
+}
+
+// setCursor parses T-SQL's SET @c = CURSOR … FOR query.
+func (p *parser) setCursor(start int32) Body {
+	p.next()
+	cursor := p.targets(p.i - 1)
+	if !p.skipPast("FOR") {
+		return p.unknownStatement(start)
+	}
+	q := p.query()
+	return &QueryStatement{Span: p.spanFrom(start), Query: q, Variables: cursor}
 }
 
 // setText parses Hive's and Spark's SET key=value, whose value is unquoted text
@@ -99,7 +113,11 @@ func (p *parser) setValue(s *Set) {
 		}
 		s.assign(targets, x)
 	case p.eat('='), p.eatOp(":="), p.take("TO"):
-		s.assign(targets, p.setOperand())
+		x := p.setOperand()
+		s.assign(targets, x)
+		if p.d.Name == "snowflake" {
+			p.noteConstant(targets, x)
+		}
 		for p.at(',') && !p.d.MySQLSyntax && p.setValueAhead() { // search_path = a, b
 			p.next()
 			p.expr()

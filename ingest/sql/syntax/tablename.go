@@ -19,8 +19,9 @@ func (p *parser) tableName() *Table {
 		t.Name = Name{Span: t.Span, Parts: []Ident{{Span: t.Span, Text: t.Span.In(p.text)}}}
 		return t
 	case (p.is("IDENTIFIER") || p.is("TABLE")) && p.atAhead(1, '('):
+		isIdentifier := p.is("IDENTIFIER")
 		p.next()
-		p.inParens(func() { t.Name = p.computedName() })
+		p.inParens(func() { t.Name = p.computedName(isIdentifier) })
 		t.Span = p.spanFrom(start)
 		return t
 	case !p.identAhead(0) && k.kind != tString:
@@ -64,15 +65,15 @@ func (p *parser) tableName() *Table {
 }
 
 // computedName parses the argument of IDENTIFIER(…): a name, or an expression that returns one.
-func (p *parser) computedName() Name {
+func (p *parser) computedName(isIdentifier bool) Name {
 	x := p.expr()
 	at := x.Range()
-	if text, ok := constantText(x); ok {
+	if text, ok := p.constantText(x); ok {
 		n := Name{Span: at}
 		next := at.Start + 1
 		for _, part := range strings.Split(text, ".") {
 			id := Ident{Span: Span{next, next + int32(len(part))}, Text: part}
-			if int(at.End-at.Start) != len(text)+2 { // several strings, or one with escapes
+			if _, isLiteral := x.(*Literal); !isLiteral || int(at.End-at.Start) != len(text)+2 { // several strings, or one with escapes
 				id.Span = Span{at.Start, at.Start}
 			}
 			next = id.End + 1
@@ -80,23 +81,44 @@ func (p *parser) computedName() Name {
 		}
 		return n
 	}
-	if ref, ok := x.(*Ref); ok && len(ref.Parts) > 0 && ref.Parts[0].Text[0] != '$' {
+	if ref, ok := x.(*Ref); ok && len(ref.Parts) > 0 && ref.Parts[0].Text[0] != '$' && !(p.d.Name == "spark" && isIdentifier) {
 		return ref.Name
 	}
 	p.warn(at, "the name of the table is only known when the statement runs")
 	return Name{Span: at, Parts: []Ident{{Span: at, Text: at.In(p.text)}}}
 }
 
-// constantText returns the value of a string, or of strings that are concatenated.
-func constantText(x Expr) (string, bool) {
+// noteConstant records the value that SET gives a variable of the session, if that is known. In a block it may depend on a branch.
+func (p *parser) noteConstant(targets []Name, value Expr) {
+	text, known := p.constantText(value)
+	for _, to := range targets {
+		if p.constants == nil {
+			p.constants = map[string]string{}
+		}
+		name := "$" + strings.ToLower(to.In(p.text))
+		delete(p.constants, name)
+		if known && len(targets) == 1 && p.blocks == 0 {
+			p.constants[name] = text
+		}
+	}
+}
+
+// maxConstant is the length of the longest text that may be a name.
+const maxConstant = 1000
+
+// constantText returns the value of a string or of a variable with one, or of those that are concatenated.
+func (p *parser) constantText(x Expr) (string, bool) {
 	switch x := x.(type) {
+	case *Ref, *Variable:
+		text, ok := p.constants[strings.ToLower(x.Range().In(p.text))]
+		return text, ok
 	case *Literal:
 		return x.Value, x.Kind == "STRING" && x.Value != ""
 	case *Op:
 		all := ""
 		for _, a := range x.Args {
-			s, ok := constantText(a)
-			if !ok || x.Op != "||" {
+			s, ok := p.constantText(a)
+			if !ok || x.Op != "||" || len(all)+len(s) > maxConstant {
 				return "", false
 			}
 			all += s

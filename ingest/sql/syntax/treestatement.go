@@ -175,6 +175,7 @@ type (
 		Bindings   []Binding // of EXECUTE IMMEDIATE; Inspect does not visit them
 		On         *Table    // table of a trigger
 		Statements []*Statement
+		Handlers   int // how many of Statements, at the end, run only after an exception
 	}
 
 	// A CreateFunction is a function whose body is an expression, a query, or
