@@ -136,67 +136,6 @@ func (c *comparison) downstream(from []Reader) []Affected {
 	return list
 }
 
-// readersOfLost returns the places that read a column that a table no longer has. If its columns are known, the analysis could not
-// tell which table the name belongs to. It is therefore repeated, for that statement, as if the table still had the column.
-func (c *comparison) readersOfLost(table, column string) []Reader {
-	found := slices.Clone(c.readers[key(table, column)])
-	name := c.new.resolve(table)
-	for _, reader := range c.readers[key(table, "")] {
-		t := c.new.tables[c.new.resolve(reader.Table)]
-		for _, w := range t.writes {
-			line := missingName(w.file, column)
-			if line == 0 || slices.ContainsFunc(found, func(r Reader) bool { return r.Table == t.name }) {
-				continue
-			}
-			options := c.new.Options
-			options.Dialect = w.file.Analysis.Dialect
-			options.Catalog = withColumn{c.new, name, column}
-			reads := func(s sql.Source) bool {
-				return s.Table != nil && strings.EqualFold(s.Column, column) && c.new.resolve(w.file.nameOf(s.Table)) == name
-			}
-			for _, target := range sql.Analyze(w.target.Statement.In(w.file.SQL), options).Targets {
-				if target.Table.String() != w.target.Table.String() {
-					continue
-				}
-				for _, o := range target.Outputs {
-					if slices.ContainsFunc(o.Sources, reads) && t.column(o.Name) != nil {
-						found = append(found, Reader{Table: t.name, Column: o.Name, Path: w.file.Path, Line: line})
-					}
-				}
-				if slices.ContainsFunc(target.Dependencies, reads) {
-					found = append(found, Reader{Table: t.name, Path: w.file.Path, Line: line})
-				}
-			}
-		}
-	}
-	return found
-}
-
-// missingName returns the line on which a file uses the name of a column that no table has, or 0.
-func missingName(f *analyzed, column string) int {
-	for _, u := range f.Unresolved {
-		if strings.EqualFold(u.Name[strings.LastIndexByte(u.Name, '.')+1:], column) {
-			return f.line(u.Start)
-		}
-	}
-	return 0
-}
-
-// withColumn is a Catalog in which a table has one more column.
-type withColumn struct {
-	*revision
-	table, column string
-}
-
-// Columns implements sql.Catalog.
-func (w withColumn) Columns(name []string) ([]string, bool) {
-	columns, known := w.revision.Columns(name)
-	if w.resolve(strings.Join(name, ".")) == w.table {
-		columns = append(slices.Clone(columns), w.column)
-	}
-	return columns, known
-}
-
 // addContext adds the owners and uses of what the changes mention, and the problems of the analysis.
 func (c *comparison) addContext(report *Report) {
 	report.Owners = make(map[string][]string)

@@ -38,6 +38,14 @@ func (c *comparison) findFaults() (problems []Problem) {
 		if f.Fault != "" && f.Fault != was.Fault {
 			fault(f.Fault)
 		}
+		if c.new.knowsColumns(f) && (!existed || c.old.knowsColumns(was)) {
+			if len(f.UnevenSetOps) > len(was.UnevenSetOps) {
+				fault("the branches of a set operation have different numbers of columns")
+			}
+			if extra := c.new.beyondContract(f); extra != "" && c.old.beyondContract(was) == "" {
+				fault("its contract lacks the column " + extra)
+			}
+		}
 		if f.Problem != "" || f.SQL == was.SQL {
 			continue
 		}
@@ -69,6 +77,26 @@ func (c *comparison) findFaults() (problems []Problem) {
 		problems = append(problems, Problem{Path: path, Line: 1, Changed: true, Text: "it reads " + what + ", which no model of that schema makes"})
 	}
 	return problems
+}
+
+// knowsColumns reports whether a file was understood, and the stars in it were expanded from whole schemas, if at all.
+func (r *revision) knowsColumns(f *analyzed) bool {
+	return len(f.problems(false))+len(f.MissingMacros) == 0 &&
+		!slices.ContainsFunc(f.inputs, func(in string) bool { return r.tables[in] != nil && r.tables[in].isOnlyFilled() })
+}
+
+// beyondContract returns a column of a model that its contract lacks, or an empty string.
+func (r *revision) beyondContract(f *analyzed) string {
+	t := r.tables[r.resolve(f.Table)]
+	if t == nil || len(f.Contract) == 0 {
+		return ""
+	}
+	for _, c := range t.columns {
+		if !slices.ContainsFunc(f.Contract, func(name string) bool { return strings.EqualFold(name, c.name) }) {
+			return c.name
+		}
+	}
+	return ""
 }
 
 // name returns that of the table which a file makes, or else its path.

@@ -52,6 +52,8 @@ type File struct {
 	MissingMacros []string
 	// Settings say where and how the result is stored, as far as the SQL does not.
 	Settings []string
+	// Contract has all columns that the table may have, or is empty.
+	Contract []string
 	// Check is set for a query that makes no table, such as a test. Table then describes it. It can break, but is not compared.
 	Check bool
 }

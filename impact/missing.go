@@ -39,7 +39,7 @@ var checkedColumn = regexp.MustCompile(`^\pL[\pL\d_]*$`)
 // findMissing finds columns that SQL reads since it was changed, but that do not exist. Those that are gone since then are in Broken.
 func (c *comparison) findMissing(edited []editedFile) {
 	for _, f := range edited {
-		if f.Problem != "" || f.hasUnknownColumns() || f.Check && len(f.problems(true)) > 0 {
+		if f.Problem != "" || f.hasUnknownColumns() {
 			continue
 		}
 		for i := range f.Unresolved {
@@ -62,7 +62,7 @@ func (c *comparison) addMissing(f *analyzed, u *sql.Unresolved) {
 			slices.ContainsFunc(c.Broken, func(r Reader) bool { return r.Path == f.Path && r.Line == line })
 	})
 	i := slices.IndexFunc(f.Targets, func(t *sql.Target) bool { return t.Statement.Start <= u.Start && u.End <= t.Statement.End })
-	if isExplained || i < 0 {
+	if isExplained || i < 0 || len(f.Targets[i].Statement.Warnings) > 0 { // what was skipped may define the name
 		return
 	}
 	mayExist := c.new.Options.Catalog == nil && slices.ContainsFunc(f.Targets[i].Inputs, func(in *sql.Table) bool {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -146,6 +147,7 @@ func (p *project) add() (dialect string) {
 
 		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem, Fault: n.Fault, MissingMacros: n.MissingMacros}
 		f.Settings = append([]string{"stored as " + n.Table(), "materialized " + cmp.Or(n.Config.Materialized, "view")}, n.Settings...)
+		f.Contract, f.Fault = n.Contract, cmp.Or(f.Fault, p.lostMacro(n.Problem))
 		_, existed := p.other[file]
 		f.Same = p.other[file] == p.texts[file]
 		if p.compiled != nil && (f.Same || !existed) {
@@ -180,6 +182,31 @@ func (p *project) add() (dialect string) {
 		p.Files = append(p.Files, impact.File{Path: file, Problem: problem.Reason, Fault: problem.Fault(), Same: p.other[file] == p.texts[file]})
 	}
 	return project.Dialect
+}
+
+var (
+	missingMacro = regexp.MustCompile(`the macro (\w+), which is not in the project`)
+	definedMacro = regexp.MustCompile(`\{%-?\s*macro\s+(\w+)`)
+)
+
+// lostMacro returns a fault if the problem of a model is a macro that the other revision has. Any other may be one of the adapter.
+func (p *project) lostMacro(problem string) string {
+	missing := missingMacro.FindStringSubmatch(problem)
+	if missing == nil {
+		return ""
+	}
+	for file, text := range p.other {
+		if text == p.texts[file] || !strings.HasPrefix(file, p.Root) {
+			continue
+		}
+		defines := func(text string) bool {
+			return slices.ContainsFunc(definedMacro.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == missing[1] })
+		}
+		if defines(text) && !defines(p.texts[file]) {
+			return "it calls the macro " + missing[1] + ", which is gone"
+		}
+	}
+	return ""
 }
 
 // name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.

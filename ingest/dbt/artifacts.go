@@ -115,6 +115,8 @@ type Node struct {
 	MissingMacros []string `json:"-"`
 	// Settings are set by Compile: its hooks, how it is updated, and where its sources are.
 	Settings []string `json:"-"`
+	// Contract has the columns of an enforced one, if Options.Checks is set.
+	Contract []string `json:"-"`
 	// Rendered is set if CompiledCode was expanded from the source, and not by dbt.
 	Rendered bool `json:"-"`
 	// Fault is set by Build if dbt would certainly refuse the model: for its syntax, or for a reference to nothing.

@@ -105,7 +105,9 @@ func (p *project) addSettingChecks(n *node) {
 	if dictOf(n.config.At("contract")).At("enforced") == true {
 		for _, column := range slices.Sorted(maps.Keys(n.Columns)) {
 			outer, _, _ := strings.Cut(column, ".")
+			outer = strings.Trim(outer, "\"`")
 			add("contract", p.quote(outer))
+			n.Contract = append(n.Contract, outer)
 		}
 	}
 }

@@ -48,3 +48,27 @@ func (p Problem) Fault() string {
 	}
 	return ""
 }
+
+// findCycles sets the fault of one model in each cycle of references. Those with a problem may have more parents than dbt sees.
+func (p *project) findCycles() {
+	done := map[*node]bool{} // false while the parents of a node are being visited
+	var visit func(n *node)
+	visit = func(n *node) {
+		done[n] = false
+		for _, parent := range n.parents {
+			switch isDone, isVisited := done[parent]; {
+			case n.Problem != "" || parent.project != p:
+			case !isVisited:
+				visit(parent)
+			case !isDone:
+				n.Fault = cmp.Or(n.Fault, "it depends on itself through "+parent.Name)
+			}
+		}
+		done[n] = true
+	}
+	for _, n := range p.nodes {
+		if !done[n] {
+			visit(n)
+		}
+	}
+}

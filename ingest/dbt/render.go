@@ -32,6 +32,7 @@ func (p *project) finish() {
 	for _, n := range p.nodes {
 		p.render(n)
 	}
+	p.findCycles()
 	m := &p.Manifest
 	for _, n := range p.nodes {
 		if p.shortNames && n.Version != "" {

@@ -72,7 +72,6 @@ var clues = []clue{
 	{"ON CLUSTER", "ON CLUSTER", "clickhouse", 6},
 	{"ARRAY JOIN", "ARRAY JOIN", "clickhouse", 7},
 	{"PREWHERE", "PREWHERE", "clickhouse", 8},
-	{"FINAL", "FINAL WHERE", "clickhouse", 3},
 	{"SETTINGS", "SETTINGS", "clickhouse", 4},
 	{"LowCardinality", "LOWCARDINALITY", "clickhouse", 8},
 	{"GLOBAL JOIN", "GLOBAL LEFT", "clickhouse", 5},
@@ -101,6 +100,8 @@ var clues = []clue{
 	{"SAFE_CAST", "SAFE_CAST", "bigquery", 6},
 	{"WITH OFFSET", "WITH OFFSET", "bigquery", 6},
 	{"INT64", "INT64", "bigquery", 5},
+	{"SAFE_DIVIDE", "SAFE_DIVIDE (", "bigquery", 5},
+	{"REGEXP_CONTAINS", "REGEXP_CONTAINS (", "bigquery", 5},
 	{"|>", "|>", "bigquery", 5},
 	{"read_parquet", "READ_PARQUET", "duckdb", 8},
 	{"read_csv_auto", "READ_CSV_AUTO", "duckdb", 8},
@@ -174,6 +175,9 @@ func Votes(text string) (votes map[string]int, seen []string) {
 		if p.containsWords(t.words) {
 			vote(t.name, t.dialects, t.weight)
 		}
+	}
+	if p.containsWords("FINAL WHERE") && !p.containsWords("FROM FINAL") { // models of dbt often have a CTE of that name
+		vote("FINAL", "clickhouse", 3)
 	}
 	p.quotes(vote)
 	if p.hasBatches() {
