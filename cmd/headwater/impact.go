@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -66,8 +67,15 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 	}
 }
 
+// impactGCPercent replaces the default of GOGC during a comparison. Nearly all that it allocates is needed until its end, so collecting
+// less often takes a quarter off the processor time of bench dbt, and adds a tenth to the memory.
+const impactGCPercent = 400
+
 // report compares the revisions.
 func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*impact.Report, error) {
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(impactGCPercent))
+	}
 	git, err := repository.Open(ctx, ".")
 	if err != nil {
 		return nil, err
