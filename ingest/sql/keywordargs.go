@@ -64,6 +64,10 @@ func (r *resolver) keywordArgument(name string, args []syntax.Expr, s *scope, in
 		if normalForms[bareWord(args[last])] {
 			return last
 		}
+	case "IDENTITY": // its first argument is a type
+		if r.rules.name == "tsql" {
+			return 0
+		}
 	case "GET_FORMAT":
 		if formatTypes[bareWord(args[0])] {
 			return 0

@@ -63,16 +63,17 @@ func (s *selectList) aliasHidesColumn(r *resolver, in selectClause) bool {
 func (s *selectList) aliasColumn(r *resolver, name string, in selectClause) int32 {
 	items := s.tree.Items
 	first, last := 0, len(items)
+	byName := in == inOrder || in == inGroup && r.rules.name == "bigquery" // where s.id has the alias id
 	if last > 24 {
 		index := &s.aliasIndex
-		if in == inOrder {
+		if byName {
 			index = &s.orderIndex
 		}
 		if *index == nil {
 			*index = make(map[string]int)
 			for i := last - 1; i >= 0; i-- {
 				a := items[i].Alias.Text
-				if in == inOrder {
+				if byName {
 					a = itemName(&items[i])
 				}
 				if a != "" {
@@ -88,7 +89,7 @@ func (s *selectList) aliasColumn(r *resolver, name string, in selectClause) int3
 	}
 	for i := first; i < last; i++ {
 		a := items[i].Alias.Text
-		if in == inOrder {
+		if byName {
 			a = itemName(&items[i])
 		}
 		if len(a) != len(name) || !strings.EqualFold(a, name) {

@@ -173,7 +173,11 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 			return list
 		}
 		for _, name := range names {
-			list = append(list, outputColumn{name, m.field(r, in, name), false})
+			field := m.field(r, in, name)
+			if name == "*" && field >= 0 {
+				field = r.otherFields(field, c)
+			}
+			list = append(list, outputColumn{name, field, false})
 		}
 	} else if len(set) == 1 {
 		b := r.baseColumns[set[0].base]
@@ -188,11 +192,17 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 	}
 	if len(list) == n {
 		r.addUnresolved(Unresolved{Span: at.Range(), Name: "*", Reason: "the fields of the struct are not known"})
-		col := r.columns[c]
-		col.inputs, col.flags = r.ints.store([]int32{c}), col.flags|isStar
-		list = append(list, outputColumn{"*", r.newColumn(col), false})
+		list = append(list, outputColumn{"*", r.otherFields(c, c), false})
 	}
 	return list
+}
+
+// otherFields returns a copy of column c that represents the fields of a struct whose names are not known. Its input is the struct, in
+// which inheritOpenSources lets later queries find them.
+func (r *resolver) otherFields(c, of int32) int32 {
+	col := r.columns[c]
+	col.inputs, col.flags = r.ints.store([]int32{of}), col.flags|isStar
+	return r.newColumn(col)
 }
 
 // applyStarModifiers applies EXCEPT, REPLACE, RENAME and patterns to list[start:].

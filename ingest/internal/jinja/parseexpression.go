@@ -1,6 +1,7 @@
 package jinja
 
 import (
+	"math/big"
 	"slices"
 	"strconv"
 	"strings"
@@ -177,6 +178,8 @@ func (p *parser) parseNumber() expression {
 		value = int(i)
 	} else if f, err := strconv.ParseFloat(text, 64); err == nil {
 		value = f
+	} else if large, ok := new(big.Int).SetString(text, 0); ok {
+		value, _ = large.Float64()
 	} else {
 		p.expected("a number")
 	}

@@ -20,7 +20,7 @@ func (p *parser) alias(a *Alias, columns bool) bool {
 	default:
 		return false
 	}
-	if columns && p.at('(') && !p.startsParenQuery(p.i) && !p.outerJoinMark() {
+	if columns && p.at('(') && !p.startsParenQuery(p.i) && !p.outerJoinMark() && p.argumentsAhead() {
 		p.aliasColumns(a, nil)
 	}
 	a.Span = p.spanFrom(start)
@@ -47,4 +47,19 @@ func (p *parser) aliasColumns(a *Alias, defs *[]ColumnDef) {
 			}
 		})
 	})
+}
+
+// afterAlias are the words that may follow an alias, but are never the second word of a clause or an operand.
+var afterAlias = wordSet(`FROM WHERE GROUP HAVING ORDER LIMIT UNION INTERSECT EXCEPT JOIN INNER CROSS NATURAL FULL ON USING SET WHEN`)
+
+// aliasEndsAhead reports whether the keyword here is an alias, since what follows it can't continue its clause.
+func (p *parser) aliasEndsAhead() bool {
+	switch next := p.ahead(1); {
+	case next.kind == tEnd, next.kind == tSemi, next.kind == tDelimiter, next.ch == ',', next.ch == ')':
+		return true
+	case p.isAhead(1, "LEFT"), p.isAhead(1, "RIGHT"):
+		return !p.atAhead(2, '(')
+	default:
+		return afterAlias[vocabulary.words[next.word]]
+	}
 }

@@ -280,7 +280,8 @@ func (p *parser) alterType(act *AlterAction) {
 	act.Verb, act.Columns = "COLUMN TYPE", []ColumnDef{def}
 	if !p.d.TSQLSyntax {
 		p.skipItem()
-	} else if p.is("NULL") || p.is("NOT") || p.is("COLLATE") || p.is("SPARSE") { // the next statement needs no delimiter
+	} else if p.is("NULL") || p.is("NOT") || p.is("COLLATE") || p.is("SPARSE") || p.is("ENCRYPTED") ||
+		p.is("WITH") && p.atAhead(1, '(') { // the next statement needs no delimiter
 		p.skipAction()
 	}
 }

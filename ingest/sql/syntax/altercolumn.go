@@ -100,6 +100,10 @@ func (p *parser) columnPlace() {
 // alterDrop parses what DROP removes: columns, partitions or something that
 // holds no data.
 func (p *parser) alterDrop(act *AlterAction) {
+	if p.take("PERIOD", "FOR") {
+		p.name()
+		return
+	}
 	switch p.word() {
 	case "PARTITION", "IF", "TEMPORARY", "EXPIRED":
 		p.take("TEMPORARY")
@@ -145,6 +149,12 @@ func (p *parser) alterDrop(act *AlterAction) {
 		act.Columns = append(act.Columns, ColumnDef{Span: n.Span, Name: n})
 	}
 	if !p.inParens(func() { p.list(one) }) {
+		one()
+	}
+	for p.d.TSQLSyntax && p.at(',') && p.identAhead(1) && !p.isAhead(1, "CONSTRAINT") && !p.isAhead(1, "DROP") {
+		p.next()
+		p.take("COLUMN")
+		p.take("IF", "EXISTS")
 		one()
 	}
 	p.takeOne("CASCADE", "RESTRICT")

@@ -140,7 +140,7 @@ func (p *parser) argument(c *Call) {
 		return
 	}
 	if (p.is("CONTENT") || p.is("DOCUMENT") || p.is("BULK")) &&
-		(p.identAhead(1) || p.ahead(1).kind == tString) && len(c.Args) == 0 {
+		(p.identAhead(1) || p.ahead(1).kind == tString) && len(c.Args) == 0 && takesLeadingWord(c.Func) {
 		p.next() // XMLSERIALIZE's, OPENROWSET's
 	}
 	if p.is("VARIADIC") && !p.atAhead(1, ',') && !p.atAhead(1, ')') && !p.atAhead(1, '.') {
@@ -343,4 +343,10 @@ func (p *parser) argumentTail(c *Call) bool {
 		return p.jsonClause(c)
 	}
 	return true
+}
+
+// takesLeadingWord reports whether a keyword may precede the first argument of a function. In others, CONTENT is a column.
+func takesLeadingWord(function string) bool {
+	function = strings.ToUpper(function)
+	return strings.HasPrefix(function, "XML") || function == "OPENROWSET"
 }

@@ -203,9 +203,25 @@ func (p *parser) assignment(start int32) Body {
 	if b := p.executedRows(start, targets); b != nil {
 		return b
 	}
-	s.assign(targets, p.expr())
+	s.assign(targets, p.assignedValue())
 	s.Span = p.spanFrom(start)
 	return s
+}
+
+// assignedValue parses the value of an assignment. In PL/pgSQL that may be the rest of a SELECT, with all of its clauses.
+func (p *parser) assignedValue() Expr {
+	start := p.pos()
+	x := p.expr()
+	if x == nil || p.blocks == 0 || !p.is("FROM") {
+		return x
+	}
+	s := &Select{Items: []SelectItem{{Span: x.Range(), Expr: x}}}
+	p.clauses(s)
+	s.Span = p.spanFrom(start)
+	q := &Query{Body: s}
+	p.tail(q)
+	q.Span = p.spanFrom(start)
+	return &Subquery{Span: q.Span, Query: q}
 }
 
 // executedRows parses Snowflake's (EXECUTE IMMEDIATE …) as the value of some

@@ -183,6 +183,7 @@ func (p *parser) routineAs(start int32, b *Block, language string) Body {
 		return f
 	case p.startsParenQuery(p.i) && b.Kind == "FUNCTION", p.startsQuery(p.i) && b.Kind == "FUNCTION" && !p.d.TSQLSyntax:
 		f := &CreateFunction{Name: b.Name, Params: b.Params, Query: p.query()}
+		p.routineTail()
 		f.Span = p.spanFrom(start)
 		return f
 	case b.Kind == "FUNCTION" && (p.at('(') || p.d.ClickHouseSyntax):

@@ -12,7 +12,7 @@ func (p *parser) drop(start int32) Body {
 	default:
 		d.Object = p.word()
 		if !createObject(d.Object) && d.Object != "PREPARE" && d.Object != "STATS" && d.Object != "PARTITION" &&
-			!p.seq("ALL", "ROW") {
+			!p.seq("ALL", "ROW") && !(p.is("COLUMN") && p.isAhead(2, "KEY")) {
 			return p.unknownStatement(start)
 		}
 		p.next()

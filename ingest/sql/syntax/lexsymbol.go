@@ -248,6 +248,9 @@ func (l *lexer) operator(c byte) {
 	}
 	if len(rest) > 1 && strings.IndexByte("|=<>~*->/&?@.:|", rest[1]) >= 0 {
 		for _, op := range operators {
+			if op == "<@" && l.d.Name != "duckdb" && wordStart[l.peek(2)] {
+				continue // a comparison with a variable
+			}
 			if op[0] == c && strings.HasPrefix(rest, op) {
 				l.symbol(len(op))
 				return

@@ -45,7 +45,7 @@ func (p *parser) mentions(first int, body Body) []Span {
 			here.from = false
 		}
 		if t.kind != tWord || t.word == 0 || i == first && !t.wordIs(p.text, "FROM") ||
-			i > first && p.toks[i-1].ch == '.' && p.toks[i-1].end == t.start { // a field may be named from
+			i > first && (p.toks[i-1].ch == '.' || p.toks[i-1].ch == ':') && p.toks[i-1].end == t.start { // a field may be named from
 			continue
 		}
 		word := vocabulary.words[t.word]
@@ -90,6 +90,9 @@ func (p *parser) namesTable(i, first int, function, block bool) bool {
 			}
 		}
 		if i >= first+3 && p.toks[i-3].wordIs(p.text, "CREATE") && p.toks[i-2].wordIs(p.text, "LOGIN") {
+			return false
+		}
+		if (next.wordIs(p.text, "DISK") || next.wordIs(p.text, "URL")) && p.tokenAt(int32(i+2)).ch == '=' { // RESTORE
 			return false
 		}
 		return !function && before != "DISTINCT" && before != "VALUES" && before != "ROWS"

@@ -115,7 +115,7 @@ func (p *parser) field(start int32, x Expr) Expr {
 // pathColon reports whether the colon after x accesses a field of it.
 func (p *parser) pathColon(t *token, x Expr) bool {
 	next := p.ahead(1)
-	if !p.d.ColonPath || p.colonEnds || next.start != t.end ||
+	if !p.d.ColonPath || p.colonEnds || next.start != t.end && p.d.Name != "snowflake" ||
 		next.kind != tWord && next.kind != tQuoted && next.ch != '[' {
 		return false
 	}

@@ -26,7 +26,7 @@ func (p *parser) primary() Expr {
 				return x
 			}
 		}
-		if c&notExprWord != 0 && !(p.atAhead(1, '.') && p.ahead(2).start == p.ahead(1).end) && !p.callable() {
+		if c&notExprWord != 0 && !(p.atAhead(1, '.') && p.ahead(2).start == p.ahead(1).end) && !p.callable() && !p.isColumnAfterAll() {
 			break
 		}
 		// Any type can have literals in these dialects, where a string is never an alias.
@@ -42,6 +42,11 @@ func (p *parser) primary() Expr {
 		}
 	}
 	return p.missingExpr()
+}
+
+// isColumnAfterAll reports whether the word here is ORDER or GROUP as a column, which ClickHouse allows.
+func (p *parser) isColumnAfterAll() bool {
+	return p.d.Name == "clickhouse" && (p.is("ORDER") || p.is("GROUP")) && !p.isAhead(1, "BY")
 }
 
 // callable reports whether the word here, although reserved, is the name of a

@@ -176,12 +176,15 @@ func (p *parser) bareAlias() bool {
 	case "CONNECT":
 		return !p.isAhead(1, "BY")
 	case "LEFT", "RIGHT", "FULL", "ANTI", "SEMI", "ASOF", "GLOBAL", "OUTER":
-		return p.d.Name == "ansi" && (p.atAhead(1, ',') || p.isAhead(1, "FROM"))
+		return p.d.Name == "ansi" && (p.atAhead(1, ',') || p.isAhead(1, "FROM")) ||
+			!p.is("LEFT") && !p.is("RIGHT") && !p.is("FULL") && !p.is("OUTER") && !p.joinAhead() && p.aliasEndsAhead()
 	case "ROWS", "IGNORE", "FORCE", "USE", "HINT", "MODEL", "ESCAPE", "OVERWRITE", "REGEXP", "XOR", "DIV",
 		"MATCH_RECOGNIZE", "PARTITION", "OFFSET", "WINDOW", "QUALIFY", "PIVOT", "UNPIVOT", "SORT", "DISTRIBUTE",
-		"CLUSTER", "FOR":
-		return p.atAhead(1, ',') || p.isAhead(1, "FROM") && !p.is("FOR")
-	case "VALUES", "FINAL", "SAMPLE", "FORMAT", "ARRAY", "OPTION":
+		"CLUSTER", "SAMPLE", "FORMAT", "OPTION":
+		return p.aliasEndsAhead()
+	case "FOR":
+		return p.atAhead(1, ',')
+	case "VALUES", "FINAL", "ARRAY":
 		return p.atAhead(1, ',') || p.isAhead(1, "FROM")
 	}
 	return false

@@ -1,5 +1,7 @@
 package syntax
 
+import "strings"
+
 // namedRef parses a table or a function by name.
 func (p *parser) namedRef(start int32, lateral bool) TableRef {
 	only := p.is("ONLY") && p.identAhead(1) && !p.hasClass(notAliasWord)
@@ -22,10 +24,15 @@ func (p *parser) namedRef(start int32, lateral bool) TableRef {
 }
 
 // argumentsAhead reports whether the parenthesis contains arguments of a table
-// function, not a hint such as (NOLOCK).
+// function or the columns of an alias, not a hint such as (NOLOCK).
 func (p *parser) argumentsAhead() bool {
-	return !(p.d.TSQLSyntax && p.isAhead(1, "NOLOCK"))
+	next := p.ahead(1)
+	return !p.d.TSQLSyntax || next.kind != tWord || !bareHints[strings.ToUpper(p.textOf(next))]
 }
+
+// bareHints are those of T-SQL that need no WITH.
+var bareHints = wordSet(`NOLOCK READUNCOMMITTED UPDLOCK REPEATABLEREAD SERIALIZABLE READCOMMITTED TABLOCK TABLOCKX PAGLOCK ROWLOCK
+NOWAIT READPAST XLOCK HOLDLOCK NOEXPAND`)
 
 // tableVersion parses which version of a table is read.
 func (p *parser) tableVersion(t *Table) {
@@ -111,8 +118,12 @@ func (p *parser) tableTail(t *Table) {
 				p.climb(precOther)
 			}
 		case "CHANGES":
-			if !p.atAhead(1, '(') || t.Alias.Name.Text != "" {
+			if t.Alias.Name.Text != "" {
 				return
+			}
+			if !p.atAhead(1, '(') {
+				p.alias(&t.Alias, true)
+				continue
 			}
 			p.next()
 			p.skip()
@@ -153,7 +164,10 @@ func (p *parser) tableTail(t *Table) {
 			p.skip()
 		case "USE", "FORCE", "IGNORE":
 			if !p.isAhead(1, "INDEX") && !p.isAhead(1, "KEY") {
-				return
+				if t.Alias.End > 0 || !p.alias(&t.Alias, true) {
+					return
+				}
+				continue
 			}
 			for !p.at('(') && !p.atEnd() && !p.atCloser() {
 				p.next()
@@ -187,7 +201,7 @@ func (p *parser) tableTail(t *Table) {
 			}
 			t.Sample = p.sample()
 		default:
-			if t.Alias.End > 0 || !p.alias(&t.Alias, true) {
+			if t.Alias.End > 0 || p.is("OUTPUT") && p.d.TSQLSyntax && !p.aliasEndsAhead() || !p.alias(&t.Alias, true) {
 				return
 			}
 		}

@@ -199,9 +199,9 @@ func (p *parser) option(t *definition) bool {
 		return p.otherOption(t, start)
 	case "ON":
 		switch {
-		case p.take("ON", "CLUSTER"), p.take("ON", "COMMIT", "PRESERVE"), p.take("ON", "COMMIT", "DELETE"),
-			p.take("ON", "COMMIT", "DROP"):
+		case p.take("ON", "CLUSTER"), p.take("ON", "COMMIT", "PRESERVE"), p.take("ON", "COMMIT", "DELETE"):
 			p.next()
+		case p.take("ON", "COMMIT", "DROP"):
 			p.take("DEFINITION")
 		case p.take("ON", "PREBUILT", "TABLE"):
 			if p.takeOne("WITH", "WITHOUT") {
