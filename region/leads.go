@@ -95,7 +95,18 @@ func (n *Node) noteLeads(b *plan.Batch) {
 	}
 }
 
-func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && reasonToDoubt(e.Facts) != "" }
+func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Facts) }
+
+// isDoubtful reports whether the facts of a process show that some of it was not understood.
+func isDoubtful(f *graph.Facts) bool { return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" }
+
+// unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
+func unresolvedColumnsOf(f *graph.Facts) string {
+	if i := slices.IndexFunc(f.Tags, func(t graph.Tag) bool { return t.Name == mention.UnresolvedTag }); i >= 0 {
+		return f.Tags[i].Value
+	}
+	return ""
+}
 
 func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
 
@@ -186,7 +197,7 @@ func (n *Node) findTagged(ctx context.Context) error {
 		if err := n.inBackgroundView(ctx, func(v view.View) error {
 			_, err := v.Nodes(ctx, batch, view.WantUncached, func(job view.Node) error {
 				for _, name := range append([]graph.Name{job.Name}, job.Aliases...) {
-					if reasonToDoubt(&job.Facts) != "" || n.waiting.tablesOf(name.ID()) != nil {
+					if isDoubtful(&job.Facts) || n.waiting.tablesOf(name.ID()) != nil {
 						found = append(found, name.ID())
 					}
 				}
@@ -231,6 +242,7 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 	}
 	lead = doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}
 	var scripts []*graph.Content
+	unresolvedColumns := ""
 	for _, stored := range contributions {
 		current, err := stored.At(plan.Forever)
 		if err != nil {
@@ -240,6 +252,7 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 		if lead.Reason = cmp.Or(lead.Reason, reasonToDoubt(&c.Facts)); c.SQL != "" {
 			scripts = append(scripts, c)
 		}
+		unresolvedColumns = cmp.Or(unresolvedColumns, unresolvedColumnsOf(&c.Facts))
 		for _, d := range c.Reads {
 			lead.Reads = append(lead.Reads, d.Name.ID())
 		}
@@ -250,6 +263,10 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 
 	if unknown := n.waiting.tablesOf(id); lead.Reason == "" && unknown != nil && slices.ContainsFunc(scripts, reliesOnSQL) {
 		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
+	}
+	if lead.Reason == "" && unresolvedColumns != "" {
+		lead.LimitToColumns(mention.SplitUnresolved(unresolvedColumns))
+		scripts = nil // all of their tables are known
 	}
 	if lead.Reason == "" {
 		return lead, nil

@@ -43,7 +43,7 @@ var layout = map[string][]string{
 	"ingest/trace":       {"broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/derive":      {"graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax"},
+	"ingest/derive":      {"graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":            {"graph", "ingest", "ingest/naming", "internal/budget"},
@@ -74,7 +74,7 @@ var layout = map[string][]string{
 	"ingest/temporary": {"graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
-	"impact":            {"ingest/sql", "ingest/sql/syntax"},
+	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
 	"impact/repository": {"impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.

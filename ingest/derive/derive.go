@@ -131,6 +131,8 @@ type contentBuilder struct {
 	reported *graph.Content
 	// stars has the written tables that get columns from a star whose columns are not known.
 	stars map[graph.Name]bool
+	// unresolved has the columns for the [mention.UnresolvedTag], in lower case.
+	unresolved []string
 }
 
 func (m *contentBuilder) build() *graph.Content {
@@ -151,6 +153,9 @@ func (m *contentBuilder) build() *graph.Content {
 			continue
 		}
 		m.addFlow(m.write(n), f)
+		if !m.hasReportedLineage(n) {
+			m.noteUnresolved(f)
+		}
 	}
 	for i := range m.analysis.Changes {
 		m.applyChange(&m.analysis.Changes[i])
@@ -163,6 +168,7 @@ func (m *contentBuilder) build() *graph.Content {
 	if m.reported != nil {
 		m.reconcile()
 	}
+	m.tagUnresolved()
 	return &m.result
 }
 
@@ -329,6 +335,10 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 		if !m.timeline.writtenAfter(c) && !isSharded(n) {
 			m.write(n).Lifecycle = graph.LifecycleDrop
 		}
+	case "ADD COLUMN", "DROP COLUMN":
+		if at := m.writeIndex[n]; at > 0 && !m.timeline.createdAfter(c) {
+			alterColumns(&m.result.Writes[at-1].Facts, c)
+		}
 	case "RENAME COLUMN", "CHANGE COLUMN": // the values, and so their tags, are those of the old name
 		if len(c.Columns) > 0 && c.From != "" && !strings.EqualFold(c.From, c.Columns[0].Name) {
 			l, from := m.write(n).Lineage, graph.Source{Name: n.Of(c.From), Kinds: graph.Identity}
@@ -340,6 +350,22 @@ func (m *contentBuilder) applyChange(c *sql.Change) {
 		if w := m.write(n); w.Lifecycle == "" {
 			w.Lifecycle = "TRUNCATE"
 		}
+	}
+}
+
+// alterColumns adds columns to the schema that a script has given to a table, or drops them. Without a schema it does nothing.
+func alterColumns(f *graph.Facts, c *sql.Change) {
+	if len(f.Schema()) == 0 {
+		return
+	}
+	for _, col := range c.Columns {
+		f.Columns = slices.DeleteFunc(f.Columns, func(have graph.Field) bool { return strings.EqualFold(have.Path, col.Name) })
+		if c.Verb == "ADD COLUMN" {
+			f.Columns = append(f.Columns, graph.Field{Path: col.Name, Type: col.Type, Description: col.Comment})
+		}
+	}
+	for i := range f.Columns {
+		f.Columns[i].Ordinal = i + 1
 	}
 }
 

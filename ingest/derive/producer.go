@@ -113,3 +113,14 @@ func (m *contentBuilder) throughView(t *sql.Table, column string) (graph.Source,
 	}
 	return graph.Source{Name: found[0], Kinds: graph.Other, Detail: "view " + t.String()}, true
 }
+
+// hasReportedLineage reports whether the process itself reports the sources of a table's columns.
+func (m *contentBuilder) hasReportedLineage(n graph.Name) bool {
+	for i := 0; m.reported != nil && i < len(m.reported.Writes); i++ {
+		r := &m.reported.Writes[i]
+		if l := r.Lineage; l != nil && (!l.BySQL || len(l.Columns) > 0) && isAnyOf(r, []graph.Name{n}) {
+			return true
+		}
+	}
+	return false
+}

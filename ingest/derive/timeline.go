@@ -9,8 +9,8 @@ import (
 
 // A timeline says what a script does to a table after an offset of its text, without reading the whole script for each question.
 type timeline struct {
-	// lastWrite has where the last statement starts that creates or writes a table.
-	lastWrite map[*sql.Table]int32
+	// lastWrite has where the last statement starts that creates or writes a table, and lastCreate the last that creates it.
+	lastWrite, lastCreate map[*sql.Table]int32
 	// changes are in the order of the text, and changesOf has the indexes of those that name a table, also as their second one.
 	changes   []sql.Change
 	changesOf map[*sql.Table][]int
@@ -21,6 +21,7 @@ func newTimeline(a *sql.Analysis) timeline {
 		return timeline{}
 	}
 	l := timeline{lastWrite: map[*sql.Table]int32{}, changes: a.Changes, changesOf: map[*sql.Table][]int{}}
+	l.lastCreate = map[*sql.Table]int32{}
 	write := func(t *sql.Table, at int32) { l.lastWrite[t] = max(l.lastWrite[t], at) }
 	for _, t := range a.Targets {
 		if t.Mode != "DELETE" {
@@ -36,6 +37,7 @@ func newTimeline(a *sql.Analysis) timeline {
 		switch c.Verb {
 		case "CREATE":
 			write(c.Table, c.Span.Start)
+			l.lastCreate[c.Table] = c.Span.Start
 		case "RENAME":
 			write(c.To, c.Span.Start)
 		}
@@ -45,6 +47,9 @@ func newTimeline(a *sql.Analysis) timeline {
 
 // writtenAfter reports whether a later statement creates or writes the changed table.
 func (l timeline) writtenAfter(c *sql.Change) bool { return l.lastWrite[c.Table] > c.Span.Start }
+
+// createdAfter reports whether a later statement creates the changed table.
+func (l timeline) createdAfter(c *sql.Change) bool { return l.lastCreate[c.Table] > c.Span.Start }
 
 // next returns the index of the first change of a table from an index on, or the number of changes.
 func (l timeline) next(t *sql.Table, from int) int {

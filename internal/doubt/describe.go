@@ -105,6 +105,9 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		message = fmt.Sprintf("%s may %s %s, and was only partly understood: %s", subject, verbOf(h.use), names, l.Reason)
 	}
 	d := New(l.Kind, nodes, "%s", message)
+	if l.Unresolved {
+		d.Remedy = "Add the schemas of the tables that it reads, from DDL or their database, or write the table before each column."
+	}
 	if !h.isSure {
 		d.remoteness++
 	}

@@ -225,7 +225,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.
 		for _, l := range p.byNode[id] {
 			if l.Kind == Twin {
 				f.twins = append(f.twins, twinHit{l, n.ID, l.Twins[1-slices.Index(l.Twins[:], id)], use})
-			} else if does := l.usesOf(id) & use; does != 0 {
+			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(l, n, does)) {
 				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
 			}
 		}
@@ -270,6 +270,18 @@ func (f *finder) mayRead(text *mention.Set, store *view.Node) bool {
 	for at := f.byStore[store.ID].last; at > 0; at = f.needs[at-1].previous {
 		if n := f.needs[at-1]; n.use&mention.Reads != 0 {
 			if path := pathOf(store, n.node); path == "" || text.MayUse(path) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// needsColumnOf reports whether one of the columns of a lead is needed in a node, or all of that node was asked about.
+func (f *finder) needsColumnOf(l *Lead, n *view.Node, use mention.Use) bool {
+	for at := f.byStore[n.ID].last; at > 0; at = f.needs[at-1].previous {
+		if need := f.needs[at-1]; need.use&use != 0 {
+			if path := pathOf(n, need.node); need.node == n.ID && f.Root == n.ID || path != "" && l.Mentions.MayUse(path) {
 				return true
 			}
 		}

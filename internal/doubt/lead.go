@@ -24,6 +24,8 @@ type Lead struct {
 	Job graph.ID
 	// ColumnsOnly is set if all its tables are known.
 	ColumnsOnly bool
+	// Unresolved is set if all that it lacks is the tables of some columns. Mentions.Columns then has the columns that it concerns.
+	Unresolved bool
 	// Reads and Writes are the data stores that it is known to use, and Mentions has those that it may.
 	Reads, Writes []graph.ID
 	Mentions      mention.Set
@@ -46,6 +48,19 @@ func OfUnread(source string, u *ingest.Unread) Lead {
 		l.Kind = GuessedName
 	}
 	return l
+}
+
+// LimitToColumns makes a lead that of a job in whose SQL some columns belong to no known table. If columns is nil, any may.
+func (l *Lead) LimitToColumns(columns []string) {
+	l.ColumnsOnly, l.Unresolved, l.Reason = true, true, "the sources of many columns are not known"
+	if columns != nil {
+		l.Reason = "the sources of " + enumerate(columns) + " are not known"
+	}
+	for _, name := range columns {
+		outer, _, _ := strings.Cut(name, ".")
+		l.Mentions.Columns = append(l.Mentions.Columns, mention.Hash(outer))
+	}
+	slices.Sort(l.Mentions.Columns)
 }
 
 // Confine records that a lead is SQL which runs on a platform, in a database or schema whose name begins with that of the database.
@@ -133,7 +148,7 @@ func (p *Part) indexed() *Part {
 			if l.File.Source != "" && !slices.Contains(p.sources, l.File.Source) {
 				p.sources = append(p.sources, l.File.Source)
 			}
-			if l.ColumnsOnly && !l.Job.IsZero() {
+			if l.ColumnsOnly && !l.Unresolved && !l.Job.IsZero() {
 				p.columnsOnly[l.Job] = true
 			}
 		}

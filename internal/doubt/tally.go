@@ -48,7 +48,7 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 	for _, p := range f.parts {
 		for i := range p.Leads {
 			l := &p.Leads[i]
-			if l.Kind == Twin || l.Kind == GuessedName || counted[l.Job] {
+			if l.Kind == Twin || l.Kind == GuessedName || l.Unresolved || counted[l.Job] {
 				continue
 			}
 			counted[l.Job] = !l.Job.IsZero()

@@ -1,0 +1,34 @@
+package derive
+
+import (
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/sql"
+	"headwater/internal/mention"
+)
+
+// noteUnresolved records the sources of a flow that belong to no known table, and the outputs that they go to.
+func (m *contentBuilder) noteUnresolved(f *sql.Target) {
+	note := func(sources []sql.Source) (found bool) {
+		for i := range sources {
+			if s := &sources[i]; s.Table == nil && s.Column != "" {
+				m.unresolved, found = append(m.unresolved, strings.ToLower(s.Column)), true
+			}
+		}
+		return found
+	}
+	note(f.Dependencies)
+	for i := range f.Outputs {
+		if out := &f.Outputs[i]; note(out.Sources) && out.Name != "" && !out.Unnamed {
+			m.unresolved = append(m.unresolved, strings.ToLower(out.Name))
+		}
+	}
+}
+
+// tagUnresolved adds the tag for what noteUnresolved has recorded, if that is anything.
+func (m *contentBuilder) tagUnresolved() {
+	if len(m.unresolved) > 0 {
+		m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: mention.UnresolvedTag, Value: mention.JoinUnresolved(m.unresolved)})
+	}
+}

@@ -1,0 +1,34 @@
+package mention
+
+import (
+	"slices"
+	"strings"
+)
+
+// UnresolvedTag marks a process whose SQL has columns that belong to no known table, as when several tables without a schema may
+// have them. Its value lists these columns and those that are computed from them.
+const UnresolvedTag = "columns-unresolved"
+
+const (
+	// maxUnresolved is how many columns the tag lists. If there are more, its value is anyColumn.
+	maxUnresolved = 40
+	anyColumn     = "*"
+)
+
+// JoinUnresolved returns the value of an [UnresolvedTag] for some columns, which it sorts.
+func JoinUnresolved(columns []string) string {
+	slices.Sort(columns)
+	columns = slices.Compact(columns)
+	if len(columns) > maxUnresolved || slices.Contains(columns, anyColumn) {
+		return anyColumn
+	}
+	return strings.ToValidUTF8(strings.Join(columns, ", "), "�")
+}
+
+// SplitUnresolved returns the columns in the value of an [UnresolvedTag], or nil if any column may be concerned.
+func SplitUnresolved(value string) []string {
+	if value == anyColumn {
+		return nil
+	}
+	return strings.Split(value, ", ")
+}
