@@ -32,6 +32,8 @@ type Options struct {
 	// models that have not changed since. With PreferSource, that SQL only counts for those that can't be expanded.
 	ReadArtifact func(path string) ([]byte, error)
 	PreferSource bool
+	// Schema is that of the target if no profile names one, with or without a database before it.
+	Schema string
 	// Checks asks for Manifest.Checks.
 	Checks bool
 }

@@ -16,6 +16,9 @@ type Check struct {
 	Name, SQL string
 	Path      string
 	Line      int
+
+	// models are those without which dbt leaves the check out.
+	models [2]string
 }
 
 // A checked is a model or a column in a YAML file, or a part of a semantic model.
@@ -48,6 +51,7 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 	}
 	addTests := func(model string, c *checked, column string) {
 		for _, test := range slices.Concat(c.Tests, c.DataTests) {
+			first := len(p.Manifest.Checks)
 			name, args, enabled := testCall(test)
 			if isOff(p.expand(p.own, enabled)) {
 				continue
@@ -58,6 +62,9 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 			combined, _ := args["combination_of_columns"].([]any)
 			for _, part := range combined {
 				add(name, c, model, textOf(part))
+			}
+			for i := first; i < len(p.Manifest.Checks); i++ {
+				p.Manifest.Checks[i].models = [2]string{model, referred(textOf(args["to"]))}
 			}
 		}
 	}
@@ -74,6 +81,20 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 			}
 		}
 	}
+}
+
+// dropChecksOfDisabled removes the tests that name a disabled model, which dbt disables too.
+func (p *project) dropChecksOfDisabled() {
+	disabled := map[string]bool{}
+	for file := range p.Manifest.Disabled {
+		disabled[stem(file)] = true
+	}
+	for _, n := range p.Manifest.Nodes { // a project may have one variant of a model for each adapter
+		delete(disabled, n.Name)
+	}
+	p.Manifest.Checks = slices.DeleteFunc(p.Manifest.Checks, func(c Check) bool {
+		return slices.ContainsFunc(c.models[:], func(model string) bool { return disabled[model] })
+	})
 }
 
 // addSettingChecks adds checks for the columns that the configuration of a node names, if they are asked for.

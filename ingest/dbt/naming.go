@@ -46,7 +46,7 @@ func (p *project) place(t Target, compiled *Manifest) {
 		if !ok && literal(t.Schema) == "" && n.ResourceType != "source" && strings.Contains(n.Schema, p.own.name) {
 			p.Manifest.GuessedSchema = p.own.name
 		}
-		n.fitName(p.Target.Type)
+		n.fitName(textOf(p.target.At("type")))
 		n.isPlaced = true
 	}
 }

@@ -67,6 +67,7 @@ func (p *project) finish() {
 	if p.compiled != nil {
 		p.useCompiled(p.compiled)
 	}
+	p.dropChecksOfDisabled()
 }
 
 func (m *Manifest) addForeign(n *node) {

@@ -44,6 +44,9 @@ const fallbackOnDbt = "default__generate_schema_name("
 
 var hasHost = regexp.MustCompile(`://\w`)
 
+// production matches the name of a target for production, and not that of one which only resembles it: prd, but not pre_prod.
+var production = regexp.MustCompile(`(?i)^((snowflake|bigquery|bq|redshift|postgres|databricks)[-_])?(prod|production|prd|live)([-_]\w+)?$`)
+
 // readProfile returns the target of the project, with all of its settings. Profiles are often kept beside the deployment, so that
 // file counts which is nearest to the project and has its profile.
 func (p *project) readProfile() (t Target, settings map[string]string) {
@@ -57,10 +60,21 @@ func (p *project) readProfile() (t Target, settings map[string]string) {
 	slices.SortStableFunc(files, func(a, b string) int { return distance(a) - distance(b) })
 	for _, file := range files {
 		text, _ := p.files.Text(file)
-		all, _ := jinja.FromYAML(text) // a profile is optional
-		profile := dictOf(dictOf(all).At(textOf(p.expand(p.own, p.own.settings.At("profile")))))
-		for _, name := range []string{"prod", "production", textOf(p.expand(p.own, profile.At("target"))), "default"} {
-			if output := dictOf(dictOf(profile.At("outputs")).At(name)); output != nil {
+		profiles, _ := jinja.FromYAML(text) // a profile is optional
+		profile := dictOf(dictOf(profiles).At(textOf(p.expand(p.own, p.own.settings.At("profile")))))
+		outputs := dictOf(profile.At("outputs"))
+		var all, likeProduction []string
+		for name := range outputs.All() {
+			if all = append(all, textOf(name)); production.MatchString(textOf(name)) {
+				likeProduction = append(likeProduction, textOf(name))
+			}
+		}
+		byDefault := []string{textOf(p.expand(p.own, profile.At("target"))), "default"}
+		for _, name := range slices.Concat([]string{"prod", "production"}, likeProduction, byDefault) {
+			if output := dictOf(outputs.At(name)); output != nil {
+				if len(all) > 1 && name != "prod" && name != "production" && p.compiled == nil {
+					p.Notes = append(p.Notes, fmt.Sprintf("tables have the names of the target %s in %s (dbt parse --target writes a manifest with those of another)", name, file))
+				}
 				settings = map[string]string{}
 				for key, v := range output.All() {
 					settings[textOf(key)] = literal(p.expand(p.own, v))
@@ -93,6 +107,12 @@ func targetIn(name string, output map[string]string) Target {
 // chooseTarget sets the target. Without a profile, the type of the database may still follow from other files.
 func (p *project) chooseTarget() {
 	p.Target, p.profile = p.readProfile()
+	if literal(p.Target.Schema) == "" && p.options.Schema != "" {
+		p.Target.Schema = p.options.Schema
+		if database, schema, ok := strings.Cut(p.options.Schema, "."); ok {
+			p.Target.Database, p.Target.Schema = database, schema
+		}
+	}
 	compiled := cmp.Or(p.compiled, &Manifest{})
 	if given := p.options.Adapter; given != "" && dialectOf(given) != dialectOf(p.Target.Type) {
 		p.Target.Type = given

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/mention"
 )
 
 // analyze derives the lineage of all scripts, each after those that make the tables which it reads, and sorts the jobs that way.
@@ -41,6 +42,18 @@ func (j *job) derivedWrites(yield func(*graph.Dataset) bool) {
 			}
 		}
 	}
+}
+
+// unresolvedColumns returns the columns in the scripts of a job that have sources in no known table.
+func (j *job) unresolvedColumns() (columns []string) {
+	for _, script := range j.scripts {
+		for i := 0; script.derived != nil && i < len(script.derived.Facts.Tags); i++ {
+			if t := script.derived.Facts.Tags[i]; t.Name == mention.UnresolvedTag {
+				columns = append(columns, mention.SplitUnresolved(t.Value)...)
+			}
+		}
+	}
+	return columns
 }
 
 // levels groups the jobs so that each follows those that make the tables whose columns it needs, except in a cycle.
@@ -114,6 +127,8 @@ func (s *scanner) analyzeJob(j *job) {
 		for _, u := range a.Unresolved {
 			if u.IsMissing() {
 				report(u.Start, u.Name+": "+u.Reason)
+			} else if u.IsForeign() {
+				j.report(ingest.Problem{Where: j.File, Line: lineOf(int(u.Start)), Reason: unreadRemote})
 			}
 		}
 	}

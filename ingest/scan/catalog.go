@@ -26,6 +26,8 @@ type catalog struct {
 	// derived has the columns of what is made by a query, or written to a file or a topic.
 	// some has those that are known of a model whose query has a star over an unknown table.
 	derived, some map[graph.Name][]string
+	// added has the columns that ALTER TABLE adds to tables without DDL.
+	added map[graph.Name][]string
 	// byEnd has the declared tables by their name in lower case, with and without its first parts.
 	byEnd    map[string][]*table
 	problems []ingest.Problem
@@ -55,7 +57,7 @@ func (s *scanner) readDDL() {
 	c.declared, c.folders, c.byEnd, c.problems = map[graph.Name]*table{}, map[string]graph.Name{}, map[string][]*table{}, nil
 	// Tables are created before they are copied or altered, but a script and a folder of migrations have their own order.
 	var waiting []func()
-	c.derived = map[graph.Name][]string{}
+	c.derived, c.added = map[graph.Name][]string{}, map[graph.Name][]string{}
 	for _, j := range s.jobs {
 		for _, step := range j.steps {
 			c.addSchemaless(slices.Concat(step.Inputs, step.Outputs))
@@ -102,6 +104,11 @@ func (c *catalog) addDerived(w *graph.Dataset, further []string) {
 	var columns []string
 	for _, f := range w.Facts.Columns {
 		columns = append(columns, f.Path)
+	}
+	for _, name := range c.added[w.Name] {
+		if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
+			columns = append(columns, name)
+		}
 	}
 	whole := len(w.Facts.Schema()) > 0
 	if columns = append(columns, further...); whole {
@@ -170,6 +177,10 @@ func (c *catalog) apply(x *change, file string) {
 		c.create(x, file, x.columns, x.partitions)
 	case x.verb == "LIKE" && c.declared[x.to] != nil:
 		c.create(x, file, c.declared[x.to].Columns, c.declared[x.to].partitions)
+	case t == nil && x.verb == "ADD COLUMN":
+		for _, column := range x.columns {
+			c.added[x.table] = append(c.added[x.table], column.Name)
+		}
 	case t == nil:
 	case x.verb == "DROP" && t.follows(file):
 		delete(c.declared, x.table)

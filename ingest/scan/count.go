@@ -110,11 +110,13 @@ func (s *scanner) countLineage() {
 				write(n, len(script.Inputs) > 0)
 			}
 		}
+		open := j.unresolvedColumns()
 		for w := range j.derivedWrites {
 			if isSourced(w) {
 				columns := write(w.Name, true)
 				for _, c := range w.Lineage.Columns {
-					columns[strings.ToLower(c.Column)] = true
+					name := strings.ToLower(c.Column)
+					columns[name] = columns[name] || len(c.Inputs) > 0 || !slices.Contains(open, name)
 				}
 			}
 		}

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -89,7 +90,7 @@ func (s *scanner) readProjects(projects []*project) (jobs []*job) {
 		// The environment of this process may have secrets, which templates would put into SQL.
 		env := func(name string) (string, bool) { value, ok := r.Variables[name]; return value, ok }
 		adapter := cmp.Or(r.Dialect, dialectAt(mainNamespace(r.Namespaces)))
-		return dbt.Options{Env: env, Variables: r.Variables, Adapter: adapter, ReadArtifact: s.all.Read, PreferSource: s.repeated}
+		return dbt.Options{Env: env, Variables: r.Variables, Adapter: adapter, Schema: r.Schema, ReadArtifact: s.all.Read, PreferSource: s.repeated}
 	})
 	for _, p := range projects {
 		built := &dbt.Built{Root: p.root}
@@ -120,7 +121,15 @@ func (s *scanner) readProjects(projects []*project) (jobs []*job) {
 func (s *scanner) guessDbtNames(p *project) {
 	m := p.manifest
 	if m.GuessedSchema != "" {
-		s.guess("no profile names the schema of the dbt project %s, so it is called %s (dbt parse writes a manifest with it)", p.Name, m.GuessedSchema)
+		guess := fmt.Sprintf("no profile names the schema of the dbt project %s, so it is called %s (schema in %s)", p.Name, m.GuessedSchema, SettingsFile)
+		var tables []string
+		for _, n := range m.Nodes {
+			if n.ResourceType != "test" && strings.Contains(n.Schema, m.GuessedSchema) {
+				tables = append(tables, p.ref(n.Table()).Name)
+			}
+		}
+		s.guess("%s", guess)
+		s.guessNames(p.file(dbt.ProjectFile), guess, tables...)
 	}
 
 	// A macro may fail differently for each model, and a variable may be in the settings of many. Only the first is reported.

@@ -31,7 +31,7 @@ func TestNamingMacroThatFailsIsAGuess(t *testing.T) {
 		"":                                       "it returns no name",
 	} {
 		l, err := Folder(t.Context(), writeFiles(t, map[string]string{
-			"dbt_project.yml": "name: port", "models/trips.sql": "select id from raw.boats",
+			"dbt_project.yml": "name: port", "models/trips.sql": "select id from raw.boats", SettingsFile: "schema: port",
 			"macros/names.sql": "{% macro generate_alias_name(custom, node) %}" + body + "{% endmacro %}",
 		}), Options{})
 		if err != nil {

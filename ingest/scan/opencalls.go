@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/internal/procedures"
 	"headwater/internal/mention"
@@ -62,6 +63,12 @@ func (u *unit) notePassedNames(all *objects) {
 		return
 	}
 	var tables []mention.Table
+	isOwn := func(c procedures.Call) bool {
+		return slices.ContainsFunc(all.called(u, c.Reference), func(r routine) bool { return r.in == u })
+	}
+	if slices.ContainsFunc(u.outline.Calls, isOwn) { // one of its routines is the caller of another
+		tables = all.passedTo(u)
+	}
 	visited := map[*unit]bool{u: true}
 	for queue := slices.Clone(u.callers); len(queue) > 0; queue = queue[1:] {
 		caller := queue[0]
@@ -98,7 +105,31 @@ func (s *scanner) listOpenNames(j *job) {
 	for _, rest := range s.remainders[j.File] {
 		if len(rest.openNames.Tables) > 0 {
 			u := ingest.Unread{Where: j.File, Line: rest.openLine, Reason: unreadCall, Extent: ingest.UnreadInPart, Mentions: rest.openNames}
+			for _, caller := range j.callers {
+				u.Mentions.Add(caller.outputsThrough(rest.openNames.Tables)...)
+			}
 			s.listing.Unread = append(s.listing.Unread, u)
 		}
 	}
+}
+
+// outputsThrough returns all tables that a job fills if one of some names is a table that it only has on the way to them. Such a
+// table is not in the graph, so that a doubt about it would reach no answer.
+func (j *job) outputsThrough(names []mention.Table) (outputs []mention.Table) {
+	for _, c := range j.scripts {
+		isInterim := func(t mention.Table) bool {
+			isKept := func(n graph.Name) bool { return mention.Named(n.Name, 0).Name == t.Name }
+			return c.used[t.Name]&mention.Writes != 0 && (c.derived == nil || !slices.ContainsFunc(c.derived.Writes, func(w graph.Dataset) bool {
+				return isKept(w.Name) && isSourced(&w) && w.Lifecycle != graph.LifecycleDrop
+			}))
+		}
+		if i := slices.IndexFunc(names, isInterim); i >= 0 {
+			for _, n := range c.writes {
+				t := mention.Named(n.Name, mention.Writes)
+				t.Sure, t.Line = false, names[i].Line
+				outputs = append(outputs, t)
+			}
+		}
+	}
+	return outputs
 }

@@ -17,7 +17,9 @@ var (
 	// quotedOrTag matches strings and comments of SQL, and the start of a tag of Jinja outside of them.
 	quotedOrTag = regexp.MustCompile(`'[^'\n]*'|--.*|\{[{%#]`)
 	// formatField matches a placeholder of Python's format in the name of a table, and what precedes it.
-	formatField = regexp.MustCompile("(?i)(\\b(?:from|join|into|table|view|update|exists|using)\\s+)([`\"]?[\\w.-]*\\{\\w+\\}(?:[\\w.`\"-]|\\{\\w+\\})*)")
+	formatField = regexp.MustCompile("(?i)(\\b(?:from|join|into|table|view|update|exists|using|truncate|call)\\s+)([`\"]?[\\w.-]*\\{\\w+\\}(?:[\\w.`\"-]|\\{\\w+\\})*)")
+	// anyField matches any such placeholder, with the dollar or brace before it, which shows that it is none.
+	anyField = regexp.MustCompile(`[${]?\{\w+\}`)
 	// withParts matches a name in a template that has attributes or items, with those before the last. A method is none.
 	withParts = regexp.MustCompile(`\b([A-Za-z_][\w.]*?)(?:\.get\(|\[\s*['"]|\.\w+\s*(?:[^\w\s.(]|\s\w))`)
 )
@@ -47,10 +49,29 @@ func (s *scanner) expandTemplate(r *root, lookUp func(variable string) (string, 
 			}
 		}
 	}
-	text = formatField.ReplaceAllStringFunc(text, func(match string) string { return strings.ReplaceAll(match, "{", "${") })
+	text = withVariablesForFields(text)
 	changed := text != r.file.text || r.problem != ""
 	r.file.text, r.task.Config = text, task.Text(text)
 	return changed
+}
+
+// withVariablesForFields writes ${name} for each {name} that some name of a table has, also where it precedes a column or a function.
+func withVariablesForFields(text string) string {
+	fields := map[string]bool{}
+	for _, match := range formatField.FindAllString(text, -1) {
+		for _, field := range anyField.FindAllString(match, -1) {
+			fields[field] = true
+		}
+	}
+	if len(fields) == 0 {
+		return text
+	}
+	return anyField.ReplaceAllStringFunc(text, func(field string) string {
+		if fields[field] {
+			return "$" + field
+		}
+		return field
+	})
 }
 
 // restoreLines gives what a parser has found in an expanded template the lines of the file, and adds the problem of the template.

@@ -23,6 +23,7 @@ const (
 	unreadNames    = "the file names tables, but files of this kind are not read"
 	unreadWords    = "the file has a string that may be its name, and files of this kind are not read"
 	unreadString   = "SQL that is built at run time or sent to another server, or the table behind a connector, was not followed"
+	unreadRemote   = "it reads rows of another system, or of a query that is not known"
 	unreadTarget   = "it is not known where the rows of the query go"
 	unreadArgument = "the script has its name in a command that is not read"
 	unreadOff      = "the settings of the project disable the model"

@@ -38,11 +38,14 @@ func moves(t *sql.Target) bool {
 	return slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
 }
 
+// comparedString matches a string of one word with which something is compared, or a list of them.
+var comparedString = regexp.MustCompile(`(?i)(=|<>|\blike|\bwhen|\bthen|\belse|\bin\s*\()(\s*['"][\w.%-]*['"]\s*,?)+`)
+
 // MayRead reports whether the SQL of a model or of its hooks may use a table, given the last part of its name.
 func (m *Model) MayRead(table string) bool {
 	name := regexp.MustCompile(`(?i)(^|\W)` + regexp.QuoteMeta(strings.ToValidUTF8(table, "")) + `($|\W)`)
 	has := func(text string) bool {
-		return name.MatchString(text) || strings.Contains(text, "*`") || hidden.MatchString(text) // a wildcard may match it
+		return name.MatchString(comparedString.ReplaceAllString(text, "")) || strings.Contains(text, "*`") || hidden.MatchString(text) // a wildcard may match it
 	}
 	return m.Problem != "" || has(m.SQL) || slices.ContainsFunc(m.Hooks, func(h Hook) bool { return has(h.SQL) })
 }
