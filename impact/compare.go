@@ -231,7 +231,8 @@ func (c *comparison) compareTable(was, now *table) {
 	for _, i := range removed {
 		col := &was.columns[i]
 		path, line := now.placeOf(was, i)
-		c.add(Change{Kind: ColumnRemoved, Table: now.name, Column: col.name, Was: a.columns[i].shown(), Path: path, Line: line, Through: through})
+		c.add(Change{Kind: ColumnRemoved, Table: now.name, Column: col.name, Was: a.columns[i].shown(), Path: path, Line: line, Through: through,
+			Broken: now.refused[columnKey(col.name)]})
 	}
 	for _, j := range added {
 		col := &now.columns[j]
@@ -264,6 +265,9 @@ func (t *table) placeOf(was *table, i int) (path string, line int) {
 // compareColumn finds the change of a column that kept its name.
 func (c *comparison) compareColumn(t *table, was, now *definedColumn, through string) {
 	if was.typ == now.typ && (was.text == now.text || sameBranches(was.text, now.text)) {
+		return
+	}
+	if was.typ != now.typ && was.value == now.value && c.new.isSameType(now.path, was.typ, now.typ) {
 		return
 	}
 	change := Change{Table: t.name, Column: now.name, Path: now.path, Line: now.line, Through: through}

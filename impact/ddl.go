@@ -6,11 +6,21 @@ import (
 
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/columntype"
 )
 
 // typeOf returns the type of a declared column in normal form.
 func (f *analyzed) typeOf(c sql.SchemaColumn) string {
 	return syntax.Normal(c.Type, f.Script.Dialect, syntax.Span{End: int32(len(c.Type))}, func(int32) (string, int32) { return "", 0 })
+}
+
+// isSameType reports whether two types are only spelled differently in the dialect of a file.
+func (r *revision) isSameType(path, a, b string) bool {
+	platform := ""
+	if i := slices.IndexFunc(r.files, func(f *analyzed) bool { return f.Path == path }); i >= 0 {
+		platform = r.files[i].Script.Dialect.Name
+	}
+	return columntype.Canonical(platform, a) == columntype.Canonical(platform, b)
 }
 
 // apply applies a DDL operation.
@@ -68,6 +78,9 @@ func (r *revision) apply(f *analyzed, c *sql.Change) {
 			r.drop(t)
 			t.name = f.nameOf(c.To)
 			r.addName(t.name)
+			if replaced := r.tables[r.resolve(t.name)]; replaced != nil {
+				r.drop(replaced)
+			}
 			r.tables[r.resolve(t.name)] = t
 			r.order = append(r.order, t)
 		}

@@ -78,7 +78,7 @@ func (c *comparison) follow(change *Change) {
 		from = change.Broken
 	case ColumnRemoved, ColumnRenamed:
 		change.Broken = append(change.Broken, c.readersOfLost(change.Table, change.Column)...)
-		change.Broken = slices.DeleteFunc(change.Broken, func(r Reader) bool { return c.ranBefore(r, change) })
+		change.Broken = slices.DeleteFunc(change.Broken, func(r Reader) bool { return c.ranBefore(r, change) || c.makesItsOwn(r, change) })
 		from = change.Broken
 	case InsertMisfit:
 		change.Level = Breaking

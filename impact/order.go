@@ -19,6 +19,9 @@ func inOrder(files []*analyzed) []*analyzed {
 		for _, t := range slices.Concat(f.created, f.altered) {
 			definers[t] = append(definers[t], f)
 		}
+		if model := strings.ToLower(f.Table); slices.Contains(f.outputs, model) {
+			definers[model] = append(definers[model], f)
+		}
 	}
 	ordered := make([]*analyzed, 0, len(files))
 	visited := make(map[*analyzed]bool, len(files))

@@ -48,6 +48,8 @@ type table struct {
 	problem string         // see File.Problem
 	dropped []column       // columns that DDL has dropped, with the place where
 	writes  []write
+	// refused has the statements that fill a column which the model of the table does not have, by columnKey.
+	refused map[string][]Reader
 	// creator is the file that creates it, if any. declared is set if that lists its columns, which statements then fill.
 	creator  string
 	declared bool
@@ -135,11 +137,14 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		for _, o := range f.created {
 			r.addName(o)
 		}
+		if strings.Contains(f.Table, ".") { // the short name of a model of dbt would match the tables of all schemas
+			r.addName(f.Table)
+		}
 	}
-	// A job may name the table that it fills with more or fewer parts than its DDL does.
+	// A job may name the table that it fills with more or fewer parts than its DDL or its model does.
 	for _, f := range r.files {
 		f.outputs = append(f.outputs, f.created...)
-		if f.Table == "" {
+		if f.Table == "" || strings.Contains(f.Table, ".") {
 			r.resolveAll(f.outputs)
 		}
 	}
@@ -187,11 +192,14 @@ func (f *analyzed) analyze(o sql.Options) {
 	}
 }
 
+// inFile stands between the name of a temporary table and the path of its file.
+const inFile = " in "
+
 // nameOf returns the name that a table of a file has in the revision, in which temporary tables of several files can have the same
 // name.
 func (f *analyzed) nameOf(t *sql.Table) string {
 	if t.Temporary || slices.ContainsFunc(f.Tables, func(x *sql.Table) bool { return x.Temporary && x.String() == t.String() }) {
-		return t.String() + " in " + f.Path
+		return t.String() + inFile + f.Path
 	}
 	return t.String()
 }
@@ -227,10 +235,18 @@ func (f *analyzed) line(at int32) int {
 	return n + 1
 }
 
+// lastPart returns the name of a table without its schema. That of a temporary table ends with its file, and stays whole.
+func lastPart(name string) string {
+	if strings.Contains(name, inFile) {
+		return name
+	}
+	return name[strings.LastIndexByte(name, '.')+1:]
+}
+
 // addName makes a table known to resolve.
 func (r *revision) addName(name string) {
 	name = strings.ToLower(name)
-	last := name[strings.LastIndexByte(name, '.')+1:]
+	last := lastPart(name)
 	if !slices.Contains(r.byLast[last], name) {
 		r.byLast[last] = append(r.byLast[last], name)
 	}
@@ -245,7 +261,7 @@ func (r *revision) resolve(name string) string {
 		return name
 	}
 	found := ""
-	for _, known := range r.byLast[name[strings.LastIndexByte(name, '.')+1:]] {
+	for _, known := range r.byLast[lastPart(name)] {
 		switch {
 		case known == name:
 			return name
@@ -298,7 +314,10 @@ func (r *revision) Columns(name []string) ([]string, bool) {
 				return names, true
 			}
 		}
-		return names, !t.open && len(names) > 0
+		if t.open && len(names) > 0 {
+			return append(names, "*"), true // there may be further columns
+		}
+		return names, len(names) > 0
 	}
 	if r.Options.Catalog != nil {
 		return r.Options.Catalog.Columns(name)
@@ -322,6 +341,27 @@ func (r *revision) table(name, path string, line int) *table {
 // isOnlyFilled reports whether statements fill a table that nothing defines. They need not name all its columns, nor name them rightly.
 func (t *table) isOnlyFilled() bool {
 	return t.creator == "" && len(t.writes) > 0 && t.writes[0].target.Table.Kind != sql.QueryTable
+}
+
+// model returns the path of the model whose query defines a table, or an empty string.
+func (t *table) model() string {
+	if len(t.writes) > 0 && t.writes[0].file.Table != "" && t.writes[0].target.Table.Kind == sql.QueryTable {
+		return t.writes[0].file.Path
+	}
+	return ""
+}
+
+// refuses reports whether a statement fills a column that the query of the table's model does not have, and records that.
+func (t *table) refuses(w write, o *sql.Output) bool {
+	if model := t.model(); model == "" || model == w.file.Path || t.open || t.column(o.Name) != nil || !namesColumns(w) {
+		return false
+	}
+	if t.refused == nil {
+		t.refused = map[string][]Reader{}
+	}
+	key := columnKey(o.Name)
+	t.refused[key] = append(t.refused[key], Reader{Table: t.name, Path: w.file.Path, Line: w.file.line(w.target.Statement.Start)})
+	return true
 }
 
 // isVariable reports whether a table is only the query in the value of a variable.
@@ -363,7 +403,7 @@ func (r *revision) add(f *analyzed) {
 	changes, unknownColumns := f.Changes, f.Problem != "" || f.hasUnknownColumns()
 	outranked := map[*sql.Table]bool{} // tables for which another file's definition counts
 	apply := func(c *sql.Change) {
-		if c.Verb == "CREATE" && !r.create(f, c) {
+		if c.Table.String() == "" || c.Verb == "CREATE" && !r.create(f, f.nameOf(c.Table), ifNotExists.MatchString(c.Statement.In(f.SQL))) {
 			outranked[c.Table] = true
 		} else if !outranked[c.Table] {
 			r.apply(f, c)
@@ -375,10 +415,13 @@ func (r *revision) add(f *analyzed) {
 			changes = changes[1:]
 		}
 		creates := slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, target.Mode)
-		if creates && outranked[target.Table] {
+		name := f.targetName(target)
+		if creates && outranked[target.Table] || name == "" {
 			continue
 		}
-		name := f.targetName(target)
+		if name == f.Table && target.Table.Kind == sql.QueryTable && !r.create(f, name, false) {
+			continue
+		}
 		t := r.table(name, f.Path, f.line(target.Statement.Start))
 		t.owners = append(t.owners, f.Owners...)
 		slices.Sort(t.owners)
@@ -387,11 +430,15 @@ func (r *revision) add(f *analyzed) {
 		if creates {
 			t.creator, t.declared = f.Path, false
 		}
-		t.open, t.check, t.problem = t.open || unknownColumns, f.Check, cmp.Or(t.problem, f.Problem)
+		isCutShort := len(target.Statement.Warnings) > 0 && (creates || target.Table.Kind == sql.QueryTable) // columns may have been skipped
+		t.open, t.check, t.problem = t.open || unknownColumns || isCutShort, f.Check, cmp.Or(t.problem, f.Problem)
 		for i := range target.Outputs {
 			o := &target.Outputs[i]
 			if o.Star {
 				t.open = t.open || !t.declared
+				continue
+			}
+			if t.refuses(write{f, target}, o) {
 				continue
 			}
 			c := t.addColumn(column{name: cmp.Or(o.Name, fmt.Sprint("column ", i+1)), path: f.Path, line: f.line(o.Expression.Start)})

@@ -1,9 +1,11 @@
 package impact
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 
 	"headwater/ingest/sql"
 )
@@ -35,22 +37,27 @@ func (e edits) outranks(first, later string) bool {
 
 var ifNotExists = regexp.MustCompile(`(?i)\bIF\s+NOT\s+EXISTS\b`)
 
-// create makes room for a table that a file creates. It returns false if another file's definition counts instead.
-func (r *revision) create(f *analyzed, c *sql.Change) bool {
-	t := r.tables[r.resolve(f.nameOf(c.Table))]
-	if t == nil || t.creator == "" || t.creator == f.Path {
+// create makes room for a table that a file creates, by DDL or as its model. It returns false if another file's definition counts instead.
+func (r *revision) create(f *analyzed, name string, keepsExisting bool) bool {
+	t := r.tables[r.resolve(name)]
+	if t == nil {
 		return true
 	}
-	loses := r.edits.outranks(t.creator, f.Path)
-	if path.Dir(t.creator) != path.Dir(f.Path) && (r.edits.files[t.creator] || r.edits.files[f.Path]) {
-		winner, loser := f.Path, t.creator
+	rival := cmp.Or(t.creator, t.model())
+	isModelOfDbt := f.Table == name && !strings.Contains(name, ".") // its short name may be that of a table in any schema
+	if rival == "" || rival == f.Path || isModelOfDbt || t.creator == "" && !strings.Contains(t.name, ".") {
+		return true
+	}
+	loses := r.edits.outranks(rival, f.Path)
+	if path.Dir(rival) != path.Dir(f.Path) && (r.edits.files[rival] || r.edits.files[f.Path]) {
+		winner, loser := f.Path, rival
 		if loses {
 			winner, loser = loser, winner
 		}
 		r.rivals = append(r.rivals, Problem{Path: loser, Line: 1, Changed: r.edits.files[loser],
 			Text: t.name + " is defined in both " + winner + " and " + loser + "; only the first is compared"})
 	}
-	if !loses && !ifNotExists.MatchString(c.Statement.In(f.SQL)) {
+	if !loses && !keepsExisting {
 		r.drop(t)
 	}
 	return !loses
@@ -67,4 +74,20 @@ func (r *revision) survives(t *table, f *analyzed, drop *sql.Change) bool {
 	hidden := func(file string) bool { return r.edits.files[file] && !r.edits.files[f.Path] }
 	// A table that the script itself has written stays: it is a step on the way to others.
 	return hidden(t.creator) || slices.ContainsFunc(t.writes, func(w write) bool { return w.file == f || hidden(w.file.Path) })
+}
+
+// makesItsOwn reports whether a reader is in a file that has not changed, and that replaces the table of a change before it reads it.
+// Procedures often share the name of such a table without sharing its columns.
+func (c *comparison) makesItsOwn(r Reader, change *Change) bool {
+	if r.Path == change.Path || c.new.edits.files[r.Path] {
+		return false
+	}
+	table := c.new.resolve(change.Table)
+	return slices.ContainsFunc(c.new.files, func(f *analyzed) bool {
+		return f.Path == r.Path && slices.ContainsFunc(f.Changes, func(x sql.Change) bool {
+			has := func(s sql.SchemaColumn) bool { return strings.EqualFold(s.Name, change.Column) }
+			return x.Verb == "CREATE" && c.new.resolve(f.nameOf(x.Table)) == table && f.line(x.Span.Start) <= r.Line &&
+				!ifNotExists.MatchString(x.Statement.In(f.SQL)) && (len(x.Columns) == 0 || slices.ContainsFunc(x.Columns, has))
+		})
+	})
 }

@@ -37,12 +37,16 @@ func (f *analyzed) settings() []string {
 
 // compareSettings adds a change for each file whose settings differ, unless it only adds tables.
 func (c *comparison) compareSettings() {
-	before := map[[2]string]*analyzed{}
+	before, texts := map[[2]string]*analyzed{}, map[[2]string]bool{}
 	for _, f := range c.old.files {
-		before[[2]string{f.Path, f.Table}] = f
+		before[[2]string{f.Path, f.Table}], texts[[2]string{f.Path, f.SQL}] = f, true
 	}
 	for _, f := range c.new.files {
+		// A script may have several texts of SQL.
 		old := before[[2]string{f.Path, f.Table}]
+		if old != nil && old.SQL != f.SQL && texts[[2]string{f.Path, f.SQL}] {
+			continue
+		}
 		if old != nil && old.SQL == f.SQL && slices.Equal(old.Settings, f.Settings) || f.Problem != "" && (f.Table == "" || f.SQL == "") {
 			continue
 		}

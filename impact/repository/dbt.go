@@ -61,11 +61,12 @@ func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]str
 		p := project{Revision: r, Built: b, other: other, compiled: o.Compiled, packages: packages, names: map[string]string{}}
 		dialect := p.add()
 		if o.SQL.Dialect == "auto" {
-			if dialect == "" {
+			isStated := dialect != ""
+			if !isStated {
 				dialect = guess(r.Files[first:])
 			}
-			for i := range r.Files[first:] {
-				r.Files[first+i].Dialect = dialect
+			for i := first; i < len(r.Files); i++ {
+				r.Files[i].Dialect, r.stated[r.Files[i].Path] = dialect, isStated
 			}
 		}
 	}
@@ -212,7 +213,7 @@ func (p *project) lostMacro(problem string) string {
 // name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.
 func (p *project) name(id string, n *dbt.Node, name string) {
 	p.names[id], p.built[name], p.Stored[name] = name, n.Table(), n.Table()
-	if n.ResourceType != "source" && !strings.HasPrefix(p.Target.Name, "prod") { // production has another schema
+	if n.ResourceType != "source" && !strings.HasPrefix(p.Target.Name, "prod") && p.Target.Name != "prd" { // production has another schema
 		p.Stored[name] = n.Alias
 	}
 	for _, other := range []string{name, n.Table()} {

@@ -25,6 +25,10 @@ func wanted(file string) bool {
 	extension := strings.ToLower(path.Ext(file))
 	isDescription := extension == ".md" && strings.Contains("/"+file, "/definitions/") // Dataform can include it
 	isListed := slices.Contains(otherExtensions, extension) || slices.Contains(objectExtensions, extension)
+	if folder := path.Dir(file); scan.IsForeign(folder) && folder != ".github/workflows" && path.Base(file) != "CODEOWNERS" &&
+		!scan.IsSQL(file) && path.Base(file) != "profiles.yml" {
+		return false // the settings of editors and other tools
+	}
 	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || isListed) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }

@@ -42,6 +42,8 @@ type Revision struct {
 	modelFiles map[string]bool
 	// databases has the current ones of files of T-SQL.
 	databases map[string]string
+	// stated has the files of the projects of dbt that state their dialect.
+	stated map[string]bool
 }
 
 // Read reads two revisions. An empty revision is the working tree.
@@ -73,7 +75,7 @@ func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, a
 // readRevision returns the revision with the given files. other are those of the revision that it is compared with.
 func (g *Git) readRevision(ctx context.Context, files, other map[string]string, o Options) (*Revision, error) {
 	r := &Revision{Stored: make(map[string]string), sources: map[string]bool{}, built: map[string]string{}, modelFiles: make(map[string]bool)}
-	r.Options, r.Names, r.databases = o.SQL, map[string]string{}, map[string]string{}
+	r.Options, r.Names, r.databases, r.stated = o.SQL, map[string]string{}, map[string]string{}, map[string]bool{}
 	other = withMoved(other, files)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)

@@ -58,13 +58,13 @@ func (r *Revision) addScripts(ctx context.Context, folder string, files, other m
 func align(before, after *Revision) {
 	after.addMoves(before)
 
-	// SQL can only be compared within one dialect, and a change may have changed the guess.
+	// SQL is best compared within one dialect, and a change may have changed the guess. One that a project states is no guess.
 	dialects := map[string]string{}
 	for _, f := range after.Files {
 		dialects[f.Path] = f.Dialect
 	}
 	for i := range before.Files {
-		if f := &before.Files[i]; scan.IsSQL(f.Path) {
+		if f := &before.Files[i]; scan.IsSQL(f.Path) && (f.Same || !before.stated[f.Path]) {
 			f.Dialect = cmp.Or(dialects[f.Path], f.Dialect)
 		}
 	}
