@@ -272,11 +272,11 @@ func TestAColumnOfSeveralUnknownTablesIsADoubtUntilTheirSchemasArrive(t *testing
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
 		files := map[string]string{"pay.sql": "create view mart.pay as select s.id, pay * 12 as yearly from hr.staff s join hr.teams t on t.id = s.team;"}
 		c.sendFolder("eu", files)
-		yearly := lineageOf("mart.pay#yearly", "direction: UPSTREAM")
+		yearly := lineageOf("mart.pay#yearly", "direction: UPSTREAM, granularity: COLUMN")
 		c.wantDoubts("reader", yearly, "PARTLY_UNDERSTOOD pay.sql:0")
 		c.wantDoubts("reader", lineageOf("hr.staff", "direction: DOWNSTREAM, granularity: COLUMN"), "PARTLY_UNDERSTOOD pay.sql:0")
-		c.wantDoubts("reader", lineageOf("mart.pay#id", "direction: UPSTREAM"))
-		c.wantDoubts("reader", lineageOf("hr.staff#id", "direction: DOWNSTREAM"))
+		c.wantDoubts("reader", lineageOf("mart.pay#id", "direction: UPSTREAM, granularity: COLUMN"))
+		c.wantDoubts("reader", lineageOf("hr.staff#id", "direction: DOWNSTREAM, granularity: COLUMN"))
 		c.wantDoubts("reader", lineageOf("mart.pay", "direction: UPSTREAM"))
 
 		files["tables.sql"] = "create table hr.staff (id int, team int, pay int); create table hr.teams (id int);"
