@@ -21,6 +21,7 @@ const (
 	eventRename
 	eventSwap
 	eventDrop
+	eventEmpty
 )
 
 // tableContents are the contents of a temporary table, expressed in terms of tables that are not
@@ -37,6 +38,13 @@ type tableContents struct {
 // recordWrite adds an eventWrite for a target.
 func (r *resolver) recordWrite(t *Target) {
 	r.recordEvent(event{verb: eventWrite, table: t.Table.id, target: t})
+}
+
+// recordEmptying adds an eventEmpty for a table that loses all of its rows. In a branch or a loop, it may as well keep them.
+func (r *resolver) recordEmptying(table int32) {
+	if r.branches == 0 {
+		r.recordEvent(event{verb: eventEmpty, table: table})
+	}
 }
 
 // recordEvent adds an event, unless the statement is only explained.
@@ -87,6 +95,10 @@ func (r *resolver) contractFlows() {
 			a, b := &r.infos[e.table], &r.infos[e.to]
 			a.contents, b.contents = b.contents, a.contents
 			flows = r.renameInFlows(flows, e, created)
+		case eventEmpty:
+			if info := &r.infos[e.table]; info.contents != nil {
+				info.contents = &tableContents{}
+			}
 		case eventDrop:
 			r.infos[e.table].contents = nil
 			if at, ok := rebuilt[e.table]; ok && at == i {

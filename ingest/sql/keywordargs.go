@@ -99,8 +99,11 @@ func (r *resolver) unitArgument(name string, args []syntax.Expr) int {
 		last = 1
 	}
 	atFirst, atLast := unitRank(args[0]), unitRank(args[last])
-	if ref, ok := args[0].(*syntax.Ref); ok && p.first && r.rules.name == "tsql" && len(ref.Parts) == 1 {
-		return 0 // also in quotes
+	if ref, ok := args[0].(*syntax.Ref); ok && p.first && len(ref.Parts) == 1 {
+		isQuotedUnit := ref.Parts[0].Quoted && !strings.HasSuffix(name, "_TRUNC") && dateParts[strings.ToUpper(ref.Parts[0].Text)]
+		if r.rules.name == "tsql" || r.rules.name == "snowflake" && isQuotedUnit {
+			return 0 // also in quotes
+		}
 	}
 	if p.first && p.last && r.rules.name == "bigquery" {
 		p.first = false

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -240,8 +241,15 @@ func (r *resolver) resolveDelete(x *syntax.Delete, outer *scope) *relation {
 	if len(targets) == 0 {
 		return rel
 	}
-	return r.resolveReturning(x.Returning, x.OutputInto, w, s)
+	returned := r.resolveReturning(x.Returning, x.OutputInto, w, s)
+	if x.Where == nil && len(inner.tables) == 1 && targets[0].table >= 0 && !partial.MatchString(x.In(r.text)) {
+		r.recordEmptying(targets[0].table)
+	}
+	return returned
 }
+
+// partial matches the clauses with which a TRUNCATE, or a DELETE without a condition, leaves some rows.
+var partial = regexp.MustCompile(`(?i)\b(partitions?|top|limit|current\s+of)\b`)
 
 // resolveMerge resolves a MERGE. Its outputs are the columns that any of its actions sets. It returns the relation of its OUTPUT.
 func (r *resolver) resolveMerge(x *syntax.Merge, outer *scope) *relation {

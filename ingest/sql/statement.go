@@ -93,7 +93,11 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.resolveDrop(x)
 	case *syntax.Truncate:
 		for _, t := range x.Tables {
-			r.addChange(Change{Verb: "TRUNCATE", Table: r.tables[r.resolveTable(t)], Span: t.Span})
+			id := r.resolveTable(t)
+			r.addChange(Change{Verb: "TRUNCATE", Table: r.tables[id], Span: t.Span})
+			if !partial.MatchString(x.In(r.text)) {
+				r.recordEmptying(id)
+			}
 		}
 	case *syntax.Use:
 		r.resolveUse(x)

@@ -95,6 +95,9 @@ func (p *parser) namesTable(i, first int, function, block bool) bool {
 		if (next.wordIs(p.text, "DISK") || next.wordIs(p.text, "URL")) && p.tokenAt(int32(i+2)).ch == '=' { // RESTORE
 			return false
 		}
+		if i > first && p.toks[i-1].ch == ')' && (next.wordIs(p.text, "FIRST") || next.wordIs(p.text, "LAST")) { // NTH_VALUE
+			return false
+		}
 		return !function && before != "DISTINCT" && before != "VALUES" && before != "ROWS"
 	case "JOIN":
 		// MySQL's index hint, ClickHouse's ARRAY JOIN, Snowflake's JOIN POLICY
