@@ -17,8 +17,8 @@ type Check struct {
 	Path      string
 	Line      int
 
-	// models are those without which dbt leaves the check out.
-	models [2]string
+	// model and other are those without which dbt leaves a test out.
+	model, other string
 }
 
 // A checked is a model or a column in a YAML file, or a part of a semantic model.
@@ -64,7 +64,7 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 				add(name, c, model, textOf(part))
 			}
 			for i := first; i < len(p.Manifest.Checks); i++ {
-				p.Manifest.Checks[i].models = [2]string{model, referred(textOf(args["to"]))}
+				p.Manifest.Checks[i].model, p.Manifest.Checks[i].other = model, referred(textOf(args["to"]))
 			}
 		}
 	}
@@ -92,9 +92,7 @@ func (p *project) dropChecksOfDisabled() {
 	for _, n := range p.Manifest.Nodes { // a project may have one variant of a model for each adapter
 		delete(disabled, n.Name)
 	}
-	p.Manifest.Checks = slices.DeleteFunc(p.Manifest.Checks, func(c Check) bool {
-		return slices.ContainsFunc(c.models[:], func(model string) bool { return disabled[model] })
-	})
+	p.Manifest.Checks = slices.DeleteFunc(p.Manifest.Checks, func(c Check) bool { return disabled[c.model] || disabled[c.other] })
 }
 
 // addSettingChecks adds checks for the columns that the configuration of a node names, if they are asked for.

@@ -4,6 +4,7 @@ import (
 	"crypto/md5"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -267,7 +268,14 @@ type parsed struct {
 	err      error
 }
 
+// touchesTag matches a keyword directly before a tag. The quotes that dbt puts around a name separate the two, and ours has none.
+var touchesTag = regexp.MustCompile(`(?i)\b(from|join)\{\{(\s*(?:ref|source|this)\b)`)
+
 func parse(text string) (p parsed) {
+	// The search for a part is much faster than the expression.
+	if slices.ContainsFunc([]string{"m{{", "n{{", "M{{", "N{{"}, func(part string) bool { return strings.Contains(text, part) }) {
+		text = touchesTag.ReplaceAllString(text, "$1 {{$2")
+	}
 	p.template, p.err = jinja.Parse(text)
 	return p
 }

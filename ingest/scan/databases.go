@@ -55,20 +55,23 @@ func (s *scanner) chooseDatabases(units []*unit) {
 		}
 	}
 	for _, p := range s.sqlProjects {
-		database := g.elect(byProject[p])
+		database := cmp.Or(g.spelledLike(p.database), g.elect(byProject[p]))
 		isTaken := slices.ContainsFunc(s.sqlProjects, func(o *sqlProject) bool { return o.database == database })
-		if database == "" || isTaken || g.tables[p.database] != nil {
-			g.choose(byProject[p], p.database, "the name of the project", false)
-		} else {
-			g.choose(byProject[p], database, "where other names put the same tables", true)
+		switch {
+		case g.tables[p.database] != nil || p.isReferred && (database == "" || isTaken):
+			g.choose(byProject[p], p.database, "the name of the project", noDoubt)
+		case database == "" || isTaken:
+			g.choose(byProject[p], p.database, "the name of the project", doubtAll)
+		default:
+			g.choose(byProject[p], database, "where other names put the same tables", doubtJoined)
 		}
 	}
 	for _, folder := range slices.Sorted(maps.Keys(byFolder)) {
-		g.choose(byFolder[folder], strings.ToLower(path.Base(folder)), "the name of the folder", false)
+		g.choose(byFolder[folder], strings.ToLower(path.Base(folder)), "the name of the folder", noDoubt)
 	}
 	for _, group := range g.connected(loose) {
 		if database := g.elect(group); database != "" {
-			g.choose(group, database, "where other names put the same tables", true)
+			g.choose(group, database, "where other names put the same tables", doubtJoined)
 		}
 	}
 	for _, u := range units {
@@ -215,8 +218,30 @@ func (g *databaseGuesser) elect(units []*unit) (best string) {
 	return best
 }
 
-// choose sets the database of some units, and reports that. Unless it is doubtful, it is evidence for later choices.
-func (g *databaseGuesser) choose(units []*unit, database, why string, isDoubtful bool) {
+// spelledLike returns a database that some SQL names, and that differs from a name only in punctuation, or an empty string.
+func (g *databaseGuesser) spelledLike(name string) string {
+	plain := strings.NewReplacer("_", "", "-", "", " ", "")
+	for _, database := range slices.Sorted(maps.Keys(g.tables)) {
+		if plain.Replace(database) == plain.Replace(name) {
+			return database
+		}
+	}
+	return ""
+}
+
+// A doubtScope says which tables get a doubt when their database is guessed.
+type doubtScope int
+
+const (
+	noDoubt doubtScope = iota
+	// doubtJoined is for those that the guess joins with the tables of other files. Such a guess is no evidence for later ones.
+	doubtJoined
+	// doubtAll is for a name that no file confirms.
+	doubtAll
+)
+
+// choose sets the database of some units, and reports that.
+func (g *databaseGuesser) choose(units []*unit, database, why string, scope doubtScope) {
 	if len(units) == 0 {
 		return
 	}
@@ -232,10 +257,11 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, isDoubtful
 	for _, u := range units {
 		u.Database.Schema = database + "." + cmp.Or(u.Database.Schema, "dbo")
 		for n, writes := range g.bare[u] {
-			if _, joins := g.tables[database][n]; !isDoubtful {
-				usageOf(g.tables, database).add(n, writes)
-			} else if joins {
+			if _, joins := g.tables[database][n]; scope == doubtAll || scope == doubtJoined && joins {
 				names = append(names, n.schema+"."+n.name)
+			}
+			if scope != doubtJoined {
+				usageOf(g.tables, database).add(n, writes)
 			}
 		}
 	}

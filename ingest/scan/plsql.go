@@ -83,6 +83,25 @@ func insertion(at int32, text string) procedures.Edit {
 	return procedures.Edit{Span: syntax.Span{Start: at, End: at}, Text: text}
 }
 
+// followSpecifications gives the body of a package that has no schema that of the only specification with its name.
+func followSpecifications(units []*unit) {
+	owners := map[string][]string{}
+	for _, u := range units {
+		for _, p := range u.outline.Packages {
+			if owner := strings.Join(p.Parts[:max(0, len(p.Parts)-1)], "."); !p.IsBody && !slices.Contains(owners[p.Last()], owner) {
+				owners[p.Last()] = append(owners[p.Last()], owner)
+			}
+		}
+	}
+	for _, u := range units {
+		if packages := u.outline.Packages; u.Database.Schema == "" && len(packages) == 1 && packages[0].IsBody && len(packages[0].Parts) == 1 {
+			if found := owners[packages[0].Last()]; len(found) == 1 && plainName.MatchString(found[0]) {
+				u.Database.Schema = strings.ToUpper(found[0])
+			}
+		}
+	}
+}
+
 // chooseOwner gives a current schema to the PL/SQL that has none, if one schema has most of the tables that it names without one.
 // Scripts are run by the owner of the application, which exports spell out and people do not.
 func (s *scanner) chooseOwner(units []*unit) {

@@ -64,6 +64,7 @@ func (s *scanner) linkProcedures() {
 		s.chooseDatabases(units)
 	}
 	if !s.keepSchemas {
+		followSpecifications(units)
 		s.chooseOwner(units)
 	}
 	s.completePLSQL(units)

@@ -16,6 +16,8 @@ type sqlProject struct {
 	file string
 	// database is the name that the project is deployed with, as far as that is known, in lower case.
 	database string
+	// isReferred is set if another project states that name.
+	isReferred bool
 	// variables has the values of the variables of SQLCMD, by their names in lower case.
 	variables map[string]string
 }
@@ -65,6 +67,7 @@ func (s *scanner) readSQLProjects() {
 		}
 	}
 	for _, p := range s.sqlProjects {
+		p.isReferred = p.database != ""
 		name := cmp.Or(p.database, strings.TrimSuffix(path.Base(p.file), path.Ext(p.file)))
 		p.database = strings.ToLower(strings.ReplaceAll(name, ".", "_"))
 		p.variables["databasename"] = p.database

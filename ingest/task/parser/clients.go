@@ -111,6 +111,9 @@ func readPsql(r *reader, c command) {
 	for i := range o {
 		if o[i].name == "-c" {
 			o[i].name = sqlOption
+			if text := strings.TrimSpace(o[i].value); strings.HasPrefix(strings.ToLower(text), `\copy`) {
+				o[i].value = strings.ReplaceAll(text, "\n", " ") // here the command does not end with its line
+			}
 		}
 	}
 	host, port := c.setting(o, "-h", "PGHOST"), c.setting(o, "-p", "PGPORT")
