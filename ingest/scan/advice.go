@@ -52,7 +52,7 @@ const (
 // stepFor returns what would make a file understood, or an empty string.
 func stepFor(u *ingest.Unread, projects []*project) string {
 	switch {
-	case u.Reason == unreadWords || u.Reason == unreadOff || u.Reason == unreadArgument || u.Extent == ingest.UnreadNames:
+	case u.Reason == unreadWords || u.Reason == unreadOff || u.Reason == unreadDisabled || u.Reason == unreadArgument || u.Extent == ingest.UnreadNames:
 		return ""
 	case stepForTool(u.Reason) != "":
 		return stepForTool(u.Reason)

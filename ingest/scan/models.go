@@ -39,6 +39,11 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 		if m.Table != "" {
 			s.addTable(p, *m)
 		}
+		if m.Disabled && m.Table != "" {
+			u := ingest.Unread{Where: p.file(m.File), Reason: unreadDisabled}
+			u.Mentions.Add(mentionOfOutput(p.ref(m.Table).Name))
+			s.listing.Unread = append(s.listing.Unread, u)
+		}
 		if m.Kind != models.Source && m.Kind != models.Seed {
 			byID[m.ID] = p.jobOf(s.name, m)
 			jobs = append(jobs, byID[m.ID])

@@ -100,6 +100,13 @@ func mentionOfArgument(text string) mention.Table {
 	return t
 }
 
+// mentionOfOutput returns a table that a file may write, but need not.
+func mentionOfOutput(name string) mention.Table {
+	t := mention.Named(name, mention.Writes)
+	t.Sure = false
+	return t
+}
+
 // listOpenNames lists the tables that the dynamic SQL of a job may use. The SQL itself is among the problems already.
 func (s *scanner) listOpenNames(j *job) {
 	for _, rest := range s.remainders[j.File] {
@@ -125,8 +132,8 @@ func (j *job) outputsThrough(names []mention.Table) (outputs []mention.Table) {
 		}
 		if i := slices.IndexFunc(names, isInterim); i >= 0 {
 			for _, n := range c.writes {
-				t := mention.Named(n.Name, mention.Writes)
-				t.Sure, t.Line = false, names[i].Line
+				t := mentionOfOutput(n.Name)
+				t.Line = names[i].Line
 				outputs = append(outputs, t)
 			}
 		}

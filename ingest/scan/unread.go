@@ -26,6 +26,7 @@ const (
 	unreadRemote   = "it reads rows of another system, or of a query that is not known"
 	unreadTarget   = "it is not known where the rows of the query go"
 	unreadArgument = "the script has its name in a command that is not read"
+	unreadDisabled = "the action is disabled, so its sources are left out"
 	unreadOff      = "the settings of the project disable the model"
 )
 

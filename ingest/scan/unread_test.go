@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"headwater/ingest"
@@ -62,5 +63,18 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 		if got := useOf(c.file, c.table); got != c.want {
 			t.Errorf("%s has the use %d of %s, want %d", c.file, got, c.table, c.want)
 		}
+	}
+}
+
+func TestDisabledActionCastsADoubtOnItsSources(t *testing.T) {
+	l, err := Folder(t.Context(), writeFiles(t, map[string]string{
+		"workflow_settings.yaml":  "defaultProject: port\ndefaultDataset: quay",
+		"definitions/logins.sqlx": `config {type: "view", disabled: true} select email from raw.logs`,
+	}), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := unreadAbout(&l, "", "quay.logins", mention.Writes); len(got) != 1 || !strings.HasSuffix(got[0], unreadDisabled) {
+		t.Errorf("the doubts are %q", got)
 	}
 }

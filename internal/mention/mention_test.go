@@ -39,6 +39,9 @@ func TestFind(t *testing.T) {
 		text, want string
 	}{
 		{"SQL in a string", Program, `cur.execute("insert into mart.pay select a from hr.staff s join Teams t on s.id = t.id")`, "hr.staff:r mart.pay:w teams:r"},
+		{"messages", SQL, "call log('Insert data into staff'); call log('Delete old rows from pay')", ""},
+		{"statements without INTO", SQL, "exec('insert pay select 1'); exec('delete s from staff s')", "pay:w staff:w"},
+		{"the row of a trigger", SQL, "select nextval('s') into NEW.id", ""},
 		{"tables after commas", Program, `q = "select a from staff s, hr.teams t where x"`, "hr.teams:r staff:r"},
 		{"arguments after a query", Program, `run("select a from staff", conn, timeout)`, "staff:r"},
 		{"imports and prose", Program, "x = 'select a from staff'\nfrom os import path\n# copied from teams\nimport a from 'b'", "staff:r"},

@@ -78,7 +78,8 @@ func (f *finder) readKeyword(t *token) bool {
 	case "insert", "merge", "truncate", "copy":
 		f.readWrite(q, word)
 	case "into":
-		if q.verb == "select" && !q.inFrom && f.token(1).qualified && !f.hasRecords { // a plain name is a variable as often as a table
+		// A plain name is a variable as often as a table, and NEW is the row of a trigger.
+		if q.verb == "select" && !q.inFrom && f.token(1).qualified && !f.hasRecords && f.token(1).schema != Hash("new") {
 			f.expectTable(1, Writes, false)
 		}
 	case "update":
@@ -151,7 +152,9 @@ func (f *finder) readFrom(q *query, before string) {
 	switch {
 	case q.verb == "" || f.isImport() || f.token(0).inString && !f.tokens[q.at].inString:
 	case q.verb == "delete" && !q.inFrom:
-		if f.at-q.at <= maxDeleted {
+		if f.isProse(q.at + 1) {
+			*q = query{}
+		} else if f.at-q.at <= maxDeleted {
 			f.expectTable(1, Writes, true)
 			q.inFrom = true
 		}
@@ -159,6 +162,14 @@ func (f *finder) readFrom(q *query, before string) {
 		f.expectTable(1, Reads, true)
 		q.inFrom = true
 	}
+}
+
+// isProse reports whether the tokens from a position up to the current one are several words in a string, as in the message
+// "Delete old rows from sales".
+func (f *finder) isProse(from int) bool {
+	isWord := func(t token) bool { return t.isName() && t.text != "" && !t.qualified }
+	words := f.tokens[from:f.at]
+	return f.token(0).inString && len(words) > 1 && !slices.ContainsFunc(words, func(t token) bool { return !isWord(t) })
 }
 
 // isImport reports whether FROM is that of Python or JavaScript.
@@ -184,6 +195,7 @@ func (f *finder) readWrite(q *query, verb string) {
 	isSQL := f.language == SQL || f.language == BrokenSQL || f.token(0).opened && verb != "merge" && f.isUpperOrShort(verb)
 	switch {
 	case next == 1 && f.language == SQL && f.token(0).inString && verb == "merge" && !f.hasAhead("using"): // a message
+	case next == 1 && f.language == SQL && f.token(0).inString && verb == "insert" && f.isMessageAfterInsert():
 	case next == 1 && (!f.token(1).isName() || !isSQL && !f.token(1).qualified):
 	case verb == "copy" && next == 1 && f.token(2).keyword() != "from" && f.token(2).mark != '(':
 		if isSQL || strings.EqualFold(f.token(2).text, "to") {
@@ -199,6 +211,14 @@ func (f *finder) readWrite(q *query, verb string) {
 		*q = query{verb: verb, at: f.at}
 		f.expectTable(next, Writes, true)
 	}
+}
+
+// isMessageAfterInsert reports whether an INSERT without INTO goes on with two words, as in "Insert rows into sales". In SQL, the
+// table is followed by its columns, a query or values.
+func (f *finder) isMessageAfterInsert() bool {
+	second := f.token(2)
+	isSQL := slices.Contains([]string{"select", "values", "with", "exec", "execute", "output", "default", "set", "value"}, strings.ToLower(second.text))
+	return !f.token(1).qualified && !f.token(1).closed && f.token(1).text != "" && second.isName() && second.inString && !isSQL
 }
 
 // isUpperOrShort reports whether a string that begins with a verb is SQL rather than a message: the verb is in upper case, or the

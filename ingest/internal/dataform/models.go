@@ -51,7 +51,7 @@ func (g *graph) project() *models.Project {
 		m := a.documented(kind)
 		m.Tests, m.Checks = tests[a.Target], checks[a.Target]
 		if a.Disabled {
-			disabled, m.Kind = append(disabled, a.FileName), models.Source
+			disabled, m.Kind, m.Disabled = append(disabled, a.FileName), models.Source, true
 			if _, isOther := isTable[a.Target]; isOther && !a.HasOutput {
 				return
 			}

@@ -45,6 +45,8 @@ type Model struct {
 	// Table is the name in the database, as far as it is known: shop.mart.orders.
 	Table string
 	Kind  Kind
+	// Disabled is set for a Source whose file has a query that the tool does not run.
+	Disabled bool
 	// Location is the path or the URL of its files, or empty. It becomes another name of the table.
 	Location string
 
