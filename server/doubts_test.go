@@ -278,6 +278,11 @@ func TestAColumnOfSeveralUnknownTablesIsADoubtUntilTheirSchemasArrive(t *testing
 		c.wantDoubts("reader", lineageOf("mart.pay#id", "direction: UPSTREAM, granularity: COLUMN"))
 		c.wantDoubts("reader", lineageOf("hr.staff#id", "direction: DOWNSTREAM, granularity: COLUMN"))
 		c.wantDoubts("reader", lineageOf("mart.pay", "direction: UPSTREAM"))
+		for _, of := range []string{payrollRef("hr.teams#pay"), `{name: "teams#pay"}`} {
+			if answer := c.ask("reader", `{ lineage(of: `+of+`) { certain } }`); !strings.Contains(answer, "the schema of hr.teams is not known") {
+				t.Errorf("%s: got %s", of, answer)
+			}
+		}
 
 		files["tables.sql"] = "create table hr.staff (id int, team int, pay int); create table hr.teams (id int);"
 		c.sendFolder("eu", files)

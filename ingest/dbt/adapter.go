@@ -52,6 +52,7 @@ func (e *evaluation) api() *jinja.Dict {
 	return jinja.NewDict(
 		"Relation", jinja.NewDict("create", jinja.Func(e.newRelation)),
 		"Column", jinja.NewDict("translate_type", first, "string_type", returns("text"), "numeric_type", returns("numeric"),
+			"TYPE_LABELS", jinja.NewDict(),
 			"create", jinja.Func(func(s *jinja.State, a jinja.Args) jinja.Value { return e.column(s.Text(a.Get(0, "name", nil))) })),
 	)
 }

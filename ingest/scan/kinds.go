@@ -82,7 +82,8 @@ var (
 	writingSQL = regexp.MustCompile(`(?i)\b(insert\s+(into|overwrite)|merge\s+into|(create|alter|drop)\s+(\w+\s+){0,3}(table|view))\s`)
 	readingSQL = regexp.MustCompile(`(?i)(?m:^|["'])\s*select\s[^;]*\sfrom\s`)
 	// leadingSQL matches a text that begins with a statement.
-	leadingSQL = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(use|set|add\s+jar|(create|drop)\s+(database|schema|temporary\s+function))\s[^;]*;)*` +
+	leadingSQL = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(begin|start)(\s+transaction)?\s*;|` +
+		`(use|set|add\s+jar|(create|drop)\s+(database|schema|temporary\s+function))\s[^;]*;)*` +
 		`(insert\s+(into|overwrite)|merge\s+into|load\s+data|(create|drop)\s+(\w+\s+){0,3}(table|view)|with\s+\w+\s+as)\b`)
 	// leadingRoutine matches a text that begins with the definition of a routine or a synonym, after the settings that tools write.
 	leadingRoutine = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(set|use|prompt|rem)\s.*|go\b)*create\s+(or\s+(replace|alter)\s+)?` +

@@ -256,11 +256,20 @@ func (r parsedRef) notFound(ctx context.Context, v view.View) error {
 	column := r.names[0].Column
 	e.message = fmt.Sprintf("%s: data store %q in namespace %q has no column %q",
 		r.arg, table.Name, table.Namespace, column)
+	e.message += unknownSchemaNote(&found[0])
 	if closest := closestColumns(column, found); len(closest) > 0 {
 		e.message += "; did you mean " + strings.Join(closest, ", ") + "?"
 		e.extensions = map[string]any{"closest": closest}
 	}
 	return e
+}
+
+// unknownSchemaNote returns what to add to the error for a missing column if a data store may have it after all, or an empty string.
+func unknownSchemaNote(store *view.Node) string {
+	if slices.ContainsFunc(store.Facts.Columns, func(f graph.Field) bool { return f.Ordinal > 0 }) {
+		return ""
+	}
+	return fmt.Sprintf(" (doubt: the schema of %s is not known, so ask about the data store)", truncate(store.Name.Name))
 }
 
 // closestColumns returns up to five columns of some tables whose paths are most similar to path.

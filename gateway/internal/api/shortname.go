@@ -86,6 +86,14 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 		return nil, nil, fmt.Errorf("find names near %q: %w", truncate(text), err)
 	}
 	problem := fmt.Sprintf("nothing is named %q", truncate(text))
+	if table, _, isColumn := strings.Cut(text, "#"); isColumn {
+		// The note is only an aid, so errors leave it out.
+		if stores, err := n.find(readCtx, table); err == nil && len(stores) == 1 && stores[0].ID.Kind() == graph.DataStoreKind {
+			if stores, _, err = resolveNodes(readCtx, v, []graph.ID{stores[0].ID}, view.WantColumns); err == nil && len(stores) == 1 {
+				problem += unknownSchemaNote(&stores[0])
+			}
+		}
+	}
 	if len(found) > 0 {
 		problem += "; these are similar"
 	}
