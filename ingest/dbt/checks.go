@@ -16,9 +16,6 @@ type Check struct {
 	Name, SQL string
 	Path      string
 	Line      int
-
-	// model and other are those without which dbt leaves a test out.
-	model, other string
 }
 
 // A checked is a model or a column in a YAML file, or a part of a semantic model.
@@ -43,6 +40,9 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 		} `yaml:"semantic_models"`
 	}
 	_ = document.Decode(&y) // readProperties reports malformed files
+	if p.testedModels == nil {
+		p.testedModels = map[Check][]string{}
+	}
 	add := func(name string, at *checked, model, expression string) {
 		if model != "" && expression != "" {
 			query := fmt.Sprintf("select 1 from %s where (%s) is null", model, expression)
@@ -63,8 +63,8 @@ func (p *project) addDeclaredChecks(file string, document *yaml.Node) {
 			for _, part := range combined {
 				add(name, c, model, textOf(part))
 			}
-			for i := first; i < len(p.Manifest.Checks); i++ {
-				p.Manifest.Checks[i].model, p.Manifest.Checks[i].other = model, referred(textOf(args["to"]))
+			for _, check := range p.Manifest.Checks[first:] {
+				p.testedModels[check] = []string{model, referred(textOf(args["to"]))}
 			}
 		}
 	}
@@ -92,7 +92,9 @@ func (p *project) dropChecksOfDisabled() {
 	for _, n := range p.Manifest.Nodes { // a project may have one variant of a model for each adapter
 		delete(disabled, n.Name)
 	}
-	p.Manifest.Checks = slices.DeleteFunc(p.Manifest.Checks, func(c Check) bool { return disabled[c.model] || disabled[c.other] })
+	p.Manifest.Checks = slices.DeleteFunc(p.Manifest.Checks, func(c Check) bool {
+		return slices.ContainsFunc(p.testedModels[c], func(model string) bool { return disabled[model] })
+	})
 }
 
 // addSettingChecks adds checks for the columns that the configuration of a node names, if they are asked for.

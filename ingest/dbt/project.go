@@ -63,6 +63,8 @@ type project struct {
 	// expanding counts the settings that are being expanded.
 	expanding int
 	sqlBytes  int // of all models so far
+	// testedModels has the models that each check of a test names.
+	testedModels map[Check][]string
 }
 
 // A pkg is the project itself, or one of its packages.
