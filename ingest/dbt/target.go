@@ -63,16 +63,18 @@ func (p *project) readProfile() (t Target, settings map[string]string) {
 		profiles, _ := jinja.FromYAML(text) // a profile is optional
 		profile := dictOf(dictOf(profiles).At(textOf(p.expand(p.own, p.own.settings.At("profile")))))
 		outputs := dictOf(profile.At("outputs"))
-		var all, likeProduction []string
+		var likeProduction []string
+		targets := 0
 		for name := range outputs.All() {
-			if all = append(all, textOf(name)); production.MatchString(textOf(name)) {
+			targets++
+			if production.MatchString(textOf(name)) {
 				likeProduction = append(likeProduction, textOf(name))
 			}
 		}
 		byDefault := []string{textOf(p.expand(p.own, profile.At("target"))), "default"}
 		for _, name := range slices.Concat([]string{"prod", "production"}, likeProduction, byDefault) {
 			if output := dictOf(outputs.At(name)); output != nil {
-				if len(all) > 1 && name != "prod" && name != "production" && p.compiled == nil {
+				if targets > 1 && name != "prod" && name != "production" && p.compiled == nil {
 					p.Notes = append(p.Notes, fmt.Sprintf("tables have the names of the target %s in %s (dbt parse --target writes a manifest with those of another)", name, file))
 				}
 				settings = map[string]string{}

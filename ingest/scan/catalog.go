@@ -105,11 +105,7 @@ func (c *catalog) addDerived(w *graph.Dataset, further []string) {
 	for _, f := range w.Facts.Columns {
 		columns = append(columns, f.Path)
 	}
-	for _, name := range c.added[w.Name] {
-		if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
-			columns = append(columns, name)
-		}
-	}
+	columns = appendMissing(columns, c.added[w.Name])
 	whole := len(w.Facts.Schema()) > 0
 	if columns = append(columns, further...); whole {
 		c.derived[w.Name] = columns
@@ -146,13 +142,19 @@ func (c *catalog) knownColumns(n graph.Name) ([]string, bool) {
 	}
 	columns := slices.Clone(c.some[n.Normalized()])
 	if t := c.described[n.Normalized()]; t != nil {
-		for _, name := range t.names() {
-			if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
-				columns = append(columns, name)
-			}
-		}
+		columns = appendMissing(columns, t.names())
 	}
 	return append(columns, "*"), len(columns) > 0
+}
+
+// appendMissing appends the names that some columns lack, ignoring case.
+func appendMissing(columns, names []string) []string {
+	for _, name := range names {
+		if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
+			columns = append(columns, name)
+		}
+	}
+	return columns
 }
 
 // migration matches the names of files that run once, in order.

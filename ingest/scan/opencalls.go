@@ -124,13 +124,7 @@ func (s *scanner) listOpenNames(j *job) {
 // table is not in the graph, so that a doubt about it would reach no answer.
 func (j *job) outputsThrough(names []mention.Table) (outputs []mention.Table) {
 	for _, c := range j.scripts {
-		isInterim := func(t mention.Table) bool {
-			isKept := func(n graph.Name) bool { return mention.Named(n.Name, 0).Name == t.Name }
-			return c.used[t.Name]&mention.Writes != 0 && (c.derived == nil || !slices.ContainsFunc(c.derived.Writes, func(w graph.Dataset) bool {
-				return isKept(w.Name) && isSourced(&w) && w.Lifecycle != graph.LifecycleDrop
-			}))
-		}
-		if i := slices.IndexFunc(names, isInterim); i >= 0 {
+		if i := slices.IndexFunc(names, c.isInterim); i >= 0 {
 			for _, n := range c.writes {
 				t := mentionOfOutput(n.Name)
 				t.Line = names[i].Line
@@ -139,4 +133,14 @@ func (j *job) outputsThrough(names []mention.Table) (outputs []mention.Table) {
 		}
 	}
 	return outputs
+}
+
+// isInterim reports whether a script writes a table, but leaves no rows from a known source in it.
+func (c *script) isInterim(t mention.Table) bool {
+	if c.used[t.Name]&mention.Writes == 0 {
+		return false
+	}
+	return c.derived == nil || !slices.ContainsFunc(c.derived.Writes, func(w graph.Dataset) bool {
+		return mention.Named(w.Name.Name, 0).Name == t.Name && isSourced(&w) && w.Lifecycle != graph.LifecycleDrop
+	})
 }

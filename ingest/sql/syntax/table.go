@@ -122,7 +122,9 @@ func (p *parser) tableTail(t *Table) {
 				return
 			}
 			if !p.atAhead(1, '(') {
-				p.alias(&t.Alias, true)
+				if !p.alias(&t.Alias, true) {
+					return
+				}
 				continue
 			}
 			p.next()
