@@ -88,7 +88,7 @@ func (c *RegionConfig) folderReader(s *SourceConfig) func(context.Context, strin
 
 // trackSources opens the state of the region's sources, and prepares the pulls of those in its configuration.
 func (s *Region) trackSources(sink reportSink) (err error) {
-	s.sources, err = pull.NewTracker(pull.Options{Sink: s.Node, Reader: s.Node, Store: s.Log, Decode: s.intake.Decode, Admit: sink.admit})
+	s.sources, err = pull.NewTracker(pull.Options{Sink: s.Node, Reader: s.Node, Store: sourceStore{s.Node}, Decode: s.intake.Decode, Admit: sink.admit})
 	if err != nil {
 		return err
 	}
