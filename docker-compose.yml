@@ -1,6 +1,6 @@
 # Three gateways over two regions, with the sample shop of `headwater demo`. Each
 # region stores its graph in a space of its own in NebulaGraph, and publishes its
-# changes to Kafka.
+# changes to Kafka. The region eu has three copies, which take over from each other.
 #
 #   export HEADWATER_CLUSTER_TOKEN=$(openssl rand -hex 32) HEADWATER_TOKEN=$(openssl rand -hex 32)
 #   docker compose up --build
@@ -14,9 +14,12 @@
 #   docker compose up --build --scale sample=0
 #
 # Send queries to the gateways, on ports 8081, 8082 and 8083, and events to the
-# regions, on 8091 (eu) and 8092 (us), with HEADWATER_TOKEN as the bearer token.
-# "Who may do what" in docs/operators.md describes roles. Never run two containers
-# of one region: its folder and its space must have one writer.
+# regions, on 8091, 8093 or 8094 (eu) and 8092 (us), with HEADWATER_TOKEN as the
+# bearer token. "Who may do what" in docs/operators.md describes roles. Never scale a
+# region's service: its folder and its space must have one writer.
+#
+# To see a failover, run `docker compose kill eu`, and then
+# `curl http://127.0.0.1:8093/readyz http://127.0.0.1:8094/readyz`.
 #
 # To store the graphs in the regions' folders instead, remove HEADWATER_STORE,
 # HEADWATER_INIT, the services metad, storaged, graphd and hosts, and the regions'
@@ -99,12 +102,23 @@ services:
     volumes: ["g3:/data"]
   eu:
     <<: *region
-    environment:
+    environment: &eu-environment
       <<: *region-environment
       HEADWATER_REGION: eu
+      HEADWATER_FAILOVER: eu:8080,eu-2:8080,eu-3:8080
       HEADWATER_STORE: nebula://root:nebula@graphd:9669/headwater_eu
     ports: ["8091:8080"]
     volumes: ["eu:/data"]
+  eu-2:
+    <<: *region
+    environment: *eu-environment
+    ports: ["8093:8080"]
+    volumes: ["eu-2:/data"]
+  eu-3:
+    <<: *region
+    environment: *eu-environment
+    ports: ["8094:8080"]
+    volumes: ["eu-3:/data"]
   us:
     <<: *region
     environment:
@@ -115,7 +129,7 @@ services:
     volumes: ["us:/data"]
   add-eu:
     <<: *setup
-    command: ["admin", "region", "set", "eu", "eu:8080", "--server", "http://g1:8080", "--user", "compose"]
+    command: ["admin", "region", "set", "eu", "eu:8080,eu-2:8080,eu-3:8080", "--server", "http://g1:8080", "--user", "compose"]
     depends_on:
       g1: {condition: service_healthy}
       eu: {condition: service_healthy}
@@ -227,4 +241,4 @@ services:
       timeout: 30s
     volumes: ["kafka:/var/lib/kafka/data"]
 
-volumes: {g1: {}, g2: {}, g3: {}, eu: {}, us: {}, kafka: {}, metad: {}, storaged: {}}
+volumes: {g1: {}, g2: {}, g3: {}, eu: {}, eu-2: {}, eu-3: {}, us: {}, kafka: {}, metad: {}, storaged: {}}

@@ -8,6 +8,7 @@
 //	Gateway        the parts, opened and closed together       gateway.go
 //	Link           the connection to one region                link.go
 //	locator        finds the primary among a region's copies    locator.go, accepted.go
+//	grantor        grants a term to a standby that takes over   grantor.go
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
 //	reader         the federation, once the catalog is known   reader.go

@@ -48,7 +48,7 @@ func (g *Gateway) locate(ctx context.Context, r catalog.Region, accepted catalog
 		ctx, l.stop = context.WithCancel(ctx)
 		g.locators[r.Name] = l
 		if g.dials {
-			running.Go(func() { l.run(ctx) })
+			running.Go(func() { l.run(ctx, r.Name) })
 		}
 	}
 	l.mu.Lock()
@@ -83,17 +83,20 @@ func (at location) addresses(r catalog.Region) []string {
 }
 
 // run asks the copies until ctx ends.
-func (l *locator) run(ctx context.Context) {
+func (l *locator) run(ctx context.Context, region string) {
 	client := term.Client{HTTP: l.g.o.HTTP, Scheme: "http://"}
 	if l.g.o.TLS != nil {
 		client.Scheme = "https://"
 	}
+	grants := &grantor{g: l.g, region: region}
+	defer grants.running.Wait()
 	next := func() ([]string, term.Request) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return slices.Concat(l.region.Addresses, l.copies), term.Request{Region: l.region.Name}
+		return slices.Concat(l.region.Addresses, l.copies), term.Request{Region: l.region.Name, Granted: grants.newest()}
 	}
 	_ = client.Watch(ctx, l.g.o.Lease/probesPerLease, next, func(a term.Answer) error {
+		grants.consider(ctx, a)
 		if l.observe(a) {
 			select {
 			case l.g.relocated <- struct{}{}:

@@ -36,7 +36,10 @@ type RegionConfig struct {
 	MinFree   Size      `yaml:"minFree"`
 	// Durability is when an event is acknowledged: once it is on disk (local), or on that of a standby, too (replicated).
 	Durability string `yaml:"durability"`
-	Cache      Size   `yaml:"cache"`
+	// Failover has the addresses of all copies of the region, and FailoverAfter is how long they wait for their primary; see RunRegion.
+	Failover      Words    `yaml:"failover"`
+	FailoverAfter Duration `yaml:"failoverAfter"`
+	Cache         Size     `yaml:"cache"`
 	// FlowMemory is 0 for the store's default: no limit, or 4 GiB with NebulaGraph.
 	FlowMemory Size     `yaml:"flowMemory"`
 	Answers    Size     `yaml:"answers"`
@@ -122,7 +125,7 @@ func DefaultRegionConfig() RegionConfig {
 		MinFree: 1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
 		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
-		NotifyConfig: defaultNotifyConfig(),
+		NotifyConfig: defaultNotifyConfig(), FailoverAfter: Duration(defaultFailoverAfter),
 	}
 }
 
@@ -166,7 +169,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), c.NotifyConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, c.checkFailover(), jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), c.NotifyConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {
@@ -212,6 +215,8 @@ func (c *RegionConfig) settings() []setting {
 	set = append(set, c.AccessConfig.settings()...)
 	if c.ServeGateways {
 		set = append(set, setting{"durability", "when events are acknowledged: `local`, once they are on disk, or replicated, once they are also on the disk of a standby", (*Text)(&c.Durability)})
+		set = append(set, setting{"failover", "`addresses` of all copies of the region, this one among them, as host:port separated by commas. One is the primary, and another takes over by itself; implies durability replicated", &c.Failover})
+		set = append(set, setting{"failover-after", "how long the primary must not have answered before another copy takes over, as a `duration`", &c.FailoverAfter})
 		set = append(set, c.streamSettings()...)
 		set = append(set, setting{"kafka-replicas", "on how many Kafka brokers the region's topic is kept, as a `number`, if the region creates it (default: that of the brokers)", &c.Replicas})
 		set = append(set, c.ClusterConfig.settings()...)

@@ -33,11 +33,35 @@ func (s *Region) healthz(w http.ResponseWriter, _ *http.Request) {
 	fmt.Fprintln(w, "ok")
 }
 
+// roleHeader says in the answer of /readyz which role a copy of a region has.
+const (
+	roleHeader  = "Headwater-Role"
+	primaryRole = "primary"
+	standbyRole = "standby"
+)
+
+// checkRole names a copy's role in the response. If the request asks for another one, it answers it and returns false.
+func checkRole(w http.ResponseWriter, r *http.Request, role string) bool {
+	w.Header().Set(roleHeader, role)
+	switch wanted := r.URL.Query().Get("role"); wanted {
+	case "", role:
+		return true
+	case primaryRole, standbyRole:
+		http.Error(w, fmt.Sprintf("the role of this copy is %s, not %s", role, wanted), http.StatusServiceUnavailable)
+	default:
+		http.Error(w, fmt.Sprintf("role: %q is neither %s nor %s", wanted, primaryRole, standbyRole), http.StatusBadRequest)
+	}
+	return false
+}
+
 // maxReadyLag is how far the graph of a ready region may be behind its log.
 const maxReadyLag = time.Minute
 
 // readyz reports whether the region should receive requests, and otherwise why not.
-func (s *Region) readyz(w http.ResponseWriter, _ *http.Request) {
+func (s *Region) readyz(w http.ResponseWriter, r *http.Request) {
+	if !checkRole(w, r, primaryRole) {
+		return
+	}
 	st := s.Node.Status()
 	var why string
 	switch {

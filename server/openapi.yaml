@@ -411,8 +411,14 @@ paths:
       summary: Check that the server is ready for requests
       tags: [Operations]
       security: []
+      parameters:
+        - name: role
+          in: query
+          description: At a region or a standby, the role that it must have. The header Headwater-Role of the response names the one that it has.
+          schema: {type: string, enum: [primary, standby]}
       responses:
         "200": {description: It is ready., content: *plain}
+        "400": {description: The role is unknown., content: *plain}
         "503": {description: Why it is not., content: *plain}
   /openapi.json:
     get:

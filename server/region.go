@@ -129,6 +129,16 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if err := s.takeOver(ctx); err != nil {
 		return nil, err
 	}
+	stopAnswering := func() {}
+	if len(c.Failover) > 0 {
+		if err := s.checkOnlyPrimary(ctx); err != nil {
+			return nil, err
+		}
+		if stopAnswering, err = s.answerWhileOpening(); err != nil {
+			return nil, err
+		}
+		defer stopAnswering()
+	}
 	if err := standby.Recover(c.Data); err != nil {
 		return nil, err
 	}
@@ -197,6 +207,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if err != nil {
 		return nil, err
 	}
+	stopAnswering()
 	if s.listener, err = net.Listen("tcp", c.Listen); err != nil {
 		return nil, err
 	}
@@ -208,11 +219,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if s.http.Handler, err = compress(s.http.Handler); err != nil {
 		return nil, err
 	}
-	// OTLP exporters speak gRPC, which needs HTTP/2, also without TLS.
-	s.http.Protocols = new(http.Protocols)
-	s.http.Protocols.SetHTTP1(true)
-	s.http.Protocols.SetHTTP2(true)
-	s.http.Protocols.SetUnencryptedHTTP2(true)
+	s.http.Protocols = producerProtocols()
 	s.http.ErrorLog = slog.NewLogLogger(logger.Handler(), slog.LevelDebug)
 	if err := cmp.Or(checkMembers(s.auth, s.members), member.CheckListener(s.listener.Addr(), s.members)); err != nil && c.ServeGateways {
 		logger.Warn("gateways can't query this region", "why", err)

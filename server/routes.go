@@ -52,6 +52,14 @@ func checkMembers(a *access.Authenticator, members *tls.Config) error {
 func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 	s.needs[pattern] = needs
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		if needs != access.Public && r.Header.Get(clientHeader) != "" {
+			relayed, err := asClient(r, s.members)
+			if err = cmp.Or(checkMembers(s.auth, s.members), err); err != nil || needs == access.Members {
+				http.Error(w, "only standbys may send "+clientHeader+", and only for the routes of clients", http.StatusUnauthorized)
+				return
+			}
+			r = relayed
+		}
 		switch needs {
 		case access.Public:
 		case access.Members:

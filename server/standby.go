@@ -71,7 +71,12 @@ func (c *StandbyConfig) check() error {
 }
 
 // RunStandby copies a region until ctx ends, or the standby has taken over. It calls up once it listens.
-func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up func(url string)) (err error) {
+func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up func(url string)) error {
+	return runStandby(ctx, c, nil, logger, up)
+}
+
+// runStandby is RunStandby, with failover unless that is nil.
+func runStandby(ctx context.Context, c StandbyConfig, failover *standby.Failover, logger *slog.Logger, up func(url string)) (err error) {
 	secure, client, err := c.TLS.Load()
 	if err != nil {
 		return err
@@ -94,13 +99,18 @@ func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up fu
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
 	s, err := standby.Open(standby.Options{
 		Region: c.Region, URL: peers.Scheme + c.Of, Address: net.JoinHostPort(cmp.Or(c.Advertise, host), port),
-		Dir: c.Data, HTTP: peers.HTTP, KeepTrying: true, Log: logger,
+		Dir: c.Data, HTTP: peers.HTTP, KeepTrying: true, Failover: failover, Log: logger,
 	})
 	if err != nil {
 		return errors.Join(err, listener.Close())
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	server := rpc.NewServer(standbyRoutes(s, c.Region, auth, members), secure)
+	var relay http.Handler
+	if failover != nil {
+		relay = newRelay(s, peers, logger)
+	}
+	server := rpc.NewServer(standbyRoutes(s, c.Region, relay, auth, members), secure)
+	server.Protocols = producerProtocols()
 	server.ErrorLog = slog.NewLogLogger(logger.Handler(), slog.LevelDebug)
 	newConnections(server, func() {})
 	listener = member.Listener(server, listener, members)
@@ -109,7 +119,9 @@ func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up fu
 	g.Go(func() error {
 		err := s.Run(ctx)
 		if err == nil && ctx.Err() == nil {
-			logger.Info("stopping: the standby has taken over, and leaves its folder to the region", "term", s.Status().Term)
+			if failover == nil {
+				logger.Info("stopping: the standby has taken over, and leaves its folder to the region", "term", s.Status().Term)
+			}
 			// The command that has asked for it gets its answer. Requests that take longer are cut off.
 			stop, cancel := context.WithTimeout(ctx, time.Second)
 			defer cancel()
@@ -124,18 +136,30 @@ func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up fu
 // maxSilence is how long ago a ready standby has heard from the region.
 const maxSilence = 10 * time.Second
 
-func standbyRoutes(s *standby.Standby, region string, auth *access.Authenticator, members *tls.Config) http.Handler {
+// standbyRoutes returns the routes of a standby. relay, unless nil, passes the requests of clients on to the primary.
+func standbyRoutes(s *standby.Standby, region string, relay http.Handler, auth *access.Authenticator, members *tls.Config) http.Handler {
 	r := newRouter(auth, members)
 	for _, path := range []string{standby.LogPath, standby.GraphPath, standby.TakeoverPath, term.Path} {
 		r.handle(path, access.Members, s)
 	}
-	// Producers repeat a request that gets this status, and may then reach the primary.
 	r.handleFunc("/", access.Public, func(w http.ResponseWriter, req *http.Request) {
+		if relay != nil {
+			relay.ServeHTTP(w, req)
+			return
+		}
+		// Producers repeat a request that gets this status, and may then reach the primary.
 		refuse(w, req, fmt.Errorf("%w: this is a standby of region %q; use its primary", graph.ErrUnavailable, region))
 	})
 	r.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
-	r.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, _ *http.Request) {
+	r.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, req *http.Request) {
+		if !checkRole(w, req, standbyRole) {
+			return
+		}
 		st := s.Status()
+		if relay != nil {
+			_, _, err := s.Primary()
+			st.Err = cmp.Or(err, st.Err)
+		}
 		if st.Err == nil && time.Since(st.Heard) > maxSilence {
 			st.Err = fmt.Errorf("the region has not been heard from since %s", st.Heard.UTC().Format(time.RFC3339))
 		}

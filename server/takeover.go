@@ -5,12 +5,10 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
-	"path/filepath"
 	"time"
 
 	"headwater/gateway"
 	"headwater/graph"
-	"headwater/graph/pebble"
 	"headwater/member"
 	"headwater/region/standby"
 	"headwater/region/term"
@@ -18,7 +16,7 @@ import (
 
 // peerClient returns a client for requests to the other copies of a region.
 func peerClient(members *tls.Config) term.Client {
-	transport := &http.Transport{TLSClientConfig: members.Clone(), DialContext: member.Dialer(members).DialContext}
+	transport := &http.Transport{TLSClientConfig: members.Clone(), DialContext: member.Dialer(members).DialContext, MaxIdleConnsPerHost: relayConnections}
 	return term.Client{HTTP: &http.Client{Transport: transport}, Scheme: scheme(members)}
 }
 
@@ -47,15 +45,13 @@ func (s *Region) takeOver(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("region %q was not taken over: %w", c.Region, err)
 	}
-	if c.Store != "" { // the standby may be a former primary, whose graph is out of date
-		if err := pebble.MarkForRebuild(filepath.Join(c.Data, "graph"), pebble.Options{Log: s.logger}); err != nil {
-			return fmt.Errorf("store: %w", err)
-		}
+	if err := c.markForRebuild(s.logger); err != nil {
+		return err
 	}
 	s.logger.Info("took over", "region", c.Region, "term", roster.Term, "position", roster.Floor, "standbys", len(roster.Standbys))
 	if c.Durability != replicatedDurability {
 		s.logger.Warn("events are acknowledged before a standby has them, since --durability is not replicated")
-	} else if len(roster.Standbys) == 0 {
+	} else if len(roster.Standbys) == 0 && len(c.Failover) == 0 {
 		s.logger.Warn("events are refused until the region has a standby: run `headwater standby --of " + roster.Primary.Address + "` on another machine")
 	}
 	return nil

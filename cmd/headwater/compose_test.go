@@ -147,7 +147,10 @@ func TestComposeServices(t *testing.T) {
 	}
 
 	// These cannot become healthy before the others have started, so the others must not wait for them.
-	for name, others := range map[string][]string{"g1": {"g2", "g3"}, "g2": {"g1", "g3"}, "g3": {"g1", "g2"}, "storaged": {"hosts"}} {
+	for name, others := range map[string][]string{
+		"g1": {"g2", "g3"}, "g2": {"g1", "g3"}, "g3": {"g1", "g2"}, "eu": {"eu-2", "eu-3"}, "eu-2": {"eu", "eu-3"}, "eu-3": {"eu", "eu-2"},
+		"storaged": {"hosts"},
+	} {
 		for _, other := range others {
 			if composeAwaited(services, other)[name] {
 				t.Errorf("deadlock: %s waits for %s, which needs it to become healthy", other, name)

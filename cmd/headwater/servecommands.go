@@ -51,11 +51,7 @@ func takeoverCommand(logTo io.Writer) func(*flag.FlagSet) func(context.Context, 
 func runRegion(f *flag.FlagSet, c *server.RegionConfig, logTo io.Writer) func(context.Context, []string) error {
 	c.ScanProgram = self
 	return configured(f, c, &c.LogLevel, logTo, func(ctx context.Context, logger *slog.Logger) error {
-		s, err := server.OpenRegion(ctx, *c, logger)
-		if err != nil {
-			return err
-		}
-		return s.Run(ctx, func(url string) {
+		return server.RunRegion(ctx, *c, logger, func(url string) {
 			logger.Info("serving", "region", c.Region, "graphql", url+"/graphql", "editor", url+"/graphiql/", "openlineage", url+"/api/v1/lineage", "data", c.Data)
 		})
 	})

@@ -59,6 +59,7 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	SetNotice{}.kind():           decode[SetNotice],
 	RemoveNotice{}.kind():        decode[RemoveNotice],
 	BeginGeneration{}.kind():     decode[BeginGeneration],
+	GrantTerm{}.kind():           decode[GrantTerm],
 
 	SetDeadline{}.kind():            decode[SetDeadline],
 	RemoveDeadline{}.kind():         decode[RemoveDeadline],

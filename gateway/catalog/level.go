@@ -17,7 +17,7 @@ import (
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
-const knownLevel = 2
+const knownLevel = 3
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
@@ -25,6 +25,8 @@ func levelOf(c Change) int {
 		return 2
 	}
 	switch c.(type) {
+	case GrantTerm:
+		return 3
 	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
 		AddFlag, ResolveFlag, TrackQuality, RecordQuality:
 		return 2

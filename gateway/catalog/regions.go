@@ -129,7 +129,7 @@ func (c RemoveRegion) apply(d *draft) error {
 	if names := d.references(c.Name); len(names) > 0 {
 		return refused("region %q is still used by %s", c.Name, joinReasons(names))
 	}
-	d.regions, d.generations = d.regions.without(c.Name), d.generations.without(c.Name)
+	d.regions, d.generations, d.grants = d.regions.without(c.Name), d.generations.without(c.Name), d.grants.without(c.Name)
 	d.record(c.Name, old, nil)
 	return nil
 }

@@ -56,6 +56,7 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "notice", s.notices)
 	writeRows(out, "policy", s.policies)
 	writeRows(out, "generation", s.generations)
+	writeRows(out, "grant", s.grants)
 	writeRows(out, "layers", s.layerings)
 	writeRows(out, "deadline", s.deadlines)
 	writeRows(out, "notification", s.notifications)
@@ -203,6 +204,8 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.policies, func(p Policy) string { return p.Tag })
 	case "generation":
 		return readRow(l.Value, &s.generations, func(g Generation) string { return g.Region })
+	case "grant":
+		return readRow(l.Value, &s.grants, func(g GrantTerm) string { return g.Region })
 	case "layers":
 		return readRow(l.Value, &s.layerings, func(Layering) string { return layeringKey })
 	case "deadline":

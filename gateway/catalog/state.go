@@ -71,6 +71,7 @@ type State struct {
 	filters     list[Filter]
 	notices     list[Notice]
 	generations list[Generation]
+	grants      list[GrantTerm]
 
 	deadlines     list[Deadline]
 	notifications list[NotificationRule]

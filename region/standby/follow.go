@@ -46,11 +46,15 @@ func (s *Standby) followPrimary(ctx context.Context) error {
 		s.mu.Unlock()
 
 		// The roster knows the primary after a takeover, and the options know it after a move, so both are tried.
-		from := upstream{url: s.o.URL}
-		if roster.Term > 0 && roster.Primary.Address != "" && failures%2 == 0 {
-			from.url = s.peers.Scheme + roster.Primary.Address
+		var err error
+		switch {
+		case s.election != nil:
+			err = s.followElected(attempt)
+		case roster.Term > 0 && roster.Primary.Address != "" && failures%2 == 0:
+			err = s.follow(attempt, upstream{url: s.peers.Scheme + roster.Primary.Address})
+		default:
+			err = s.follow(attempt, upstream{url: s.o.URL})
 		}
-		err := s.follow(attempt, from)
 		if errors.Is(err, log.ErrOtherHistory) {
 			err = fmt.Errorf("the region does not continue the data in %s: %w. Keep this folder: it may be the only copy. "+
 				"Stop the region and run `headwater takeover` on it, or start the standby on another folder", s.o.Dir, err)
@@ -66,6 +70,18 @@ func (s *Standby) followPrimary(ctx context.Context) error {
 		cancel()
 	}
 	return nil
+}
+
+// followElected copies the primary that the election has found, for as long as it is that.
+func (s *Standby) followElected(ctx context.Context) error {
+	address, following, err := s.Primary()
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(following, cancel)()
+	return s.follow(ctx, upstream{url: s.peers.Scheme + address})
 }
 
 // setErr records whether the region can be followed, and logs when that changes.
@@ -207,7 +223,7 @@ func adopt(t *term.State, sender term.State) {
 // call completes and sends a request, and returns the body of the response, which the caller closes, and the state of its sender.
 func (s *Standby) call(ctx context.Context, from upstream, path string, q request) (_ io.ReadCloser, sender term.State, _ error) {
 	own := s.term.State()
-	q.Region, q.Standby, q.From, q.Address, q.After = s.o.Region, own.ID, own, s.o.Address, s.log.Load().End()
+	q.Region, q.Standby, q.From, q.Address, q.After = s.o.Region, own.ID, own, s.address(), s.log.Load().End()
 	var body bytes.Buffer
 	if err := gob.NewEncoder(&body).Encode(q); err != nil {
 		return nil, sender, err

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"headwater/graph"
@@ -210,7 +211,15 @@ func (s *Standby) setAside() (err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	end := s.log.Load().End()
-	aside, err := os.MkdirTemp(s.o.Dir, fmt.Sprintf("%s-term-%d-", asideDir, s.term.State().LogTerm))
+	prefix := asideDir
+	if s.election != nil {
+		// Nobody watches these takeovers, so copies of the whole graph must not pile up.
+		prefix = unconfirmedDir
+		if err := removeWithPrefix(s.o.Dir, prefix+"-term-"); err != nil {
+			return err
+		}
+	}
+	aside, err := os.MkdirTemp(s.o.Dir, fmt.Sprintf("%s-term-%d-", prefix, s.term.State().LogTerm))
 	if err != nil {
 		return err
 	}
@@ -237,6 +246,17 @@ func (s *Standby) setAside() (err error) {
 	s.o.Log.Warn(errLeftBehind.Error()+"; it is kept, and `headwater serve --data` opens it. Copying the region again",
 		"region", s.o.Region, "position", end.String(), "kept", aside)
 	return nil
+}
+
+// removeWithPrefix removes the entries of a folder whose names have a prefix.
+func removeWithPrefix(dir, prefix string) error {
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), prefix) {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
+		}
+	}
+	return err
 }
 
 // Recover completes the replacement of a graph that a crash has interrupted. It must be called before a region is started

@@ -76,6 +76,8 @@ const (
 	oldDir     = "graph.old"     // the graph before, while it is replaced
 	backupDir  = "graph.copy"    // at the region: the files that are being copied
 	asideDir   = "diverged"      // prefix of folders with data that a later term does not continue
+	// unconfirmedDir takes the place of asideDir with a Failover. No standby had confirmed what only such a folder has.
+	unconfirmedDir = "unconfirmed"
 )
 
 // writeError answers a request that failed.

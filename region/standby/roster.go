@@ -76,7 +76,7 @@ func (s *Source) knownToAll(id string) bool {
 	return true
 }
 
-// enlist adds a standby to the roster, and removes those that have been away for longer than the retention or whose address
+// enlist adds a standby to the roster, and removes those that have been away for too long or whose address
 // it has taken. dialed is the address at which it has reached the region. s.mu is held.
 func (s *Source) enlist(p term.Peer, dialed string) error {
 	roster := s.Roster()
@@ -90,6 +90,8 @@ func (s *Source) enlist(p term.Peer, dialed string) error {
 			standbys = append(standbys, p)
 		case f == nil, other.Address == p.Address && !f.connected():
 			delete(s.standbys, other.ID)
+		case time.Since(f.seen) > absence:
+			f.counts = false
 		default:
 			standbys = append(standbys, other)
 		}

@@ -23,9 +23,11 @@ var ErrNotCopied = fmt.Errorf("%w: no standby has confirmed that it has a copy",
 const (
 	// lease is how long a standby counts as connected after it was last heard from.
 	lease = 5 * pollTime
-	// retention is how long log entries are kept for a standby that is not connected. After that it has to copy the graph,
-	// and leaves the roster if another standby is connected.
+	// retention is how long log entries are kept for a standby that is not connected. After that it has to copy the graph.
 	retention = time.Hour
+	// absence is after how long without contact a standby leaves the roster, if another one is connected. Until then no takeover
+	// is possible without it.
+	absence = 30 * time.Second
 	// maxSegment is how many bytes of entries are sent at a time, except for a single entry that is larger.
 	maxSegment = 4 << 20
 )
@@ -64,7 +66,7 @@ func NewSource(region, dir string, l *log.Log, g Graph, logger *slog.Logger) (*S
 			id := rand.Text()
 			*s = term.State{ID: id, Roster: term.Roster{Region: region, Group: rand.Text(), Primary: term.Peer{ID: id}}}
 		case s.Standby:
-			beginTerm(s, s.Newest()+1, "", nil, last)
+			becomePrimary(s, s.Newest()+1, "", nil, last)
 		}
 	})
 	if err != nil {
@@ -194,5 +196,18 @@ func (s *Source) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		err := s.term.Learn(q.From)
 		return term.Status{State: s.term.State(), End: s.log.End().Offset}, err
+	})
+}
+
+// Starting returns the handler of term.Path for a primary that has no Source yet, since it is opening its data in dir.
+func Starting(region, dir string) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		serveJSON(w, r, func(q term.Request) (term.Status, error) {
+			f, err := term.Open(dir, region)
+			if err != nil {
+				return term.Status{}, err
+			}
+			return term.Status{State: f.State()}, checkRegion(region, q.Region)
+		})
 	})
 }

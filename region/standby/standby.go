@@ -15,9 +15,12 @@
 //     earlier term, so the old primary gets no more confirmations.
 //  3. The new primary first copies the longest of their logs, which has all that any of them has confirmed.
 //  4. That log must reach the roster's floor, which covers what standbys of earlier rosters have confirmed.
-//  5. No copy is ever deleted. One that a later term does not continue is moved aside.
+//  5. No copy is ever deleted. One that a later term does not continue is moved aside. With a [Failover], which
+//     implies that the region waits for its standbys, only the last of those is kept.
 //
 // A standby that was away while another one joined learns of it from that one, or from the operator (Takeover.Ask).
+//
+// A standby with a [Failover] makes the same takeover by itself, once the gateways have granted it the term.
 package standby
 
 import (
@@ -29,6 +32,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -52,6 +56,8 @@ type Options struct {
 	Address string
 	// KeepTrying makes Run go on if the region does not continue the standby's data, so that it is there for a takeover.
 	KeepTrying bool
+	// Failover, unless nil, lists the copies of the region. Address, and all of URL but its scheme, are then not used.
+	Failover *Failover
 	// Dir is the data folder. It belongs to the standby alone.
 	Dir string
 	// HTTP is the client for requests to the region. Default: http.DefaultClient.
@@ -99,6 +105,8 @@ type Standby struct {
 	term   *term.File
 	peers  term.Client
 	sender sender
+	// election is nil without a Failover.
+	election *election
 	// log is a copy of the region's log. Only setAside replaces it.
 	log atomic.Pointer[log.Log]
 	// writing is held while the log or the graph changes, and while a term is promised. No entry of an earlier term can
@@ -134,7 +142,7 @@ func Open(o Options) (*Standby, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Standby{o: o, peers: o.client(), promoted: make(chan struct{}), interrupt: func() {}}
+	s := &Standby{o: o, peers: o.client(), election: newElection(o.Failover), promoted: make(chan struct{}), interrupt: func() {}}
 	s.log.Store(l)
 	if err := s.load(); err != nil {
 		return nil, errors.Join(err, l.Close())
@@ -201,23 +209,43 @@ func (s *Standby) Status() Status {
 	return Status{Position: end, Term: s.term.State().Roster.Term, Graph: s.base.Position, Heard: s.heard, Err: err}
 }
 
-// Run follows the region until ctx ends, or the standby has taken over. It returns an error if the folder can't be
-// written, or has data that the region does not continue.
+// Run follows the region until ctx ends, or the standby has taken over or is to begin a new region. It returns an error if the
+// folder can't be written, or has data that the region does not continue.
 func (s *Standby) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return s.followPrimary(ctx) })
-	g.Go(func() error {
-		next := func() ([]string, term.Request) { return greeting(s.o.Region, s.term) }
-		return s.peers.Watch(ctx, pollTime, next, func(a term.Answer) error { return s.learn(a.State) })
-	})
+	g.Go(func() error { return s.watch(ctx) })
+	if s.election != nil {
+		g.Go(func() error {
+			s.campaign(ctx)
+			return nil
+		})
+	}
 	select {
 	case <-s.promoted:
 		cancel()
 	case <-ctx.Done():
 	}
 	return g.Wait()
+}
+
+// watch exchanges rosters with the other copies until ctx ends.
+func (s *Standby) watch(ctx context.Context) error {
+	interval, listed := pollTime, []string(nil)
+	if f := s.o.Failover; f != nil {
+		interval, listed = probeInterval, f.Copies
+	}
+	next := func() ([]string, term.Request) {
+		known, q := greeting(s.o.Region, s.term)
+		return slices.Concat(listed, known), q
+	}
+	return s.peers.Watch(ctx, interval, next, func(a term.Answer) error {
+		err := s.learn(a.State)
+		s.election.observe(a, s.term.State())
+		return err
+	})
 }
 
 // learn stores what another copy knows, and stops waiting for a primary that has been replaced.
@@ -238,7 +266,10 @@ func (s *Standby) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case term.Path:
 		serveJSON(w, r, s.answer)
 	case TakeoverPath:
-		serveJSON(w, r, func(q takeoverRequest) (term.Roster, error) { return s.takeOver(r.Context(), q) })
+		serveJSON(w, r, func(q takeoverRequest) (takeoverResponse, error) {
+			roster, err := s.takeOver(r.Context(), q)
+			return takeoverResponse{roster, s.election != nil}, err
+		})
 	default:
 		s.sender.ServeHTTP(w, r)
 	}
@@ -251,22 +282,26 @@ func (s *Standby) answer(q term.Request) (term.Status, error) {
 	}
 	err := s.learn(q.From)
 	if err == nil && q.Promise != 0 {
-		err = s.promise(q.Promise, q.From.ID)
+		err = s.promise(q.Promise, q.From.ID, q.Granted)
 	}
-	return s.termStatus(), err
+	status := s.termStatus()
+	s.election.exchange(q, &status)
+	return status, err
 }
 
 func (s *Standby) termStatus() term.Status {
 	return term.Status{State: s.term.State(), End: s.log.Load().End().Offset}
 }
 
-// promise makes the standby refuse entries of all terms before one, which a candidate wants to begin.
-func (s *Standby) promise(number uint64, candidate string) error {
+// promise makes the standby refuse entries of all terms before one, which a candidate wants to begin, with a grant or without.
+func (s *Standby) promise(number uint64, candidate string, granted term.Grant) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	state := s.term.State()
-	// A rival would be safe, but would depose a primary that is just starting, so the first candidate gets some time.
-	starting := candidate != s.candidate && state.LogTerm < state.Promised && time.Since(s.promisedAt) < handoverTime
+	// A rival would be safe, but would depose a primary that is just starting, so the first candidate gets some time. One with
+	// a grant has waited already.
+	starting := candidate != s.candidate && state.LogTerm < state.Promised && time.Since(s.promisedAt) < handoverTime &&
+		granted != term.Grant{Term: number, To: candidate}
 	if !state.Standby || number <= state.Newest() || starting {
 		return fmt.Errorf("another takeover has begun term %d; unless it succeeds, try again in %s", state.Newest(), handoverTime)
 	}

@@ -28,6 +28,17 @@ type takeoverRequest struct {
 	ID, Address string
 }
 
+type takeoverResponse struct {
+	term.Roster
+	// Continues is set if the process of the standby goes on as the primary.
+	Continues bool `json:"continues,omitzero"`
+}
+
+// ErrContinues is returned by [TakeOver] if it has succeeded, but the folder is not free: its standby has a Failover.
+var ErrContinues = errors.New("the process that runs on the folder has taken over, and goes on as the primary")
+
+var errTakingOver = errors.New("the standby is taking over already")
+
 // handoverTime is how long a standby that has taken over may take to close its folder.
 const handoverTime = 30 * time.Second
 
@@ -54,14 +65,16 @@ func TakeOver(ctx context.Context, o Options, t Takeover) (roster term.Roster, e
 		roster, err = s.takeOver(ctx, q)
 		return roster, errors.Join(err, s.Close())
 	}
-	err = o.client().Call(ctx, cmp.Or(listed.Address, o.Address), TakeoverPath, q, &roster)
-	if errors.Is(err, term.ErrUnreachable) {
+	var response takeoverResponse
+	switch err := o.client().Call(ctx, cmp.Or(listed.Address, o.Address), TakeoverPath, q, &response); {
+	case errors.Is(err, term.ErrUnreachable):
 		return roster, fmt.Errorf("%w; if a standby runs on this folder, stop it: %w", locked, err)
-	}
-	if err != nil {
+	case err != nil:
 		return roster, err
+	case response.Continues:
+		return response.Roster, ErrContinues
 	}
-	return roster, waitUntilClosed(ctx, o)
+	return response.Roster, waitUntilClosed(ctx, o)
 }
 
 // waitUntilClosed waits until the standby has closed its log, which is the last thing that it does.
@@ -79,7 +92,7 @@ func waitUntilClosed(ctx context.Context, o Options) error {
 
 func (s *Standby) takeOver(ctx context.Context, q takeoverRequest) (none term.Roster, _ error) {
 	if !s.takingOver.TryLock() {
-		return none, errors.New("the standby is taking over already")
+		return none, errTakingOver
 	}
 	defer s.takingOver.Unlock()
 	if q.ID != s.term.State().ID {
@@ -96,16 +109,26 @@ func (s *Standby) takeOver(ctx context.Context, q takeoverRequest) (none term.Ro
 		return none, err
 	}
 
-	// Then stop all logs from growing, and decide again: they may have grown meanwhile, and the roster with them.
 	number := s.term.State().Newest() + 1
+	for _, v := range voters {
+		number = max(number, v.Newest()+1)
+	}
+	return s.beginTerm(ctx, number, voters, q, term.Grant{})
+}
+
+// beginTerm makes the standby the primary of a term, with the promises of voters. The caller holds s.takingOver.
+func (s *Standby) beginTerm(
+	ctx context.Context, number uint64, voters []term.Answer, q takeoverRequest, granted term.Grant,
+) (none term.Roster, _ error) {
+	// Stop all logs from growing, and decide again: they may have grown meanwhile, and the roster with them.
 	var addresses []string
 	for _, v := range voters {
-		number, addresses = max(number, v.Newest()+1), append(addresses, v.Address)
+		addresses = append(addresses, v.Address)
 	}
-	if err := s.promise(number, q.ID); err != nil {
+	if err := s.promise(number, q.ID, granted); err != nil {
 		return none, err
 	}
-	answers, err = s.ask(ctx, addresses, number)
+	answers, err := s.ask(ctx, addresses, term.Request{Promise: number, Granted: granted})
 	if err != nil {
 		return none, err
 	}
@@ -133,7 +156,7 @@ func (s *Standby) survey(ctx context.Context, further []string) (all []term.Answ
 		if len(next) == 0 {
 			return all, nil
 		}
-		answers, err := s.ask(ctx, next, 0)
+		answers, err := s.ask(ctx, next, term.Request{})
 		if err != nil {
 			return nil, err
 		}
@@ -141,11 +164,12 @@ func (s *Standby) survey(ctx context.Context, further []string) (all []term.Answ
 	}
 }
 
-// ask exchanges rosters with other copies, and asks for their promise of a term unless that is 0.
-func (s *Standby) ask(ctx context.Context, addresses []string, promise uint64) ([]term.Answer, error) {
-	answers := s.peers.AskAll(ctx, addresses, term.Request{Region: s.o.Region, From: s.term.State(), Promise: promise})
+// ask completes a request, sends it to other copies, and exchanges rosters with them.
+func (s *Standby) ask(ctx context.Context, addresses []string, q term.Request) ([]term.Answer, error) {
+	q.Region, q.From = s.o.Region, s.term.State()
+	answers := s.peers.AskAll(ctx, addresses, q)
 	for _, a := range answers {
-		if promise != 0 && a.Err != nil && !errors.Is(a.Err, term.ErrUnreachable) {
+		if q.Promise != 0 && a.Err != nil && !errors.Is(a.Err, term.ErrUnreachable) {
 			return nil, fmt.Errorf("%s: %w", a.Address, a.Err)
 		}
 		if err := s.learn(a.State); err != nil {
@@ -245,7 +269,7 @@ func (s *Standby) promote(number uint64, address string, voters []term.Answer) (
 	defer s.writing.Unlock()
 	own := s.termStatus()
 	switch {
-	case own.Newest() != number:
+	case own.Newest() != number || !own.Standby:
 		return none, fmt.Errorf("another takeover has begun term %d", own.Newest())
 	case !s.hasGraph():
 		return none, errNoGraph
@@ -254,15 +278,15 @@ func (s *Standby) promote(number uint64, address string, voters []term.Answer) (
 	for _, v := range voters {
 		standbys = append(standbys, term.Peer{ID: v.ID, Address: v.Address})
 	}
-	if err := s.term.Update(func(t *term.State) { beginTerm(t, number, address, standbys, own.End) }); err != nil {
+	if err := s.term.Update(func(t *term.State) { becomePrimary(t, number, address, standbys, own.End) }); err != nil {
 		return none, err
 	}
 	close(s.promoted)
 	return s.term.State().Roster, nil
 }
 
-// beginTerm makes a copy whose log goes up to end the primary.
-func beginTerm(t *term.State, number uint64, address string, standbys []term.Peer, end uint64) {
+// becomePrimary makes a copy whose log goes up to end the primary.
+func becomePrimary(t *term.State, number uint64, address string, standbys []term.Peer, end uint64) {
 	t.Roster = t.Roster.With(term.Peer{ID: t.ID, Address: address}, standbys, end)
 	t.Roster.Term, t.LogTerm, t.Standby, t.GraphEnd = number, number, false, 0
 }

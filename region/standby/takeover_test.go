@@ -197,7 +197,7 @@ func TestOperatorSlips(t *testing.T) {
 	if _, err := TakeOver(t.Context(), wrong, Takeover{}); err == nil || p.term.State().Newest() != 0 {
 		t.Errorf("with another region's name: %v, and term %d", err, p.term.State().Newest())
 	}
-	if err := p.promise(1, "rival"); err != nil {
+	if err := p.promise(1, "rival", term.Grant{}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := TakeOver(t.Context(), p.options, Takeover{}); err == nil || p.term.State().Newest() != 1 {

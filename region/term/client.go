@@ -23,12 +23,25 @@ type Request struct {
 	From State `json:"from,omitzero"`
 	// Promise, unless 0, asks a standby to accept no more entries of terms before this one. It promises each term once.
 	Promise uint64 `json:"promise,omitzero"`
+	// Granted is the newest term that the gateways have granted, as far as the sender knows.
+	Granted Grant `json:"granted,omitzero"`
+}
+
+// A Grant lets the copy with the ID To begin a term without an operator.
+type Grant struct {
+	Term uint64 `json:"term"`
+	To   string `json:"to"`
 }
 
 // A Status is the state of a copy, and how far its log goes.
 type Status struct {
 	State
 	End uint64 `json:"end"`
+	// Failover is set by a standby that takes over by itself. Following then says that the primary answers it, and Wants, unless 0,
+	// which term it asks the gateways for.
+	Failover  bool   `json:"failover,omitzero"`
+	Following bool   `json:"following,omitzero"`
+	Wants     uint64 `json:"wants,omitzero"`
 }
 
 // ErrUnreachable is wrapped by the errors of requests that got no response.
