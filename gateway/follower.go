@@ -141,13 +141,22 @@ func (f *follower) isFailing() bool {
 	return f.err != nil
 }
 
-// reindex adds the names to the index of a new version of the catalog. If that needs names that the old filter left
-// out, the follower starts again.
-func (f *follower) reindex(filter bus.Filter, index *border.Index) {
+// register makes the follower add names to an index from now on. It returns those that it has so far, for the caller to add.
+func (f *follower) register(index *border.Index) []graph.Name {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.indexes = append(f.indexes, weak.Make(index))
-	index.Add(f.names...)
+	return f.names // it is only appended to, or replaced
+}
+
+// useIndex makes an index that has the follower's names the current one. If its version of the catalog needs names that the old
+// filter left out, the follower starts again.
+func (f *follower) useIndex(filter bus.Filter, index *border.Index) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if p := weak.Make(index); !slices.Contains(f.indexes, p) {
+		f.indexes = append(f.indexes, p)
+	}
 	f.noteProgress()
 	if f.replaced { // the new data may have been accepted
 		f.retryNow()
@@ -277,7 +286,7 @@ func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor,
 	return cursor, nil
 }
 
-// ignoreRefilter returns err, or nil if the filter has changed: then reindex ended the connection.
+// ignoreRefilter returns err, or nil if the filter has changed: then useIndex ended the connection.
 func (f *follower) ignoreRefilter(filter bus.Filter, err error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -302,6 +311,7 @@ func (f *follower) apply(e *bus.Entry) error {
 		f.cursor = e.Cursor()
 		f.names = append(f.names, e.Names...)
 		f.addNames(e.Names)
+		f.g.sharer.note(e)
 	case bus.Duplicate, bus.Heartbeat:
 	case bus.Diverged:
 		return fmt.Errorf("entry %s after %s: %w", e.Cursor(), f.cursor, bus.ErrDiverged)

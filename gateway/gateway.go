@@ -11,6 +11,7 @@
 //	grantor        grants a term to a standby that takes over   grantor.go
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
+//	sharer         lets regions learn from each other            sharer.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
 //	Restriction    tells regions that policies exist           restrict.go
@@ -72,16 +73,22 @@ type Options struct {
 // DefaultLease is the default of Options.Lease.
 const DefaultLease = time.Second
 
+const defaultRegionTimeout = 3 * time.Second
+
 // A Gateway answers queries over all regions. It is safe for concurrent use.
 type Gateway struct {
 	o          Options
 	Catalog    *catalog.Replica
 	federation *federation.Federation
+	sharer     sharer
 	// accepting counts the followers that record the data of a region in the catalog.
 	accepting sync.WaitGroup
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.
 	dials     bool
 	relocated chan struct{}
+
+	// applying is held while a version of the catalog is applied.
+	applying sync.Mutex
 
 	mu        sync.Mutex // guards all below
 	followers map[string]*follower
@@ -101,6 +108,9 @@ func Open(o Options) (*Gateway, error) {
 	if o.Lease == 0 {
 		o.Lease = DefaultLease
 	}
+	if o.RegionTimeout == 0 {
+		o.RegionTimeout = defaultRegionTimeout
+	}
 	if o.HTTP == nil {
 		t := http.DefaultTransport.(*http.Transport).Clone()
 		// The transport adds its protocols to its configuration. Servers, which share o.TLS, do not speak them all.
@@ -117,6 +127,7 @@ func Open(o Options) (*Gateway, error) {
 		o.Catalog.Dir = filepath.Join(o.Dir, "catalog")
 	}
 	g := &Gateway{o: o, followers: map[string]*follower{}, locators: map[string]*locator{}, dials: dials, relocated: make(chan struct{}, 1)}
+	g.sharer.g = g
 	var err error
 	if g.Catalog, err = catalog.Open(o.Catalog); err != nil {
 		return nil, err
@@ -164,6 +175,7 @@ func (g *Gateway) Run(ctx context.Context) error {
 	defer cancel()
 	state, _ := g.Catalog.Now()
 	g.applyCatalog(ctx, &following)
+	following.Go(func() { g.sharer.run(ctx) })
 	following.Go(func() {
 		for {
 			select {
@@ -183,9 +195,12 @@ func (g *Gateway) Run(ctx context.Context) error {
 // applyCatalog brings followers, regions and the border index to the newest version of the catalog, and to where the
 // regions' primaries are. Views that are open keep the old ones.
 func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
+	g.applying.Lock()
+	defer g.applying.Unlock()
+	state, _ := g.Catalog.Now()
+	index := g.indexFor(state)
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	state, _ := g.Catalog.Now()
 	wanted, locations := map[string]catalog.Region{}, map[string]location{}
 	for r := range state.Regions() {
 		at := g.locate(ctx, r, state.Generation(r.Name), following)
@@ -225,8 +240,11 @@ func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
 		})
 	}
 	slices.SortFunc(g.regions, func(a, b federation.Region) int { return strings.Compare(a.Name, b.Name) })
-	g.rebuildIndex(state) // sets the filters of new followers, which must not run before
-	g.catalogApplied = true
+	filter := NameFilter(state)
+	for _, f := range g.followers {
+		f.useIndex(filter, index) // sets the filters of new followers, which must not run before
+	}
+	g.index, g.catalogApplied = index, true
 	for _, f := range added {
 		own, stop := context.WithCancel(ctx)
 		f.stop = stop
@@ -240,15 +258,19 @@ func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
 	}
 }
 
-// rebuildIndex builds the border index of a version of the catalog from the names that the followers have. g.mu is
-// held.
-func (g *Gateway) rebuildIndex(state *catalog.State) {
-	index := border.New(state)
-	filter := NameFilter(state)
-	for _, f := range g.followers {
-		f.reindex(filter, index)
+// indexFor returns the border index of a version of the catalog. For another naming it builds one from the names that the followers
+// have. That takes long for a large border, and queries go on meanwhile: g.applying is held, but not g.mu.
+func (g *Gateway) indexFor(state *catalog.State) *border.Index {
+	if index, ok := g.BorderIndex().For(state); ok {
+		return index
 	}
-	g.index = index
+	index := border.New(state)
+	for r := range state.Regions() {
+		if f := g.follower(r.Name); f != nil {
+			index.Add(f.register(index)...)
+		}
+	}
+	return index
 }
 
 // Close closes the catalog's replica. Run must have returned.

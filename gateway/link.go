@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
+	"headwater/internal/call"
 	"headwater/internal/doubt"
 	"headwater/member"
 	"headwater/region/bus"
@@ -39,7 +40,9 @@ type Link struct {
 	Changes cdc.Source
 	// Restrict tells the region whether there are policies. If it is nil, the region is not told.
 	Restrict func(ctx context.Context, r Restriction) error
-	Close    func() error
+	// Calls reaches further methods of the region. If it is nil, it has none.
+	Calls *call.Client
+	Close func() error
 }
 
 // dial is the default of Options.Connect. It doesn't wait for a connection.
@@ -61,7 +64,7 @@ func (o *Options) dial(r catalog.Region) (Link, error) {
 		streams[i] = &embedded.Client{URL: scheme + address, HTTP: &http.Client{Transport: o.HTTP.Transport}}
 	}
 	link := Link{Reader: c, Stream: failoverStream(streams), Status: c.Status, Write: c.Write, Usage: c.Usage, Runs: c.Runs, Changes: changes, Close: c.Close}
-	link.Doubts = c.Doubts
+	link.Doubts, link.Calls = c.Doubts, &call.Client{Region: r.Name, HTTP: changes.HTTP, URLs: changes.URLs}
 	link.Restrict = func(ctx context.Context, r Restriction) error {
 		return sendRestriction(ctx, changes.HTTP, changes.URLs, r)
 	}

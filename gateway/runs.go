@@ -2,54 +2,36 @@ package gateway
 
 import (
 	"context"
-	"sync"
+	"slices"
 
 	"headwater/analysis/health"
-	"headwater/gateway/federation"
 	"headwater/graph/view"
 )
 
 // Runs is a health.Source over all regions. What other regions call a node is among its aliases, so each is asked about its own names.
 func (g *Gateway) Runs(ctx context.Context, q health.Question) (all health.Answer, gaps []view.Gap, _ error) {
-	state, _ := g.Catalog.Now()
-	var mu sync.Mutex
-	var asking sync.WaitGroup
-	answers := map[string]health.Answer{}
-	for r := range state.Regions() {
+	regions := slices.DeleteFunc(g.regionNames(), func(name string) bool { return len(q.IDs) > 0 && !slices.Contains(q.Regions, name) })
+	answers, gaps := askRegions(ctx, g, regions, g.o.RegionTimeout, func(ctx context.Context, f *follower) (health.Answer, error) {
+		if f.link.Runs == nil {
+			return health.Answer{}, errNotFollowed
+		}
+
 		// origins has the index in q of each name in own.
 		own, origins := q, []int(nil)
 		own.IDs, own.Regions = nil, nil
 		for i, id := range q.IDs {
-			if q.Regions[i] == r.Name {
+			if q.Regions[i] == f.region.Name {
 				own.IDs, origins = append(own.IDs, id), append(origins, i)
 			}
 		}
-		if len(own.IDs) == 0 && len(q.IDs) > 0 {
-			continue
+		a, err := f.link.Runs(ctx, own)
+		for i := 0; i < len(a.Found) && err == nil; i++ {
+			a.Found[i].Index = origins[a.Found[i].Index]
 		}
-		asking.Go(func() {
-			a, err := health.Answer{}, errNotFollowed
-			if f := g.follower(r.Name); f != nil && f.link.Runs != nil {
-				ctx, cancel := context.WithTimeout(ctx, g.o.RegionTimeout)
-				defer cancel()
-				a, err = f.link.Runs(ctx, own)
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			if err != nil {
-				gaps = append(gaps, view.Gap{Region: r.Name, Reason: federation.GapReason(err)})
-				return
-			}
-			for i := range a.Found {
-				a.Found[i].Index = origins[a.Found[i].Index]
-			}
-			answers[r.Name] = a
-		})
-	}
-	asking.Wait()
-	for r := range state.Regions() {
-		a := answers[r.Name]
-		all.Found, all.Tasks, all.Cut = append(all.Found, a.Found...), append(all.Tasks, a.Tasks...), all.Cut || a.Cut
+		return a, err
+	})
+	for _, a := range answers {
+		all.Found, all.Tasks, all.Cut = append(all.Found, a.value.Found...), append(all.Tasks, a.value.Tasks...), all.Cut || a.value.Cut
 	}
 	return all, gaps, nil
 }

@@ -6,14 +6,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"headwater/gateway/api"
 	"headwater/gateway/border"
-	"headwater/gateway/federation"
 	"headwater/graph"
 	"headwater/ingest/redact"
+	"headwater/region/rpc"
 )
 
 // A FollowStatus says how the gateway follows one region.
@@ -65,45 +64,48 @@ const statusTimeout = time.Second
 // Status asks all regions for their status, for at most a second. A region that doesn't answer is not healthy, and has
 // the position that is known here. Lag is -1 if it is not known.
 func (g *Gateway) Status(ctx context.Context) []api.RegionStatus {
-	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
-	defer cancel()
-	g.mu.Lock()
-	byName := maps.Clone(g.followers)
-	g.mu.Unlock()
-	followers := g.Followers()
-	list := make([]api.RegionStatus, len(followers))
-	var wg sync.WaitGroup
-	for i, r := range followers {
-		list[i] = api.RegionStatus{Name: r.Name, Position: r.Mark.Position, Revision: r.Mark.Revision, Lag: -1}
-		f := byName[r.Name]
-		if f == nil {
-			continue // it has just been added
-		}
-		wg.Go(func() {
-			st, err := f.link.Status(ctx)
-			if err != nil {
-				list[i].Problem = federation.GapReason(err)
-				return
-			}
-			list[i].Problem, list[i].Epoch = st.Problem, dataID{st.Epoch, f.at.term}.String()
-			list[i].Sources = &st.Sources
-			if r.Err != nil { // it answers, but is not followed
-				list[i].Problem = r.Err.Error()
-			}
-			if m, ok := st.Marks[r.Name]; ok {
-				list[i].Position, list[i].Revision = m.Position, m.Revision
-			}
-			// The lag includes the gateway's own: names that the region has applied may not be in the border index yet.
-			if list[i].Lag = st.Lag; r.Mark.Position < list[i].Position {
-				list[i].Lag = -1
-				if !r.LastContact.IsZero() {
-					list[i].Lag = max(st.Lag, time.Since(r.LastContact))
-				}
-			}
-		})
+	list := []api.RegionStatus{}
+	var names []string
+	followed := map[string]FollowStatus{}
+	for _, r := range g.Followers() {
+		names, followed[r.Name] = append(names, r.Name), r
 	}
-	wg.Wait()
+	answers, gaps := askRegions(ctx, g, names, statusTimeout, func(ctx context.Context, f *follower) (api.RegionStatus, error) {
+		st, err := f.link.Status(ctx)
+		return regionStatus(followed[f.region.Name], &st, f.at.term), err
+	})
+	for _, a := range answers {
+		list = append(list, a.value)
+	}
+	for _, gap := range gaps {
+		mark := followed[gap.Region].Mark
+		list = append(list, api.RegionStatus{Name: gap.Region, Position: mark.Position, Revision: mark.Revision, Lag: -1, Problem: gap.Reason})
+	}
+	slices.SortFunc(list, func(a, b api.RegionStatus) int { return strings.Compare(a.Name, b.Name) })
 	return list
+}
+
+// regionStatus combines what the primary of a term has answered with how it is followed.
+func regionStatus(r FollowStatus, st *rpc.Status, term uint64) api.RegionStatus {
+	status := api.RegionStatus{
+		Name: r.Name, Position: r.Mark.Position, Revision: r.Mark.Revision, Lag: st.Lag,
+		Problem: st.Problem, Epoch: dataID{st.Epoch, term}.String(), Sources: &st.Sources,
+	}
+	if r.Err != nil { // it answers, but is not followed
+		status.Problem = r.Err.Error()
+	}
+	if m, ok := st.Marks[r.Name]; ok {
+		status.Position, status.Revision = m.Position, m.Revision
+	}
+
+	// The lag includes the gateway's own: names that the region has applied may not be in the border index yet.
+	if r.Mark.Position < status.Position {
+		status.Lag = -1
+		if !r.LastContact.IsZero() {
+			status.Lag = max(st.Lag, time.Since(r.LastContact))
+		}
+	}
+	return status
 }
 
 // firstUnindexed returns a region of the catalog whose names are not all in the border index, or an empty string.

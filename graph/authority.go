@@ -33,6 +33,9 @@ const ViewSuffix = " (view)"
 // RuleOrigin is that of the aliases that naming rules give. They say nothing about whether a table exists.
 const RuleOrigin = "rule"
 
+// SharedOrigin is that of the drops and writes of a data store that a region has learned from another one.
+const SharedOrigin = "region"
+
 // AuthorityOf returns the authority of a contribution, given its origin and the kind that it reports for its subject.
 func AuthorityOf(origin, kind string) Authority {
 	_, origin = splitMember(origin)

@@ -42,9 +42,8 @@ func (c *schemaClock) mayHaveChanged(id graph.ID, after int64) bool {
 	return max(c.others, c.changed[id]) > after
 }
 
-// columnsAt returns the columns that a data store had at a time, and until when. If none were known then, they are the first that
-// became known. id is what its name resolves to.
-func (n *Node) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
+// ownColumnsAt is columnsAt for what has been reported to this region.
+func (n *Node) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
 	x := &n.derivations
 	if x.clock.mayHaveChanged(id, at) || x.clock.mayHaveChanged(name.ID(), at) {
 		history, ok := x.histories[id]

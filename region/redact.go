@@ -28,6 +28,9 @@ func (v redactedView) Nodes(ctx context.Context, ids []graph.ID, want view.Want,
 	return v.View.Nodes(ctx, ids, want, func(n view.Node) error {
 		n.Name, n.Facts = redact.Name(n.Name), redact.Facts(n.Facts)
 		n.Aliases = redactNames(n.Aliases, n.Name)
+		for i := 0; n.Reports != nil && i < len(n.Reports.Facts); i++ { // they are never cached
+			n.Reports.Facts[i].Facts = redact.Facts(n.Reports.Facts[i].Facts)
+		}
 		if n.Column != nil {
 			n.Column = &redact.Facts(graph.Facts{Columns: []graph.Field{*n.Column}}).Columns[0]
 		}

@@ -174,6 +174,7 @@ type Node struct {
 	jobSuspects *suspects
 	removals    *removalTracker
 	leads       leads
+	learning    learning
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
 
@@ -220,7 +221,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if mark.Position > 0 {
 		n.derivations.clock.others = time.Now().UnixNano()
 	}
-	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads()); err != nil {
+	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads(), n.openLearned()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

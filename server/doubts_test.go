@@ -222,16 +222,16 @@ func TestEveryAnswerHasDoubts(t *testing.T) {
 	c.regions["us"] = c.url
 	c.plant()
 	g := c.generator(nil)
-	for name, d := range g.schema.Types {
+	for name, d := range g.Schema.Types {
 		if d.Fields.ForName("complete") != nil && (d.Fields.ForName("doubts") == nil || d.Fields.ForName("certain") == nil) {
 			t.Errorf("%s has complete, but not doubts and certain", name)
 		}
 	}
-	for _, f := range g.schema.Query.Fields {
-		if d := g.schema.Types[f.Type.Name()]; d.Kind != ast.Object || d.Fields.ForName("complete") == nil {
+	for _, f := range g.Schema.Query.Fields {
+		if d := g.Schema.Types[f.Type.Name()]; d.Kind != ast.Object || d.Fields.ForName("complete") == nil {
 			continue
 		}
-		for _, call := range g.calls(f) {
+		for _, call := range g.Calls(f) {
 			var r struct {
 				Data struct {
 					A *struct {

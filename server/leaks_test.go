@@ -18,6 +18,7 @@ import (
 	"headwater/gateway/atlasapi"
 	"headwater/gateway/feed"
 	"headwater/graph"
+	"headwater/internal/querygen"
 )
 
 // marker begins each word of the hidden platform that restricted readers must not learn.
@@ -181,10 +182,10 @@ func TestNothingLeaks(t *testing.T) {
 		}
 		g := c.generator(hidden)
 
-		seen := c.searchFields(s, g, "query", g.schema.Query, "reader") + c.ask("admin", `{ tagSettings { rules { column } } }`)
+		seen := c.searchFields(s, g, "query", g.Schema.Query, "reader") + c.ask("admin", `{ tagSettings { rules { column } } }`)
 		seen += c.searchRoutes(s, hidden)
-		c.searchFields(s, g, "mutation", g.schema.Mutation, "editor")
-		c.searchFields(s, g, "subscription", g.schema.Subscription, "reader")
+		c.searchFields(s, g, "mutation", g.Schema.Mutation, "editor")
+		c.searchFields(s, g, "subscription", g.Schema.Subscription, "reader")
 		for _, m := range markedWords() {
 			if !strings.Contains(seen, m) {
 				t.Errorf("not even an admin sees %s", m)
@@ -194,7 +195,7 @@ func TestNothingLeaks(t *testing.T) {
 }
 
 // generator returns a generator of queries about the visible nodes of the platform and some placeholders.
-func (c *policyCluster) generator(placeholders []string) *queryGenerator {
+func (c *policyCluster) generator(placeholders []string) *querygen.Generator {
 	refs := []string{
 		dbRef("crm.users"), dbRef("crm.former"), dbRef("mart.contacts"), dbRef("mart.totals"), dbRef("mart.totals#n"),
 		`{namespace: "jobs", name: "copy"}`, `{namespace: "jobs", name: "count"}`,
@@ -207,7 +208,7 @@ func (c *policyCluster) generator(placeholders []string) *queryGenerator {
 	groups := submatches(regexp.MustCompile(`"id":("[^"]+")`), c.ask("reader", `{ a: overview(by: REGION) { groups { id } }
 		b: overview(by: PLATFORM) { groups { id } } c: overview(by: NAMESPACE) { groups { id } } d: overview(by: SCHEMA) { groups { id } } }`))
 	reports := submatches(regexp.MustCompile(`"name":("[^"]+")`), c.ask("reader", `{ reports { name } }`))
-	return newQueryGenerator(c.t, refs, map[string][]string{
+	return querygen.New(c.t, "../schema.graphql", refs, map[string][]string{
 		"report.name": reports,
 		"first":       {"12"}, "limit": {"40"}, "depth": {"9"}, "asOf": {"", past}, "open": {"", "[" + strings.Join(groups, ", ") + "]"},
 		"query": {`""`, `"z"`, `"mail"`, `"users z"`, `"zqxemial"`, `"their users"`}, "search.first": {"30", "1"}, "tag": {`"pii"`, `"secret"`}, "search.tag": {"", `"pii"`, `"secret"`},
@@ -222,7 +223,7 @@ func (c *policyCluster) generator(placeholders []string) *queryGenerator {
 
 // searchFields calls each field of a root type as a restricted client. Queries are first made as an admin, which fills the cache.
 // It returns the admin's answers.
-func (c *policyCluster) searchFields(s *leakSearch, g *queryGenerator, kind string, root *ast.Definition, who string) string {
+func (c *policyCluster) searchFields(s *leakSearch, g *querygen.Generator, kind string, root *ast.Definition, who string) string {
 	ask := func(call, operation string) string {
 		answer := c.ask(who, operation)
 		if strings.Contains(answer, "nothing says") || strings.Contains(answer, "GRAPHQL_") || strings.Contains(answer, `"INTERNAL"`) {
@@ -236,9 +237,9 @@ func (c *policyCluster) searchFields(s *leakSearch, g *queryGenerator, kind stri
 		if strings.HasPrefix(f.Name, "__") {
 			continue
 		}
-		calls, answered := g.calls(f), kind == "mutation" // their arguments are mostly nonsense
+		calls, answered := g.Calls(f), kind == "mutation" // their arguments are mostly nonsense
 		probe := kind + " { " + calls[0] + " { __typename } }"
-		if g.schema.Types[f.Type.Name()].IsLeafType() {
+		if g.Schema.Types[f.Type.Name()].IsLeafType() {
 			probe = kind + " { " + calls[0] + " }"
 		}
 		if answer := ask(calls[0], probe); refusedField.MatchString(answer) || strings.Contains(answer, "this requires the role") {
@@ -246,7 +247,7 @@ func (c *policyCluster) searchFields(s *leakSearch, g *queryGenerator, kind stri
 		}
 		for _, call := range calls {
 			for {
-				operation := g.operation(kind, call, f)
+				operation := g.Operation(kind, call, f)
 				if kind == "query" {
 					seen.WriteString(c.ask("admin", operation))
 				}
@@ -255,11 +256,11 @@ func (c *policyCluster) searchFields(s *leakSearch, g *queryGenerator, kind stri
 				if answered = answered || !strings.Contains(answer, `"errors"`); len(field) == 0 {
 					break
 				}
-				g.without[field[0]] = true
+				g.Without[field[0]] = true
 			}
 		}
 		if !answered {
-			s.t.Errorf("no call of %s has an answer to search; add its arguments to the generator: %s", f.Name, ask(calls[0], g.operation(kind, calls[0], f)))
+			s.t.Errorf("no call of %s has an answer to search; add its arguments to the generator: %s", f.Name, ask(calls[0], g.Operation(kind, calls[0], f)))
 		}
 	}
 	return seen.String()

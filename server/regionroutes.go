@@ -14,6 +14,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/source"
 	"headwater/ingest/trace"
+	"headwater/internal/call"
 	"headwater/region/bus/embedded"
 	"headwater/region/rpc"
 	"headwater/region/standby"
@@ -106,13 +107,19 @@ func (s *Region) routeGateways() (err error) {
 	stream := embedded.Handler(embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s.logger)
 	// After a crash the graph is behind the log. Until it has caught up, the region must be a gap rather than give a
 	// short answer.
-	s.router.handleFunc(rpc.Prefix, access.Members, func(w http.ResponseWriter, r *http.Request) {
-		if !s.readiness.caughtUp.Load() {
-			http.Error(w, "the region is still applying its log after a restart", http.StatusServiceUnavailable)
-			return
+	onceCaughtUp := func(next http.Handler) http.HandlerFunc {
+		return func(w http.ResponseWriter, r *http.Request) {
+			if !s.readiness.caughtUp.Load() {
+				http.Error(w, "the region is still applying its log after a restart", http.StatusServiceUnavailable)
+				return
+			}
+			next.ServeHTTP(w, r)
 		}
-		s.partialWalks.ServeHTTP(w, r)
-	})
+	}
+	calls := &call.Server{Region: s.config.Region}
+	s.Node.Share(calls)
+	s.router.handle(rpc.Prefix, access.Members, onceCaughtUp(s.partialWalks))
+	s.router.handle(call.Prefix, access.Members, onceCaughtUp(calls))
 	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)
 	s.router.handle(term.Path, access.Members, s.standbys)
 	s.router.handle(standby.LogPath, access.Members, s.standbys)

@@ -21,6 +21,7 @@ import (
 	"headwater/gateway"
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
+	"headwater/internal/querygen"
 )
 
 // A policyCluster is a server that runs alone, or a gateway with the regions eu and us.
@@ -310,7 +311,7 @@ func (c *policyCluster) checkPage() {
 	values := map[string]any{
 		"NodeRef": map[string]string{"namespace": "db", "name": "crm.users"}, "Int": 1, "Boolean": false, "String": "totals",
 	}
-	schema := newQueryGenerator(c.t, nil, nil).schema
+	schema := querygen.New(c.t, "../schema.graphql", nil, nil).Schema
 	for _, operation := range document.Operations {
 		if operation.Operation != ast.Query {
 			continue

@@ -39,7 +39,7 @@ func (c *catalog) Columns(table []string) ([]string, bool) {
 	columns := slices.Clone(c.code.Schema(id))
 	known := len(columns) > 0
 	for _, a := range c.altered {
-		if a.step.node.ID != id || len(columns) == 0 {
+		if !c.code.Covers(id, a.step.node.ID) || len(columns) == 0 {
 			continue
 		}
 		if !slices.ContainsFunc(columns, func(path string) bool { return strings.EqualFold(path, a.column) }) {
@@ -69,7 +69,7 @@ func within(path, column string) bool {
 // has reports whether a column of a data store is among sources.
 func (c *catalog) has(sources []sql.Source, store graph.ID, column string) bool {
 	return column != "" && slices.ContainsFunc(sources, func(x sql.Source) bool {
-		return x.Table != nil && within(x.Column, column) && c.node(x.Table.Parts) == store
+		return x.Table != nil && within(x.Column, column) && c.code.Covers(c.node(x.Table.Parts), store)
 	})
 }
 

@@ -122,7 +122,7 @@ func (c *catalog) inspectStars(f *finding) {
 func (c *catalog) joinsOnlyBy(write *sql.Target, store graph.ID, column string) bool {
 	var keys []string
 	for _, x := range write.Dependencies {
-		if x.Kinds&sql.Join != 0 && c.code.Node(x.Table) == store {
+		if x.Kinds&sql.Join != 0 && c.code.Covers(c.code.Node(x.Table), store) {
 			keys = append(keys, x.Column)
 		}
 	}

@@ -195,10 +195,15 @@ func (s *search) reach(id graph.ID, effect Effect, next step) *step {
 	if f := (Flow{next.prev.node.ID, id, next.task}); !slices.Contains(n.Inputs[max(0, len(n.Inputs)-recent):], f) {
 		n.Inputs = append(n.Inputs, f)
 	}
-	if !n.root && (n.step == nil || effect > n.Effect || effect == n.Effect && n.step.doubt != "" && next.doubt == "") {
+	if !n.root && (n.step == nil || effect > n.Effect || effect == n.Effect && next.explainsBetter(n.step)) {
 		n.step, n.Effect = &next, effect
 	}
 	return &next
+}
+
+// explainsBetter reports whether a step is a better reason for an effect than another: it has no doubt, or is nearer.
+func (s *step) explainsBetter(o *step) bool {
+	return cmp.Or(graph.CompareBools(s.doubt != "", o.doubt != ""), cmp.Compare(s.depth, o.depth)) < 0
 }
 
 // mark puts a column or a data store on the frontier, unless as much is known of it already.

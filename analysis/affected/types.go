@@ -57,7 +57,7 @@ func inspectTypes(code *script.Script, altered []alteration, was *graph.Field, t
 			if !slices.Contains(strictDialects, code.Dialect) {
 				doubt = "the database may convert the values by itself"
 			} else if slices.ContainsFunc(code.Inputs, func(t *sql.Table) bool {
-				return code.Node(t) != store && slices.ContainsFunc(t.Columns, func(name string) bool { return within(name, a.column) })
+				return !code.Covers(code.Node(t), store) && slices.ContainsFunc(t.Columns, func(name string) bool { return within(name, a.column) })
 			}) {
 				doubt = "the name may be that of another table's column"
 			}

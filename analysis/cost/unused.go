@@ -3,6 +3,7 @@ package cost
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -93,6 +94,7 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	}
 	brief := u.dropBriefLogs()
 	u.findShown()
+	u.spareMembers()
 	all := u.findEnds()
 	unexamined, err := u.findColumns()
 	if err != nil {
@@ -185,6 +187,19 @@ func (u *unused) isWanted(n snapshot.Node, needLog bool) bool {
 	default:
 		return !u.isStorage(n) || u.Demand.Uses(n) > 0 || needLog && u.Demand.Logged(n) == 0
 	}
+}
+
+// spareMembers makes all members of a global table wanted if one of them is used. A copy or a part is not dropped by itself.
+func (u *unused) spareMembers() {
+	isUsed := func(n snapshot.Node) bool { return len(u.graph.Targets(n)) > 0 || u.Demand.Uses(n) > 0 || u.isCore(n) }
+	core := map[snapshot.Node]bool{}
+	maps.Copy(core, u.Core)
+	for _, members := range u.graph.GlobalTables() {
+		for _, n := range members {
+			core[n] = core[n] || !isUsed(n) && slices.ContainsFunc(members, isUsed)
+		}
+	}
+	u.Core = core
 }
 
 // isCore reports whether a node, or a task that writes it, is core.

@@ -42,7 +42,7 @@ func (s Source) ask(ctx context.Context, q Question, nodes []*view.Node) ([]Foun
 	var aliasOf []int
 	for i, n := range nodes {
 		q.IDs[i], q.Regions[i] = n.ID, n.Name.Region
-		for _, alias := range n.Aliases {
+		for _, alias := range n.WrittenNames() {
 			q.IDs, q.Regions, aliasOf = append(q.IDs, alias.ID()), append(q.Regions, alias.Region), append(aliasOf, i)
 		}
 	}
@@ -93,7 +93,7 @@ func (s Source) Problems(ctx context.Context, nodes []*view.Node, declared Decla
 	}
 	for _, f := range found {
 		n := nodes[f.Index]
-		if _, isDeclared := declared[n.ID]; f.problems != nil && len(n.Aliases) == 0 && !isDeclared && until.IsZero() {
+		if _, isDeclared := declared[n.ID]; f.problems != nil && len(n.WrittenNames()) == 0 && !isDeclared && until.IsZero() {
 			all = append(all, f.problems...)
 		} else {
 			again[n.ID] = n

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"headwater/analysis/report"
 	"headwater/graph/snapshot"
 )
 
@@ -141,7 +142,7 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 		if !hasLineage && (q.Parents[task] || slices.Contains(idleKinds, s.Kind(task))) {
 			continue
 		}
-		groups = r.groupsOf(groups[:0], firstOf(s.Writes(task), s.Reads(task)), task, task)
+		groups = r.groupsOf(groups[:0], firstOf(s, s.Writes(task), s.Reads(task)), task, task)
 		delay, changed := q.Delays[task]
 		for _, g := range groups {
 			if g.tasks.add(hasLineage); changed {
@@ -164,7 +165,7 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 		}
 		accurate := !objected[store] && !slices.ContainsFunc(s.Writers(store), func(task snapshot.Node) bool { return r.doubt(task) != "" })
 		columns := s.Columns(store)
-		groups = r.groupsOf(groups[:0], store, firstOf(s.Writers(store)), store)
+		groups = r.groupsOf(groups[:0], store, firstOf(s, s.Writers(store)), store)
 		for _, g := range groups {
 			if matters {
 				g.assets.add(hasSource)
@@ -188,10 +189,11 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 	return r, ctx.Err()
 }
 
-func firstOf(lists ...[]snapshot.Node) snapshot.Node {
+// firstOf returns the node with the first name in the first list that has any. IDs would depend on the region.
+func firstOf(s *snapshot.Snapshot, lists ...[]snapshot.Node) snapshot.Node {
 	for _, list := range lists {
 		if len(list) > 0 {
-			return list[0]
+			return slices.MinFunc(list, func(a, b snapshot.Node) int { return report.CompareNames(s, a, b) })
 		}
 	}
 	return snapshot.None

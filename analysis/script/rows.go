@@ -32,7 +32,7 @@ func (s *Script) Scans(write *sql.Target, store graph.ID) (scans []Scan) {
 	}
 	for _, step := range steps {
 		for _, read := range step.Reads {
-			if s.nodes[read.Table] != store {
+			if !s.Covers(s.nodes[read.Table], store) {
 				continue
 			}
 			scan := Scan{Rendered: s.IsRendered(write)}
@@ -94,8 +94,12 @@ func (s *Script) Copies(write *sql.Target, store graph.ID, column string) (outpu
 		union = union || n.Op == sql.OpSetOp
 	}
 	for _, out := range write.Outputs {
-		isColumn := func(x sql.Source) bool { return s.nodes[x.Table] == store && strings.EqualFold(x.Column, column) }
-		differs := func(x sql.Source) bool { return x.Kinds != sql.Identity || s.nodes[x.Table] == store && !isColumn(x) }
+		isColumn := func(x sql.Source) bool {
+			return s.Covers(s.nodes[x.Table], store) && strings.EqualFold(x.Column, column)
+		}
+		differs := func(x sql.Source) bool {
+			return x.Kinds != sql.Identity || s.Covers(s.nodes[x.Table], store) && !isColumn(x)
+		}
 		if !out.Unnamed && (union || len(out.Sources) == 1) && slices.ContainsFunc(out.Sources, isColumn) &&
 			!slices.ContainsFunc(out.Sources, differs) {
 			outputs = append(outputs, out.Name)

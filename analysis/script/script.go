@@ -27,6 +27,8 @@ type Loader struct {
 	deriver *derive.Deriver
 	reports map[graph.ID]*report // nil for a subject without SQL
 	schemas map[graph.ID][]string
+	// tables has the global table of each member of those that scripts name.
+	tables map[graph.ID]graph.ID
 }
 
 // A report is the SQL of a subject that counts, with the contents that were derived from SQL, by origin.
@@ -45,7 +47,7 @@ func isAPI(v *plan.Version) bool { return strings.HasPrefix(v.Record.Origin, "ap
 
 // NewLoader returns a loader over a view. If deriver is nil, no task has a script.
 func NewLoader(v view.View, deriver *derive.Deriver) *Loader {
-	return &Loader{view: v, deriver: deriver, reports: map[graph.ID]*report{}, schemas: map[graph.ID][]string{}}
+	return &Loader{view: v, deriver: deriver, reports: map[graph.ID]*report{}, schemas: map[graph.ID][]string{}, tables: map[graph.ID]graph.ID{}}
 }
 
 // Load reads the SQL of several subjects in one request, so that Script and Text need none for them.
@@ -175,6 +177,9 @@ func (l *Loader) analyze(ctx context.Context, r *report) (*Script, error) {
 		if ok && failed == nil {
 			id, failed = l.view.Resolve(ctx, n.ID())
 		}
+		if ok && failed == nil && id != n.ID() { // it may be a global table
+			_, failed = l.schema(ctx, id)
+		}
 		return id
 	}
 	derived := cmp.Or(r.derived[r.Record.Origin], new(graph.Content))
@@ -184,7 +189,7 @@ func (l *Loader) analyze(ctx context.Context, r *report) (*Script, error) {
 		}
 		return columns, len(columns) > 0
 	})
-	s := &Script{Analysis: trace.Analysis(), Defaults: trace.Defaults(), nodes: map[*sql.Table]graph.ID{}, schemas: l.schemas}
+	s := &Script{Analysis: trace.Analysis(), Defaults: trace.Defaults(), nodes: map[*sql.Table]graph.ID{}, schemas: l.schemas, tables: l.tables}
 	s.reported = graph.System(r.Record.Origin) != task.Origin
 	for _, t := range s.Tables {
 		s.nodes[t] = resolve(trace.Name(t))
@@ -212,6 +217,11 @@ func (l *Loader) schema(ctx context.Context, table graph.ID) ([]string, error) {
 		for _, f := range n.Facts.Columns {
 			paths = append(paths, f.Path)
 		}
+		if g := n.Global; g != nil && g.Table == table {
+			for _, member := range g.Members {
+				l.tables[member] = table
+			}
+		}
 		return nil
 	})
 	l.Gaps, l.schemas[table] = append(l.Gaps, gaps...), paths
@@ -229,23 +239,34 @@ type Script struct {
 	reported bool // by a run
 	nodes    map[*sql.Table]graph.ID
 	schemas  map[graph.ID][]string
+	tables   map[graph.ID]graph.ID
 }
 
 // Node returns the data store that a table of the analysis is, or the zero ID.
 func (s *Script) Node(t *sql.Table) graph.ID { return s.nodes[t] }
 
+// Covers reports whether a node that the script names is a data store, or the global table that this is a member of.
+func (s *Script) Covers(node, store graph.ID) bool {
+	return node == store || !node.IsZero() && s.tables[store] == node
+}
+
 // Schema returns the columns that the graph has for a data store of the script, or nil. They must not be modified.
-func (s *Script) Schema(store graph.ID) []string { return s.schemas[store] }
+func (s *Script) Schema(store graph.ID) []string {
+	if columns, ok := s.schemas[store]; ok {
+		return columns
+	}
+	return s.schemas[s.tables[store]]
+}
 
 // Reads reports whether the script reads a data store.
 func (s *Script) Reads(store graph.ID) bool {
-	return slices.ContainsFunc(s.Inputs, func(t *sql.Table) bool { return s.nodes[t] == store })
+	return slices.ContainsFunc(s.Inputs, func(t *sql.Table) bool { return s.Covers(s.nodes[t], store) })
 }
 
 // Writes returns the flows that write a data store.
 func (s *Script) Writes(store graph.ID) (flows []*sql.Target) {
 	for i, f := range s.Flows {
-		if s.Written[i] == store {
+		if s.Covers(s.Written[i], store) {
 			flows = append(flows, f)
 		}
 	}

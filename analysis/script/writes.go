@@ -16,7 +16,7 @@ func InPlace(t *sql.Target) bool {
 
 // Has reports whether the script has a DDL operation with a verb, such as CREATE or TRUNCATE, on a data store.
 func (s *Script) Has(verb string, store graph.ID) bool {
-	return slices.ContainsFunc(s.Changes, func(c sql.Change) bool { return c.Verb == verb && s.nodes[c.Table] == store })
+	return slices.ContainsFunc(s.Changes, func(c sql.Change) bool { return c.Verb == verb && s.Covers(s.nodes[c.Table], store) })
 }
 
 // Updates reports whether the script assigns to a column in existing rows of a data store.

@@ -108,7 +108,9 @@ var layout = map[string][]string{
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
-	"internal/retry": {},
+	"internal/retry":  {},
+	"internal/call":   {},
+	"internal/shared": {"graph", "internal/call"},
 	// It removes secrets from the folders of earlier releases.
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
@@ -125,7 +127,7 @@ var layout = map[string][]string{
 	"internal/apiclient": {},
 
 	// A region.
-	"region":               {"region/internal/jobs", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention"},
+	"region":               {"region/internal/jobs", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/lifetime", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared"},
 	"region/lifetime":      {"graph", "graph/plan", "graph/view"},
 	"region/internal/jobs": {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/sqlshape"},
 	"region/log":           {"graph", "graph/pebble/disk"},
@@ -151,8 +153,8 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt"},
-	"gateway/border":       {"gateway/catalog", "graph", "ingest/naming"},
+	"gateway":              {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
+	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern"},
 	"gateway/export":       {"gateway/feed", "graph"},
@@ -211,6 +213,7 @@ var layout = map[string][]string{
 	"internal/sqlscore":   {"internal/sqlscore/score"},
 	"internal/spantext":   {},
 	"internal/statetest":  {},
+	"internal/querygen":   {},
 	"internal/servertest": {"*"},
 	"internal/testreport": {},
 	"internal/synthetic":  {"graph"},
@@ -224,7 +227,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
@@ -243,7 +246,7 @@ var homes = map[string][]string{
 	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
-	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/writergen", "internal/apiclient"},
+	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
 	"github.com/klauspost/compress":          {"backup", "graph/nebula", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},

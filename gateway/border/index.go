@@ -10,6 +10,7 @@
 package border
 
 import (
+	"cmp"
 	"encoding/binary"
 	"iter"
 	"maps"
@@ -18,6 +19,7 @@ import (
 
 	"headwater/gateway/catalog"
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/ingest/naming"
 )
 
@@ -33,7 +35,7 @@ func TableName(table string) graph.Name {
 // concurrent use.
 //
 //  1. Two names are one node if Resolve returns the same name for both. That depends on the catalog's version only,
-//     which an Index never changes: a new version needs a new Index, to which all names are added again.
+//     which an Index never changes: a version with another naming needs a new Index, to which all names are added again.
 //  2. Names are added and never removed, and what a name resolves to never changes. Lists that were returned stay as
 //     they are.
 //  3. A name that resolves to itself is not stored. A name that is missing has therefore either not been added yet, or
@@ -42,10 +44,17 @@ func TableName(table string) graph.Name {
 //  5. Position grows with everything that is added, so that readers can tell what they have not seen.
 type Index struct {
 	state *catalog.State
+	*content
+}
+
+// content is what the indexes of all versions with one naming share.
+type content struct {
 	rules *catalog.Resolver
 	// tables and members have the global tables by their own id, and by those of their members. They don't change.
 	tables  map[graph.ID]*Table
 	members map[graph.ID]*Table
+	// tableNames has the names that regions have for each of them.
+	tableNames map[graph.ID][]graph.Name
 
 	mu      sync.RWMutex // guards all below
 	targets map[graph.ID]graph.ID
@@ -74,11 +83,11 @@ type Member struct {
 
 // New returns the index of a version of the catalog. It has only the names that the catalog itself mentions.
 func New(state *catalog.State) *Index {
-	x := &Index{
-		state: state, rules: state.Resolver(), tables: map[graph.ID]*Table{}, members: map[graph.ID]*Table{},
+	x := &Index{state, &content{
+		rules: state.Resolver(), tables: map[graph.ID]*Table{}, members: map[graph.ID]*Table{},
 		targets: map[graph.ID]graph.ID{}, sources: map[graph.ID][]graph.ID{}, regions: map[graph.ID]string{},
-		names: map[graph.ID]graph.Name{}, changedAt: map[uint64]uint64{},
-	}
+		names: map[graph.ID]graph.Name{}, changedAt: map[uint64]uint64{}, tableNames: map[graph.ID][]graph.Name{},
+	}}
 	for t := range state.Tables() {
 		table := &Table{ID: TableName(t.Name).ID(), Name: t.Name, Kind: t.Kind}
 		x.tables[table.ID] = table
@@ -97,12 +106,26 @@ func New(state *catalog.State) *Index {
 			inRegion := TableName(t.Name)
 			inRegion.Region = r.Name
 			x.Add(inRegion)
+			x.tableNames[table.ID] = append(x.tableNames[table.ID], inRegion)
 		}
 	}
 	for a := range state.Aliases() {
-		x.Add(naming.Typed(a.From.Graph()))
+		from := naming.Typed(a.From.Graph())
+		x.Add(from)
+		if table := x.tables[x.Resolve(from).ID()]; table != nil && from.Namespace != GlobalNamespace {
+			x.tableNames[table.ID] = append(x.tableNames[table.ID], from)
+		}
 	}
 	return x
+}
+
+// For returns the index of another version of the catalog, or false if that has another naming. A name that is added to one of
+// the two is in both.
+func (x *Index) For(state *catalog.State) (*Index, bool) {
+	if !state.SameNaming(x.state) {
+		return nil, false
+	}
+	return &Index{state, x.content}, true
 }
 
 // Catalog returns the version of the catalog that the index applies.
@@ -193,6 +216,31 @@ func (x *Index) Table(node graph.ID) *Table { return x.tables[node] }
 
 // TableOf returns the global table that a node is a member of, or nil.
 func (x *Index) TableOf(node graph.ID) *Table { return x.members[node] }
+
+// Global returns how a node is related to a global table with members, or nil.
+func (x *Index) Global(node graph.ID) *view.Global {
+	table := cmp.Or(x.tables[node], x.members[node])
+	if table == nil || len(table.Members) == 0 {
+		return nil
+	}
+	g := &view.Global{Table: table.ID}
+	for _, m := range table.Members {
+		g.Members = append(g.Members, m.ID)
+		if name, ok := x.Name(m.ID); ok && node == table.ID {
+			g.ReadAs, g.WrittenAs = append(g.ReadAs, name), append(g.WrittenAs, name)
+		}
+	}
+	isNode := func(m Member) bool { return m.ID == node }
+	for _, name := range x.tableNames[table.ID] {
+		if slices.ContainsFunc(table.ReadBy(name.Region), isNode) {
+			g.ReadAs = append(g.ReadAs, name)
+		}
+		if slices.ContainsFunc(table.WrittenBy(name.Region), isNode) {
+			g.WrittenAs = append(g.WrittenAs, name)
+		}
+	}
+	return g
+}
 
 // Members iterates over the members of all global tables.
 func (x *Index) Members() iter.Seq[graph.ID] { return maps.Keys(x.members) }

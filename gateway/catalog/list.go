@@ -86,3 +86,6 @@ func mergeRows[T any](a, b list[T]) list[T] {
 	}
 	return append(append(out, a...), b...)
 }
+
+// is reports whether two lists are the same one. A change copies a list, so they then have the same rows.
+func (l list[T]) is(o list[T]) bool { return len(l) == len(o) && (len(l) == 0 || &l[0] == &o[0]) }

@@ -259,3 +259,10 @@ func checkText(what, s string, max int) error {
 	}
 	return nil
 }
+
+// SameNaming reports whether two states have the same regions, and resolve all names alike. It may be false for equal states that do
+// not descend from each other.
+func (s *State) SameNaming(o *State) bool {
+	sameNames := slices.EqualFunc(s.regions, o.regions, func(a, b row[Region]) bool { return a.key == b.key })
+	return sameNames && s.namespaces.is(o.namespaces) && s.aliases.is(o.aliases) && s.naming.is(o.naming) && s.tables.is(o.tables)
+}

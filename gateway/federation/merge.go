@@ -177,6 +177,9 @@ func (v *federatedView) mergeDetails(r *region, e *nodeEntry, n *view.Node, want
 		if d.want&^want&view.WantObserved != 0 {
 			both.Observed = d.Observed
 		}
+		if d.want&^want&view.WantReports != 0 {
+			both.Reports = d.Reports
+		}
 		d.Node, d.want = &both, d.want|want
 	}
 }

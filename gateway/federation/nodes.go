@@ -5,10 +5,8 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"headwater/graph"
-	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
 )
@@ -17,8 +15,8 @@ import (
 // details of a node reveal that it has a name in another region.
 const maxDetailRounds = 8
 
-// Nodes implements view.View. Of a node that several regions have, facts of the region whose name it has come first,
-// then those of the others by name.
+// Nodes implements view.View. Of a node that several regions have, it has the facts of all. If they disagree, which is rare,
+// the regions are asked for their reports, and these are merged as in one store.
 func (v *federatedView) Nodes(
 	ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error,
 ) ([]view.Gap, error) {
@@ -28,15 +26,21 @@ func (v *federatedView) Nodes(
 	deadline := regionDeadline(ctx)
 	var nodes []*view.Node
 	var gaps []view.Gap
-	for rounds := 0; nodes == nil; {
+	for rounds, settled := 0, want&view.WantReports != 0; nodes == nil; {
 		v.mu.Lock()
 		var pending *pendingDetails
+		var contested []graph.ID
 		var requests map[*region]*walk.PartialRequest
-		if nodes, gaps, pending = v.describe(ids, want, rounds < maxDetailRounds); nodes == nil {
+		if nodes, contested, gaps, pending = v.describe(ids, want, rounds < maxDetailRounds); nodes == nil {
 			requests = v.detailRequests(ids, want)
 		}
 		v.mu.Unlock()
 		switch {
+		case len(contested) > 0 && !settled:
+			nodes, settled = nil, true
+			if _, err := v.Nodes(ctx, contested, want&^view.WantBrief|view.WantReports, func(view.Node) error { return nil }); err != nil {
+				return nil, err
+			}
 		case nodes != nil:
 		case pending != nil && len(requests) == 0:
 			select {
@@ -121,9 +125,10 @@ func (v *federatedView) parts(node *nodeEntry) []*regionNode {
 
 // describe returns the nodes that ids resolve to, each once, and the regions that can't say what they know of them. With
 // fetch set it returns nil nodes if a region has to be asked first, and the details to wait for if some are in flight.
+// contested are the data stores that regions disagree about, and whose reports are missing.
 func (v *federatedView) describe(
 	ids []graph.ID, want view.Want, fetch bool,
-) (nodes []*view.Node, gaps []view.Gap, pending *pendingDetails) {
+) (nodes []*view.Node, contested []graph.ID, gaps []view.Gap, pending *pendingDetails) {
 	seen := make(map[*nodeEntry]bool, len(ids))
 	nodes = make([]*view.Node, 0, len(ids))
 	var buf [4]*view.Node
@@ -155,7 +160,7 @@ func (v *federatedView) describe(
 							pending = p
 						}
 					}
-					return nil, nil, pending
+					return nil, nil, nil, pending
 				}
 				if failed && !n.hasDetails(want) {
 					gaps = mergeGaps(gaps, []view.Gap{gap})
@@ -167,11 +172,28 @@ func (v *federatedView) describe(
 				declared = append(declared, base.details.Node.Declared...)
 			}
 		}
+		if len(parts) > 1 {
+			switch versions := v.versionsOf(node.base, parts); {
+			case haveReports(versions):
+				found, declared = v.settle(node, versions, found, want), nil
+			case areContested(versions):
+				contested = append(contested, node.base.id)
+			}
+		}
 		if n := v.mergeNodes(node.id, found); n != nil {
-			nodes = append(nodes, withDeclared(n, declared))
+			nodes = append(nodes, v.withGlobal(node, withDeclared(n, declared)))
 		}
 	}
-	return nodes, gaps, nil
+	return nodes, contested, gaps, nil
+}
+
+// withGlobal returns a data store with its global table, if it has to do with one. It doesn't change n.
+func (v *federatedView) withGlobal(node *nodeEntry, n *view.Node) *view.Node {
+	if global := v.index.Global(node.id); global != nil {
+		n = new(*n)
+		n.Global = global
+	}
+	return n
 }
 
 // withDeclared returns a node with more declared facts. It doesn't change n.
@@ -194,13 +216,14 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 		return found[0]
 	}
 	n := *found[0]
+	n.Reports = nil // they are those of one region
 	if n.ID != id {
 		n.ID = id
 		column := n.Name.Column
 		if name, ok := v.nameOf(id.Base()); ok {
 			n.Name = name.Of(column)
 		}
-		n.Deleted = 0 // only the region whose name the node has can tell
+		n.Deleted = 0 // the region whose name the node has learns what the others see
 		if home := v.homeDetails(id.Base()); home != nil {
 			n.Deleted = home.Deleted
 		}
@@ -223,11 +246,7 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 
 // mergeFacts adds to a node what others have besides. Lists and maps are copied.
 func mergeFacts(n *view.Node, others []*view.Node) {
-	columns := map[string]bool{}
-	n.Facts.Columns = slices.Clone(n.Facts.Columns)
-	for _, c := range n.Facts.Columns {
-		columns[strings.ToLower(c.Path)] = true
-	}
+	n.Facts.Columns = mergeColumns(n, others)
 	tags := map[[2]string]bool{}
 	n.Facts.Tags = slices.Clone(n.Facts.Tags)
 	for _, t := range n.Facts.Tags {
@@ -244,14 +263,8 @@ func mergeFacts(n *view.Node, others []*view.Node) {
 		if len(n.Facts.Owners) == 0 {
 			n.Facts.Owners = o.Facts.Owners
 		}
-		if n.Column == nil {
+		if n.Column == nil || o.Column != nil && isOnlyNamed(*n.Column) && !isOnlyNamed(*o.Column) {
 			n.Column = o.Column
-		}
-		for _, c := range o.Facts.Columns {
-			if path := strings.ToLower(c.Path); !columns[path] {
-				columns[path] = true
-				n.Facts.Columns = append(n.Facts.Columns, c)
-			}
 		}
 		for _, t := range o.Facts.Tags {
 			if key := [2]string{t.Column, t.Name}; !tags[key] {
@@ -291,51 +304,4 @@ func (v *federatedView) homeDetails(base graph.ID) *view.Node {
 		return nil
 	}
 	return v.regionNode(e.home, e).details.Node
-}
-
-// Contributions implements view.View. They come region by region.
-func (v *federatedView) Contributions(
-	ctx context.Context, subjects []graph.ID, emit func(plan.Version) error,
-) ([]view.Gap, error) {
-	subjectsOf := map[*region][]graph.ID{}
-	v.mu.Lock()
-	if v.reads != nil {
-		v.reads.add(subjects...)
-	}
-	for _, s := range subjects {
-		if home := v.entry(s).base.home; home != nil {
-			subjectsOf[home] = append(subjectsOf[home], s)
-			continue
-		}
-		for _, r := range v.regions {
-			subjectsOf[r] = append(subjectsOf[r], s)
-		}
-	}
-	v.mu.Unlock()
-	regions := slices.SortedFunc(maps.Keys(subjectsOf), compareRegions)
-	versions := make(map[*region][]plan.Version, len(regions))
-	ask := func(ctx context.Context, r *region, opened walk.PartialWalker) error {
-		var own []plan.Version
-		more, err := opened.Contributions(ctx, subjectsOf[r], func(version plan.Version) error {
-			own = append(own, version)
-			return nil
-		})
-		v.mu.Lock()
-		defer v.mu.Unlock()
-		versions[r] = own
-		v.addReportedGaps(r, more)
-		return err
-	}
-	gaps, err := v.askRegions(ctx, regionDeadline(ctx), regions, ask)
-	if err != nil {
-		return gaps, err
-	}
-	for _, r := range regions {
-		for _, version := range versions[r] {
-			if err := emit(version); err != nil {
-				return gaps, err
-			}
-		}
-	}
-	return gaps, nil
 }

@@ -174,8 +174,8 @@ func (v *federatedView) findRegionNodes(base *nodeEntry, res *resolution) []*reg
 	return nodes
 }
 
-// isDeleted reports whether a node is deleted. That is for the region to say whose name the node has: parts of it
-// elsewhere don't keep it alive.
+// isDeleted reports whether a node is deleted. That is for the region to say whose name the node has, which learns
+// of drops and writes elsewhere: see package shared.
 func (v *federatedView) isDeleted(node *nodeEntry) bool {
 	e := node.base
 	if e.target != nil { // the names are an alias cycle

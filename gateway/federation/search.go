@@ -217,10 +217,13 @@ func (v *federatedView) Changes(ctx context.Context, limit int) ([]view.Change, 
 	}
 	v.mu.Lock()
 	latest := map[graph.ID]view.Change{}
+	slices.SortFunc(reported, func(a, b view.Change) int { return b.Compare(a) })
 	for _, c := range reported {
-		if c.Node = v.nodeID(c.Node); latest[c.Node].Time <= c.Time {
-			latest[c.Node] = c
+		c.Node = v.nodeID(c.Node)
+		if before, known := latest[c.Node]; known && c.Kind == view.ChangeAdded && (before.Time < c.Time || before.Kind != c.Kind) {
+			c.Kind = view.ChangeModified // it is new only to its region
 		}
+		latest[c.Node] = c
 	}
 	v.mu.Unlock()
 	changes := slices.SortedFunc(maps.Values(latest), view.Change.Compare)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -52,11 +53,14 @@ var unusedReport = Definition{
 		if err := in.addChosenViews(ctx, s, demand); err != nil {
 			return nil, err
 		}
-		wanted := map[snapshot.Node]bool{}
+		wanted, globals := map[snapshot.Node]bool{}, maps.Collect(s.GlobalTables())
 		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
 			all, err := core.All(ctx, v, in.State, in.Runs)
 			for _, c := range all.Cores {
 				wanted[s.Find(c.Node)] = true
+				for _, member := range globals[c.Node] {
+					wanted[member] = true
+				}
 			}
 			return all.Gaps, err
 		}); err != nil {

@@ -43,9 +43,25 @@ func DeletionsOf(node graph.ID, writers []*Contribution) (Deletions, error) {
 
 // JointDeletions is like [DeletionsOf] for a data store with several names. A drop or a write under one of them counts for all.
 func JointDeletions(names []graph.ID, writers []*Contribution) (Deletions, error) {
+	deletions, _, err := dropsAndWrites(names, writers)
+	return deletions, err
+}
+
+// LastDropAndWrite returns the last deletion of a data store and the time of its last write. Either is zero if there is none.
+func LastDropAndWrite(node graph.ID, writers []*Contribution) (drop Deletion, written int64, _ error) {
+	deletions, writes, err := dropsAndWrites([]graph.ID{node}, writers)
+	if len(deletions) > 0 {
+		drop = deletions[len(deletions)-1]
+	}
+	if len(writes) > 0 {
+		written = writes[len(writes)-1]
+	}
+	return drop, written, err
+}
+
+// dropsAndWrites returns the deletions of a data store, and the times of its writes in order.
+func dropsAndWrites(names []graph.ID, writers []*Contribution) (deletions Deletions, writes []int64, _ error) {
 	isName := func(id graph.ID) bool { return slices.Contains(names, id) }
-	var deletions Deletions
-	var writes []int64
 	for _, c := range writers {
 		if c.Record.Origin == graph.RuleOrigin {
 			continue
@@ -57,7 +73,7 @@ func JointDeletions(names []graph.ID, writers []*Contribution) (Deletions, error
 			}
 			wrote, drops, err := c.writes(i)
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			if slices.ContainsFunc(wrote, isName) {
 				writes = append(writes, run.End)
@@ -86,7 +102,7 @@ func JointDeletions(names []graph.ID, writers []*Contribution) (Deletions, error
 	if n := len(deletions) - maxDeletions; n > 0 {
 		deletions = deletions[n:]
 	}
-	return deletions, nil
+	return deletions, writes, nil
 }
 
 // repeatsDefinition reports whether the run at an index is a definition that was read again. That brings back no table.

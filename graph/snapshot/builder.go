@@ -21,6 +21,8 @@ type Builder struct {
 	classOf map[classKey]uint32
 	index   map[[16]byte]Node
 
+	// globals has the members of the global tables.
+	globals map[graph.ID][]graph.ID
 	// hubs numbers the reported hubs from 0. Until Build, hub i is the node -2-i.
 	hubs           map[graph.ID]Node
 	flows          []edge
@@ -77,11 +79,21 @@ func (b *Builder) pathKey(path string) columnKey {
 	return key
 }
 
-// AddNode adds a data store or process, unless it has been added. It keeps no reference to n.
+// AddNode adds a data store or process, unless it has been added. It keeps no reference to n. Of a global table with members it
+// keeps only these: they have its flows.
 func (b *Builder) AddNode(n *view.Node) {
 	if b.index == nil {
 		b.index, b.classOf, b.hubs = map[[16]byte]Node{}, map[classKey]uint32{}, map[graph.ID]Node{}
 		b.columns.starts, b.pathKeys, b.unlisted = []int32{0}, map[string]columnKey{}, map[nodeColumn]columnKey{}
+	}
+	if g := n.Global; g != nil {
+		if b.globals == nil {
+			b.globals = map[graph.ID][]graph.ID{}
+		}
+		b.globals[g.Table] = slices.Clone(g.Members)
+		if n.ID == g.Table {
+			return
+		}
 	}
 	key, node := [16]byte(n.ID[:16]), Node(len(b.nodes))
 	if _, ok := b.index[key]; ok {
@@ -200,7 +212,7 @@ func (b *Builder) Build() *Snapshot {
 	b.index, b.columns, b.unlisted = nil, lists[columnKey]{}, nil
 	b.sortNodes()
 
-	s := &Snapshot{nodes: b.nodes, aliases: b.aliases, names: b.names.String(), classes: b.classes}
+	s := &Snapshot{nodes: b.nodes, aliases: b.aliases, names: b.names.String(), classes: b.classes, globals: b.globals}
 	for s.dataStores < len(s.nodes) && s.ID(Node(s.dataStores)).Kind() == graph.DataStoreKind {
 		s.dataStores++
 	}

@@ -43,6 +43,7 @@ type Snapshot struct {
 	classes    []class
 	dataStores int
 	hubs       int
+	globals    map[graph.ID][]graph.ID // the members of global tables
 
 	sources, targets          lists[Flow]
 	into, outOf, before, next lists[Node]
@@ -147,6 +148,23 @@ func (s *Snapshot) Find(id graph.ID) Node {
 		return s.aliases[s.aliasOrder[i]].node
 	}
 	return None
+}
+
+// GlobalTables yields each global table with those of its members that are nodes.
+func (s *Snapshot) GlobalTables() iter.Seq2[graph.ID, []Node] {
+	return func(yield func(graph.ID, []Node) bool) {
+		for table, ids := range s.globals {
+			var members []Node
+			for _, id := range ids {
+				if n := s.Find(id); n != None {
+					members = append(members, n)
+				}
+			}
+			if !yield(table, members) {
+				return
+			}
+		}
+	}
 }
 
 // ID returns the ID of a data store or process.

@@ -56,6 +56,12 @@ func (v *rowView) Changes(ctx context.Context, limit int) ([]Change, []Gap, erro
 	return changes, nil, err
 }
 
+// timeless is the time of reports that only say that a name exists.
+const timeless = 1
+
+// concludedOrigins are those of what a region concludes from reports, which is no further change.
+var concludedOrigins = []string{graph.JoinOrigin, graph.RuleOrigin, graph.SharedOrigin}
+
 // lastChange returns the latest change of what is reported under any name of a node. It returns false if there is nothing
 // left of it.
 func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.ID) (c Change, ok bool, err error) {
@@ -67,7 +73,7 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	}
 	err = v.rows.Contributions(ctx, keys, func(contribution *plan.Contribution) error {
 		began, changed, err := contribution.Changed()
-		if err != nil || changed == 0 || contribution.Record.Origin == graph.JoinOrigin {
+		if err != nil || changed <= timeless || slices.Contains(concludedOrigins, contribution.Record.Origin) {
 			return err
 		}
 		if !ok || began < first {

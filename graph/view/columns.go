@@ -14,7 +14,7 @@ func ColumnPaths(ctx context.Context, v View, name graph.Name) (paths []string, 
 
 // KnownColumns is ColumnPaths for the analysis of SQL. If the schema is unknown, it returns the documented columns and a star.
 func KnownColumns(ctx context.Context, v View, name graph.Name) (paths []string, gaps []Gap, err error) {
-	return columnPaths(ctx, v, name, wantDocumented)
+	return columnPaths(ctx, v, name, WantDocumented)
 }
 
 func columnPaths(ctx context.Context, v View, name graph.Name, want Want) (paths []string, gaps []Gap, err error) {

@@ -141,6 +141,7 @@ type nodeFacts struct {
 	facts            graph.Facts
 	declared         []DeclaredFacts
 	updated, deleted int64
+	reports          *Reports // nil in those that are cached
 	// documented are those that the schema, if any, does not rule out. columns are the schema, sorted by position and path, followed by these, and
 	// by the columns that only flows refer to.
 	documented, columns []graph.Field
@@ -202,10 +203,10 @@ func (k *nodeFacts) has(tail uint64) bool {
 func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	n := Node{ID: id, Name: k.name, Facts: k.facts, Updated: k.updated, Deleted: k.deleted, Declared: k.declared}
 	if !id.IsColumn() {
-		n.Aliases = k.aliases
+		n.Aliases, n.Reports = k.aliases, k.reports
 		if want&WantColumns != 0 {
 			n.Facts.Columns = k.columns
-		} else if want&wantDocumented != 0 && len(n.Facts.Columns) == 0 && len(k.documented) > 0 {
+		} else if want&WantDocumented != 0 && len(n.Facts.Columns) == 0 && len(k.documented) > 0 {
 			n.Facts.Columns = append(slices.Clip(k.documented), graph.Field{Path: "*"})
 		}
 		n.ApplyDeclared()

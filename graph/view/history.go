@@ -92,6 +92,15 @@ func StoredRecords(ctx context.Context, v View, subject graph.ID, emit func(*pla
 	return own.rows.Records(ctx, subject, emit)
 }
 
+// StoredDeletions returns the deletions of one name, whichever node that resolves to.
+func StoredDeletions(v View, name graph.ID) (plan.Deletions, error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return nil, ErrNoHistory
+	}
+	return own.rows.Deletions(name)
+}
+
 // StoredFacet returns the latest facet of one name, whichever node that resolves to, or nil.
 func StoredFacet(ctx context.Context, v View, name graph.ID, facet string) ([]byte, error) {
 	own, ok := v.(*rowView)

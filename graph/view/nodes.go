@@ -55,10 +55,14 @@ func (v *rowView) columns(ctx context.Context, engine RowReader, names []graph.I
 	}); err != nil {
 		return nil, err
 	}
+	sortColumnRows(rows)
+	return rows, nil
+}
+
+func sortColumnRows(rows []plan.ColumnRow) {
 	slices.SortFunc(rows, func(a, b plan.ColumnRow) int {
 		return cmp.Or(cmp.Compare(a.Display, b.Display), a.Column.Compare(b.Column))
 	})
-	return rows, nil
 }
 
 func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) (_ []Gap, err error) {
@@ -107,7 +111,7 @@ func (v *rowView) prefetch(ctx context.Context, local RowReader, bases []graph.I
 		if err != nil {
 			return nil, err
 		}
-		if v.topology != nil {
+		if v.topology != nil && want&WantReports == 0 {
 			if k, ok := v.cachedFacts(base, names); ok && k != nil {
 				r.Extras = append(r.Extras, names...)
 				continue
@@ -162,7 +166,7 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 // factsOf returns the facts of a node, or nil if it does not exist. They are cached until what is reported about one of
 // its names changes.
 func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID, want Want) (*nodeFacts, error) {
-	if v.topology == nil || want&WantUncached != 0 && !v.remote() { // a scan would mostly miss the cache
+	if v.topology == nil || want&WantReports != 0 || want&WantUncached != 0 && !v.remote() { // a scan would mostly miss the cache
 		return v.loadFacts(ctx, engine, base, names, want)
 	}
 	if k, ok := v.cachedFacts(base, names); ok {
@@ -235,18 +239,24 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 			return nil, err
 		}
 	}
+	if want&WantReports != 0 {
+		k.reports = reportsOf(pieces)
+	}
 	k.facts, k.documented, k.updated = mergeFacts(pieces)
 	var err error
 	if k.deleted, err = v.deleted(ctx, engine, base, names); err != nil {
 		return nil, err
 	}
 	k.addDefaults()
-	if base.Kind() == graph.DataStoreKind && want&(WantUncached|WantColumns) != WantUncached {
+	if base.Kind() == graph.DataStoreKind && want&(WantUncached|WantColumns|WantReports) != WantUncached {
 		named, err := v.columns(ctx, engine, names)
 		if err != nil {
 			return nil, err
 		}
 		k.indexColumns(named)
+		for i := 0; i < len(named) && k.reports != nil; i++ {
+			k.reports.Named = append(k.reports.Named, named[i].Display)
+		}
 	}
 	return k, nil
 }

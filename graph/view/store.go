@@ -78,8 +78,10 @@ const (
 	// WantUncached is for a scan of a local store: what is read does not enter the cache, which at 100,000 tasks would grow by
 	// 175 MB. It is fastest for IDs that are neighbours in their order.
 	WantUncached
-	// wantDocumented gives a table without a schema its documented columns, if any, and a star.
-	wantDocumented
+	// WantDocumented gives a table without a schema its documented columns, if any, and a star.
+	WantDocumented
+	// WantReports adds the Reports of a data store.
+	WantReports
 )
 
 // Union returns what satisfies both.
@@ -101,6 +103,10 @@ type Node struct {
 	Facts graph.Facts
 	// Declared are the owners, descriptions and tags that people have declared for the node, or for its data store. Facts include them.
 	Declared []DeclaredFacts `json:",omitempty"`
+	// Global is nil unless the node is a global table with members, or one of these. Only gateways know them.
+	Global *Global `json:",omitempty"`
+	// Reports is nil unless they were wanted.
+	Reports *Reports `json:",omitempty"`
 	// Aliases are the node's other names.
 	Aliases []graph.Name
 	// Column describes the node if it is a column, and is nil otherwise.
@@ -112,6 +118,23 @@ type Node struct {
 	// Updated is since when the newest contribution has reported what it does now. Deleted is when the node was
 	// deleted. Both are in nanoseconds since 1970; 0 means never.
 	Updated, Deleted int64
+}
+
+// A Global relates a node to the global table that it is, or is a member of.
+type Global struct {
+	Table   graph.ID
+	Members []graph.ID
+	// ReadAs and WrittenAs are the names, beside its aliases, that regions read and write the node by: those of the members for the
+	// table, and those of the table for a member.
+	ReadAs, WrittenAs []graph.Name
+}
+
+// WrittenNames returns the other names that the node is written by.
+func (n *Node) WrittenNames() []graph.Name {
+	if n.Global == nil {
+		return n.Aliases
+	}
+	return slices.Concat(n.Aliases, n.Global.WrittenAs)
 }
 
 // A Partition is a partition of a data store. Created is in nanoseconds since 1970.

@@ -177,7 +177,13 @@ func (f *finder) lookUp(n *view.Node) {
 		f.platforms[PlatformOf(n.Name.Namespace)] |= use
 	}
 	f.lookUpName(n, n.ID, n.Name.Name, use)
-	for _, alias := range n.Aliases {
+	names := n.Aliases
+	if n.Global != nil {
+		names = slices.Concat(names, n.Global.ReadAs, n.Global.WrittenAs)
+		slices.SortFunc(names, graph.Name.Compare)
+		names = slices.Compact(names)
+	}
+	for _, alias := range names {
 		f.lookUpName(n, alias.ID(), alias.Name, use)
 	}
 	if f.Root.Base() == n.ID {

@@ -90,6 +90,7 @@ func TestMessagesHaveEveryField(t *testing.T) {
 		if err != nil || len(nodes) != 2 {
 			t.Fatalf("%d nodes, %v", len(nodes), err)
 		}
+		nodes[1].Global = n.Global // only gateways set it
 		return nodes[1]
 	})
 	roundTrip(t, func(t *testing.T, c view.Conflict) view.Conflict {

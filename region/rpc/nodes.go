@@ -1,6 +1,9 @@
 package rpc
 
 import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
 	"slices"
 
 	"headwater/graph"
@@ -74,15 +77,25 @@ func (e *nodeEncoder) add(n *view.Node) {
 	m.Updated = append(m.Updated, n.Updated)
 	m.Deleted = append(m.Deleted, n.Deleted)
 	if f := &n.Facts; len(f.Description)+len(f.Owners)+len(f.Tags)+len(f.Columns)+len(f.Deleted) > 0 ||
-		len(n.Aliases)+len(n.Observed)+len(n.Partitions)+len(n.Declared) > 0 {
+		len(n.Aliases)+len(n.Observed)+len(n.Partitions)+len(n.Declared) > 0 || n.Reports != nil {
 		m.Details = append(m.Details, &pb.NodeDetails{
 			Node: e.count, Description: f.Description, Owners: f.Owners, Tags: convert(f.Tags, tagMessage),
 			Columns: convert(f.Columns, fieldMessage), DeletedFacts: f.Deleted, Aliases: convert(n.Aliases,
 				nameMessage),
 			Observed: n.Observed, Partitions: convert(n.Partitions, partitionMessage), Declared: convert(n.Declared, declaredMessage),
+			Reports: reportsMessage(n.Reports),
 		})
 	}
 	e.count++
+}
+
+func reportsMessage(r *view.Reports) []byte {
+	if r == nil {
+		return nil
+	}
+	var b bytes.Buffer
+	_ = gob.NewEncoder(&b).Encode(r) // it has only lists, strings and numbers
+	return b.Bytes()
 }
 
 // parseNodes returns the nodes that a message has. It uses the memory of a slice that is no longer needed.
@@ -121,6 +134,11 @@ func parseNodes(m *pb.Nodes, memory []view.Node) ([]view.Node, error) {
 		n.Facts.Tags, n.Facts.Columns = convert(d.Tags, parseTag), convert(d.Columns, parseField)
 		n.Aliases, n.Observed = convert(d.Aliases, parseName), d.Observed
 		n.Partitions, n.Declared = convert(d.Partitions, parsePartition), convert(d.Declared, parseDeclared)
+		if len(d.Reports) > 0 {
+			if err := gob.NewDecoder(bytes.NewReader(d.Reports)).Decode(&n.Reports); err != nil {
+				return nil, fmt.Errorf("the reports of %s: %w", n.Name, err)
+			}
+		}
 	}
 	return nodes, nil
 }

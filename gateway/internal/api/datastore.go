@@ -34,9 +34,12 @@ func (d dataStore) URL() *string { return optional(d.Node.Facts.URL) }
 func (d dataStore) Aliases() []string {
 	var names []string
 	for _, a := range d.Node.Aliases {
-		names = append(names, a.Namespace+" "+a.Name)
+		if own := d.Node.Name; a.Namespace != own.Namespace || a.Name != own.Name { // it may differ only in the region
+			names = append(names, a.Namespace+" "+a.Name)
+		}
 	}
-	return names
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // Tests implements the GraphQL field DataStore.tests.

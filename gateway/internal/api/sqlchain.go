@@ -40,6 +40,8 @@ type output struct {
 	process graph.ID
 	origin  string
 	column  graph.ID
+	// via is the global table that the process writes, or zero.
+	via graph.ID
 }
 
 // SQLChain implements the GraphQL field Query.sqlChain.
@@ -117,7 +119,7 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 		for _, src := range e.Sources {
 			if src.Contribution.Subject.Kind() == graph.ProcessKind {
 				origin, _ := graph.SourceOrigin(src.Contribution.Origin)
-				outputs = append(outputs, output{src.Contribution.Subject, origin, e.To})
+				outputs = append(outputs, output{src.Contribution.Subject, origin, e.To, e.Via})
 				processIDs = append(processIDs, src.Contribution.Subject)
 				tableIDs = append(tableIDs, e.To.Base())
 				columnIDs = append(columnIDs, e.To)
@@ -177,7 +179,9 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 		}
 		if content := details.scripts[o.origin].content; trace != nil {
 			step.Dialect = trace.Analysis().Dialect
-			c.addColumn(step, trace, o.column.Base(), columns[o.column])
+			if err := c.addColumn(ctx, v, step, trace, o, columns[o.column]); err != nil {
+				return nil, err
+			}
 		} else if content != nil && content.SQL == graph.Withheld {
 			step.Column, step.SQL, step.Dialect = columns[o.column].Name.Column, graph.Withheld, content.Dialect
 			c.Steps = append(c.Steps, &step)
@@ -186,15 +190,21 @@ func (c *sqlChain) addSteps(ctx context.Context, s *session, v *sharedView, answ
 	return gaps, nil
 }
 
-// addColumn adds copies of a step with the SQL that computes a column of a table, which the script can call by any
-// alias.
-func (c *sqlChain) addColumn(step sqlChainStep, trace *derive.Trace, table graph.ID, column view.Node) {
-	names := []graph.ID{table}
-	for _, a := range column.Aliases {
-		names = append(names, a.ID())
-	}
-	for _, name := range names {
-		clips := trace.Clip(name, column.Name.Column)
+// addColumn adds copies of a step with the SQL that computes a column of an output. The script may call its table by any alias, or
+// by the global table that it is a member of.
+func (c *sqlChain) addColumn(ctx context.Context, v view.View, step sqlChainStep, trace *derive.Trace, o output, column view.Node) error {
+	for _, f := range trace.Analysis().Flows {
+		name, ok := trace.Written(f)
+		if !ok {
+			continue
+		}
+		switch table, err := v.Resolve(ctx, name.ID()); {
+		case err != nil:
+			return err
+		case table != o.column.Base() && table != o.via.Base():
+			continue
+		}
+		clips := trace.Clip(name.ID(), column.Name.Column)
 		for _, clip := range clips {
 			next := step
 			next.Column, next.SQL, next.Assumes = column.Name.Column, clip.Text, clip.Assumptions
@@ -202,7 +212,8 @@ func (c *sqlChain) addColumn(step sqlChainStep, trace *derive.Trace, table graph
 			c.Steps = append(c.Steps, &next)
 		}
 		if clips != nil {
-			return
+			break
 		}
 	}
+	return nil
 }

@@ -90,7 +90,9 @@ func (v *Survey) AddJob(process snapshot.Node, versions []plan.Version) {
 		a.eachSource(s, func(to snapshot.Node, _ string, from snapshot.Node, _ *graph.Source) {
 			if from != to && report.IsStorage(s.Kind(to)) && report.IsStorage(s.Kind(from)) && !s.Deleted(to) {
 				flows[[2]snapshot.Node{from, to}] |= only(a.authority)
-				j.output = max(j.output, to)
+				if j.output == snapshot.None || report.CompareNames(s, to, j.output) < 0 { // IDs would depend on the region
+					j.output = to
+				}
 			}
 		})
 	}

@@ -2,7 +2,6 @@ package platformtest
 
 import (
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -11,10 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	gatewaycatalog "headwater/gateway/catalog"
 	"headwater/internal/longtest"
-	"headwater/internal/servertest"
-	"headwater/server"
 )
 
 // truth is the picture after the last night.
@@ -183,28 +179,14 @@ func checkSilence(t *testing.T, s *site, p platform, want picture) {
 
 func TestThreeRegionsAnswerAsOneServer(t *testing.T) {
 	t.Parallel()
-	addresses, err := servertest.FreeAddresses(2)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c := server.DefaultGatewayConfig()
-	c.Name, c.Listen, c.Raft, c.Data = "g", addresses[0], addresses[1], t.TempDir()
-	c.First.List = []gatewaycatalog.Peer{{Name: c.Name, Address: c.Raft, URL: "http://" + c.Listen}}
-	g := &server.Gateway{Config: c, Logger: slog.New(slog.DiscardHandler)}
-	if err := g.Open(); err != nil {
-		t.Fatal(err)
-	}
-	url, _ := run(t, g.Run)
-
+	g := newGateway(t)
+	url := g.url
 	r, alone := rand.New(rand.NewPCG(7, 41)), newSite(t)
 	for i, name := range []string{"eu", "us", "ap"} {
-		s, p, sources := newSite(t, func(c *server.RegionConfig) { c.Region, c.ServeGateways = name, true }), newPlatform(name), allSources
+		s, p, sources := g.addRegion(name), newPlatform(name), allSources
 		if i > 0 {
 			sources = subset(r)
 		}
-		until(t, func() string {
-			return servertest.Ask(t, url, fmt.Sprintf(`mutation { setRegion(name: %q, addresses: [%q]) { changed } }`, name, strings.TrimPrefix(s.url, "http://")), nil, nil)
-		})
 		s.send(shuffled(r, p, sources)...)
 		s.settle()
 		alone.inOrder(p, sources, 0, nights)

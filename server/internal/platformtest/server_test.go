@@ -84,7 +84,7 @@ func (s *site) send(requests ...request) {
 			s.t.Fatal(err)
 		}
 		body, _ := io.ReadAll(res.Body)
-		if _ = res.Body.Close(); res.StatusCode != http.StatusOK || strings.Contains(string(body), `"reason"`) {
+		if _ = res.Body.Close(); res.StatusCode/100 != 2 || strings.Contains(string(body), `"reason"`) {
 			s.t.Fatalf("%s: %s %s", r.path, res.Status, body)
 		}
 	}

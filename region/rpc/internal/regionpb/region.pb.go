@@ -777,16 +777,18 @@ func (x *Nodes) GetDetails() []*NodeDetails {
 type NodeDetails struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// node is the index of the node.
-	Node          uint32            `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
-	Description   string            `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"`
-	Owners        []string          `protobuf:"bytes,3,rep,name=owners,proto3" json:"owners,omitempty"`
-	Tags          []*Tag            `protobuf:"bytes,4,rep,name=tags,proto3" json:"tags,omitempty"`
-	Columns       []*Field          `protobuf:"bytes,5,rep,name=columns,proto3" json:"columns,omitempty"`
-	DeletedFacts  []string          `protobuf:"bytes,6,rep,name=deleted_facts,json=deletedFacts,proto3" json:"deleted_facts,omitempty"`
-	Aliases       []*Name           `protobuf:"bytes,7,rep,name=aliases,proto3" json:"aliases,omitempty"`
-	Observed      map[string][]byte `protobuf:"bytes,8,rep,name=observed,proto3" json:"observed,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Partitions    []*Partition      `protobuf:"bytes,9,rep,name=partitions,proto3" json:"partitions,omitempty"`
-	Declared      []*DeclaredFacts  `protobuf:"bytes,10,rep,name=declared,proto3" json:"declared,omitempty"`
+	Node         uint32            `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
+	Description  string            `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"`
+	Owners       []string          `protobuf:"bytes,3,rep,name=owners,proto3" json:"owners,omitempty"`
+	Tags         []*Tag            `protobuf:"bytes,4,rep,name=tags,proto3" json:"tags,omitempty"`
+	Columns      []*Field          `protobuf:"bytes,5,rep,name=columns,proto3" json:"columns,omitempty"`
+	DeletedFacts []string          `protobuf:"bytes,6,rep,name=deleted_facts,json=deletedFacts,proto3" json:"deleted_facts,omitempty"`
+	Aliases      []*Name           `protobuf:"bytes,7,rep,name=aliases,proto3" json:"aliases,omitempty"`
+	Observed     map[string][]byte `protobuf:"bytes,8,rep,name=observed,proto3" json:"observed,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Partitions   []*Partition      `protobuf:"bytes,9,rep,name=partitions,proto3" json:"partitions,omitempty"`
+	Declared     []*DeclaredFacts  `protobuf:"bytes,10,rep,name=declared,proto3" json:"declared,omitempty"`
+	// reports is a view.Reports, encoded with gob.
+	Reports       []byte `protobuf:"bytes,11,opt,name=reports,proto3" json:"reports,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -887,6 +889,13 @@ func (x *NodeDetails) GetPartitions() []*Partition {
 func (x *NodeDetails) GetDeclared() []*DeclaredFacts {
 	if x != nil {
 		return x.Declared
+	}
+	return nil
+}
+
+func (x *NodeDetails) GetReports() []byte {
+	if x != nil {
+		return x.Reports
 	}
 	return nil
 }
@@ -4008,7 +4017,7 @@ const file_region_proto_rawDesc = "" +
 	"\tin_schema\x18\x10 \x03(\bR\binSchema\x12\x18\n" +
 	"\aupdated\x18\x11 \x03(\x12R\aupdated\x12\x18\n" +
 	"\adeleted\x18\x12 \x03(\x12R\adeleted\x12:\n" +
-	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xa2\x04\n" +
+	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xbc\x04\n" +
 	"\vNodeDetails\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\rR\x04node\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x16\n" +
@@ -4022,7 +4031,8 @@ const file_region_proto_rawDesc = "" +
 	"partitions\x18\t \x03(\v2\x1e.headwater.region.v1.PartitionR\n" +
 	"partitions\x12>\n" +
 	"\bdeclared\x18\n" +
-	" \x03(\v2\".headwater.region.v1.DeclaredFactsR\bdeclared\x1a;\n" +
+	" \x03(\v2\".headwater.region.v1.DeclaredFactsR\bdeclared\x12\x18\n" +
+	"\areports\x18\v \x01(\fR\areports\x1a;\n" +
 	"\rObservedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"\xdb\x01\n" +

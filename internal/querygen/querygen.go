@@ -1,4 +1,5 @@
-package server
+// Package querygen writes GraphQL operations from the schema, for tests that must cover all of it.
+package querygen
 
 import (
 	"fmt"
@@ -12,28 +13,29 @@ import (
 	"github.com/vektah/gqlparser/v2/ast"
 )
 
-// A queryGenerator writes operations that select all fields of the schema.
-type queryGenerator struct {
-	schema *ast.Schema
+// A Generator writes operations that select all fields of the schema.
+type Generator struct {
+	Schema *ast.Schema
 	// refs are the values of NodeRef arguments, and values those of other arguments, by "field.argument" or by name. Each list
 	// begins with the usual value, which is empty if the argument is then left out.
 	refs   []string
 	values map[string][]string
-	// without has the fields to leave out, as Type.field.
-	without map[string]bool
+	// Without has the fields to leave out, as Type.field.
+	Without map[string]bool
 }
 
-func newQueryGenerator(t *testing.T, refs []string, values map[string][]string) *queryGenerator {
-	text, err := os.ReadFile("../schema.graphql")
+// New returns a generator for the schema in a file.
+func New(t testing.TB, schemaFile string, refs []string, values map[string][]string) *Generator {
+	text, err := os.ReadFile(schemaFile)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &queryGenerator{gqlparser.MustLoadSchema(&ast.Source{Input: string(text)}), refs, values, map[string]bool{}}
+	return &Generator{gqlparser.MustLoadSchema(&ast.Source{Input: string(text)}), refs, values, map[string]bool{}}
 }
 
-// calls returns a field of a root type with arguments: for each node that it can be asked about, the usual values, and each other
+// Calls returns a field of a root type with arguments: for each node that it can be asked about, the usual values, and each other
 // value of one argument.
-func (g *queryGenerator) calls(f *ast.FieldDefinition) (calls []string) {
+func (g *Generator) Calls(f *ast.FieldDefinition) (calls []string) {
 	for _, ref := range g.refs {
 		choices := make([][]string, len(f.Arguments))
 		for i, a := range f.Arguments {
@@ -65,8 +67,8 @@ func (g *queryGenerator) calls(f *ast.FieldDefinition) (calls []string) {
 	return calls
 }
 
-func (g *queryGenerator) choices(field string, a *ast.ArgumentDefinition, ref string) []string {
-	required, d := a.Type.NonNull && a.DefaultValue == nil, g.schema.Types[a.Type.Name()]
+func (g *Generator) choices(field string, a *ast.ArgumentDefinition, ref string) []string {
+	required, d := a.Type.NonNull && a.DefaultValue == nil, g.Schema.Types[a.Type.Name()]
 	if values := g.values[field+"."+a.Name]; values != nil {
 		return values
 	}
@@ -91,7 +93,7 @@ func (g *queryGenerator) choices(field string, a *ast.ArgumentDefinition, ref st
 }
 
 // anyValue returns a valid value of a type. It also serves as a list of one.
-func (g *queryGenerator) anyValue(d *ast.Definition, ref string) string {
+func (g *Generator) anyValue(d *ast.Definition, ref string) string {
 	switch {
 	case d.Name == "NodeRef":
 		return ref
@@ -101,7 +103,7 @@ func (g *queryGenerator) anyValue(d *ast.Definition, ref string) string {
 		var fields []string
 		for _, f := range d.Fields {
 			if f.Type.NonNull && f.DefaultValue == nil {
-				fields = append(fields, f.Name+": "+g.anyValue(g.schema.Types[f.Type.Name()], ref))
+				fields = append(fields, f.Name+": "+g.anyValue(g.Schema.Types[f.Type.Name()], ref))
 			}
 		}
 		return "{" + strings.Join(fields, ", ") + "}"
@@ -113,18 +115,18 @@ func (g *queryGenerator) anyValue(d *ast.Definition, ref string) string {
 	return `"x"`
 }
 
-// operation returns an operation with a call that selects all fields. Of the nodes that a node leads to, it selects the fields
-// without a selection of their own.
-func (g *queryGenerator) operation(kind, call string, f *ast.FieldDefinition) string {
+// Operation returns an operation with a call that selects all fields. Of the nodes that a node leads to, it selects the fields
+// Without a selection of their own.
+func (g *Generator) Operation(kind, call string, f *ast.FieldDefinition) string {
 	fragments := map[string]string{}
-	text := kind + " { " + call + g.selection(g.schema.Types[f.Type.Name()], false, fragments) + " }"
+	text := kind + " { " + call + g.selection(g.Schema.Types[f.Type.Name()], false, fragments) + " }"
 	for _, name := range slices.Sorted(maps.Keys(fragments)) {
 		text += "\n" + fragments[name]
 	}
 	return text
 }
 
-func (g *queryGenerator) selection(d *ast.Definition, inNode bool, fragments map[string]string) string {
+func (g *Generator) selection(d *ast.Definition, inNode bool, fragments map[string]string) string {
 	if d.IsLeafType() {
 		return ""
 	}
@@ -136,13 +138,13 @@ func (g *queryGenerator) selection(d *ast.Definition, inNode bool, fragments map
 	isNode := d.Name == "Node" || slices.Contains(d.Interfaces, "Node")
 	parts := []string{"__typename"}
 	for _, f := range d.Fields {
-		of := g.schema.Types[f.Type.Name()]
-		if !g.without[d.Name+"."+f.Name] && (!isNode || !inNode || of.IsLeafType()) {
-			parts = append(parts, g.calls(f)[0]+g.selection(of, inNode || isNode, fragments))
+		of := g.Schema.Types[f.Type.Name()]
+		if !g.Without[d.Name+"."+f.Name] && (!isNode || !inNode || of.IsLeafType()) {
+			parts = append(parts, g.Calls(f)[0]+g.selection(of, inNode || isNode, fragments))
 		}
 	}
 	if d.IsAbstractType() {
-		for _, possible := range g.schema.GetPossibleTypes(d) {
+		for _, possible := range g.Schema.GetPossibleTypes(d) {
 			parts = append(parts, "... on "+possible.Name+g.selection(possible, inNode, fragments))
 		}
 	}

@@ -1,0 +1,347 @@
+package gateway
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"headwater/gateway/border"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/call"
+	"headwater/internal/retry"
+	"headwater/internal/shared"
+	"headwater/region/bus"
+)
+
+const (
+	// shareInterval is how long changes are collected before they are shared, and shareRetry the pause after a failure.
+	shareInterval = 50 * time.Millisecond
+	shareRetry    = time.Second
+	// shareChunk is how many data stores are shared at a time.
+	shareChunk = 500
+)
+
+// A sharer tells regions what the others know about the data stores on the border: see package shared. It works at the gateway
+// that leads.
+//
+// It begins with all of them, as it does after another naming, and after a region's stream was not continued. Then it follows
+// the changes. Regions ignore what they know already, so nothing is stored here.
+type sharer struct {
+	g *Gateway
+
+	mu sync.Mutex // guards the fields below
+	// nodes has the node on the border that a name belongs to, by its bus.ShortID. It is nil while the gateway does not lead.
+	nodes map[uint64]graph.ID
+	// pending has names whose nodes must be shared.
+	pending map[graph.ID]bool
+}
+
+// note takes the names that an entry of a region's stream adds or changes.
+func (s *sharer) note(e *bus.Entry) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.nodes == nil {
+		return
+	}
+	for _, n := range e.Names {
+		s.pending[n.ID()] = true
+	}
+	for _, short := range e.Touched {
+		if node, ok := s.nodes[short]; ok {
+			s.pending[node] = true
+		}
+	}
+}
+
+// A basis is what the changes that a sharer has seen are complete for.
+type basis struct {
+	index       *border.Index
+	generations map[*follower]uint64
+}
+
+func (g *Gateway) sharingBasis() basis {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	b := basis{g.index, map[*follower]uint64{}}
+	for _, f := range g.followers {
+		b.generations[f] = f.changes.Generation()
+	}
+	return b
+}
+
+// run shares until ctx ends.
+func (s *sharer) run(ctx context.Context) {
+	var last basis
+	var unchecked []string // the regions that may have learned names which have left the border
+	failing := false
+	for retry.Sleep(ctx, shareInterval) {
+		now := s.g.sharingBasis()
+		switch {
+		case !s.g.Catalog.Leads():
+			last = basis{}
+			s.reset(nil)
+			continue
+		case last.index == nil || !now.index.Catalog().SameNaming(last.index.Catalog()) || !maps.Equal(now.generations, last.generations):
+			last, unchecked = now, s.g.regionNames()
+			s.reset(now.index)
+		}
+		var err error
+		unchecked, err = s.forget(ctx, now.index, unchecked)
+		if err = errors.Join(err, s.sharePending(ctx, now.index)); err != nil {
+			if !failing && ctx.Err() == nil {
+				s.g.o.Log.Info("regions can't learn all schemas from each other for now; trying again", "why", err)
+			}
+			retry.Sleep(ctx, shareRetry)
+		}
+		failing = err != nil
+	}
+}
+
+// reset makes all names of an index pending, or ends the work if it is nil.
+func (s *sharer) reset(index *border.Index) {
+	s.mu.Lock()
+	s.nodes, s.pending = nil, nil
+	if index != nil {
+		s.nodes, s.pending = map[uint64]graph.ID{}, map[graph.ID]bool{}
+	}
+	s.mu.Unlock()
+	if index != nil {
+		s.postpone(index.IDs())
+	}
+}
+
+func (s *sharer) postpone(names []graph.ID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, name := range names {
+		s.pending[name] = true
+	}
+}
+
+// watch makes later changes of a name concern a node. It reports whether that is new.
+func (s *sharer) watch(name, node graph.ID) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, known := s.nodes[bus.ShortID(name)]
+	s.nodes[bus.ShortID(name)] = node
+	return !known
+}
+
+// forget makes some regions forget the schemas of names that are not on the border. It returns those that have not answered.
+func (s *sharer) forget(ctx context.Context, index *border.Index, regions []string) (rest []string, _ error) {
+	_, gaps := askRegions(ctx, s.g, regions, s.g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
+		if reason := f.Missing(); reason != "" {
+			return false, errors.New(reason)
+		}
+		names, err := shared.Learned.Call(ctx, f.link.Calls, true)
+		var gone []shared.Schema
+		for _, name := range names {
+			if _, onBorder := index.Region(name); !onBorder {
+				gone = append(gone, shared.Schema{Name: name, Since: time.Now().UnixNano()})
+			}
+		}
+		if len(gone) > 0 {
+			_, err = shared.Learn.Call(ctx, f.link.Calls, gone)
+		}
+		return true, ignoreOlder(err)
+	})
+	for _, gap := range gaps {
+		rest = append(rest, gap.Region)
+	}
+	return rest, gapError(gaps)
+}
+
+// sharePending shares the nodes of the names that are pending. Those that it fails for stay so.
+func (s *sharer) sharePending(ctx context.Context, index *border.Index) (err error) {
+	s.mu.Lock()
+	pending := s.pending
+	s.pending = map[graph.ID]bool{}
+	s.mu.Unlock()
+
+	// The members of a global table and the table itself have each other's columns.
+	var nodes []graph.ID
+	for id := range pending {
+		if target, ok := index.Target(id); ok {
+			id = target
+		}
+		if table := cmp.Or(index.Table(id), index.TableOf(id)); table != nil {
+			nodes = append(nodes, table.ID)
+			for _, m := range table.Members {
+				nodes = append(nodes, m.ID)
+			}
+		} else if len(index.Sources(id)) > 0 {
+			nodes = append(nodes, id)
+		}
+	}
+
+	// What needs a region that is missing waits, so that it costs no reads and holds up nothing else.
+	missing := map[string]string{}
+	for _, name := range s.g.regionNames() {
+		if f := s.g.follower(name); f == nil {
+			missing[name] = errNotFollowed.Error()
+		} else if reason := f.Missing(); reason != "" {
+			missing[name] = reason
+		}
+	}
+	var waiting []graph.ID
+	nodes = slices.DeleteFunc(graph.SortedSet(nodes), func(node graph.ID) bool {
+		for region := range regionalNames(index, node) {
+			if missing[region] != "" {
+				waiting = append(waiting, node)
+				return true
+			}
+		}
+		return false
+	})
+	s.postpone(waiting)
+	if len(waiting) > 0 && len(nodes) == 0 {
+		return fmt.Errorf("regions are missing: %v", missing)
+	}
+	for chunk := range slices.Chunk(nodes, shareChunk) {
+		if failed := s.share(ctx, index, chunk); failed != nil {
+			s.postpone(chunk)
+			err = failed
+		}
+	}
+	return err
+}
+
+// regionalNames yields the names that regions have for a node on the border, each with its region.
+func regionalNames(index *border.Index, node graph.ID) iter.Seq2[string, graph.ID] {
+	return func(yield func(string, graph.ID) bool) {
+		for _, name := range append([]graph.ID{node}, index.Sources(node)...) {
+			if region, ok := index.Region(name); ok && !yield(region, name) {
+				return
+			}
+		}
+	}
+}
+
+// share tells regions the schemas of some nodes, and whether they exist.
+func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+	for _, node := range nodes {
+		for _, name := range regionalNames(index, node) {
+			s.watch(name, node)
+		}
+	}
+	merged, err := s.read(ctx, nodes)
+	if err != nil {
+		return err
+	}
+	schemas := map[string][]shared.Schema{}
+	for node, n := range merged {
+		schema := shared.Schema{Since: n.Updated}
+		for _, c := range n.Facts.Columns {
+			schema.Columns = append(schema.Columns, c.Path)
+		}
+		for region, name := range regionalNames(index, node) {
+			schema.Name = name
+			schemas[region] = append(schemas[region], schema)
+		}
+
+		// A region's own aliases of the node are known only now, and may have changed since they were read.
+		for _, alias := range n.Aliases {
+			if s.watch(alias.ID(), node) {
+				s.postpone([]graph.ID{node})
+			}
+		}
+	}
+	answers, err := callEach(ctx, s.g, shared.Learn, schemas)
+	var dropped []graph.ID
+	for _, a := range answers {
+		for _, name := range a.value {
+			target, _ := index.Target(name)
+			dropped = append(dropped, cmp.Or(target, name))
+		}
+	}
+	return errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
+}
+
+// read returns those of some nodes that exist, as all regions together know them.
+func (s *sharer) read(ctx context.Context, nodes []graph.ID) (_ map[graph.ID]view.Node, err error) {
+	v, err := s.g.federation.View(ctx, view.At{})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	byID, merged := map[graph.ID]view.Node{}, map[graph.ID]view.Node{}
+	gaps, err := v.Nodes(ctx, nodes, view.WantDocumented|view.WantUncached, func(n view.Node) error {
+		byID[n.ID] = n
+		return nil
+	})
+	if err = cmp.Or(err, gapError(gaps)); err != nil {
+		return nil, err
+	}
+	for _, node := range nodes {
+		resolved, _ := v.Resolve(ctx, node) // it asks no region
+		if n, ok := byID[resolved]; ok {
+			merged[node] = n
+		}
+	}
+	return merged, nil
+}
+
+// settle makes the regions agree on whether some nodes exist. The last drop and the last write in any of them decide.
+func (s *sharer) settle(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+	names := map[string][]graph.ID{}
+	for _, node := range nodes {
+		for region, name := range regionalNames(index, node) {
+			names[region] = append(names[region], name)
+		}
+	}
+	answers, err := callEach(ctx, s.g, shared.Lives, names)
+	if err != nil {
+		return err
+	}
+	all := map[graph.ID]shared.Life{}
+	for _, a := range answers {
+		for _, own := range a.value {
+			target, _ := index.Target(own.Name)
+			node := cmp.Or(target, own.Name)
+			all[node] = shared.Life{Dropped: max(all[node].Dropped, own.Dropped), Written: max(all[node].Written, own.Written)}
+		}
+	}
+	lives := map[string][]shared.Life{}
+	for node, life := range all {
+		for region, name := range regionalNames(index, node) {
+			life.Name, life.Home = name, graph.Name{}
+			if name == node {
+				life.Home, _ = index.Name(node)
+			}
+			lives[region] = append(lives[region], life)
+		}
+	}
+	_, err = callEach(ctx, s.g, shared.Settle, lives)
+	return err
+}
+
+// callEach calls a method of each region that there is a question for. Older regions answer with the zero value.
+func callEach[Q, A any](ctx context.Context, g *Gateway, m call.Method[Q, A], questions map[string]Q) ([]answer[A], error) {
+	answers, gaps := askRegions(ctx, g, slices.Sorted(maps.Keys(questions)), g.o.RegionTimeout, func(ctx context.Context, f *follower) (A, error) {
+		a, err := m.Call(ctx, f.link.Calls, questions[f.region.Name])
+		return a, ignoreOlder(err)
+	})
+	return answers, gapError(gaps)
+}
+
+func ignoreOlder(err error) error {
+	if errors.Is(err, call.ErrUnknown) {
+		return nil
+	}
+	return err
+}
+
+// gapError returns the first of some gaps as an error, or nil.
+func gapError(gaps []view.Gap) error {
+	if len(gaps) == 0 {
+		return nil
+	}
+	return fmt.Errorf("region %q: %s", gaps[0].Region, gaps[0].Reason)
+}

@@ -1,0 +1,44 @@
+// Package shared has what regions learn from each other, through the gateways, about the data stores that several of them report.
+//
+// A region needs two things that it may not know: the columns of a table, to analyze the SQL that uses it, and whether the table
+// exists. The gateway that leads reads both from all regions and tells them (gateway/sharer.go). A region keeps what it has
+// learned in its log (region/learned.go), and never reports it back, so nothing sustains itself.
+package shared
+
+import (
+	"headwater/graph"
+	"headwater/internal/call"
+)
+
+// The methods of a region.
+const (
+	// Learn tells it schemas. It returns those of their names that it has itself seen dropped at any time.
+	Learn call.Method[[]Schema, []graph.ID] = "learn"
+	// Learned returns the names whose schemas it has from other regions.
+	Learned call.Method[bool, []graph.ID] = "learned"
+	// Lives returns what it has itself seen of some names, in their order.
+	Lives call.Method[[]graph.ID, []Life] = "lives"
+	// Settle tells it what all regions together have seen of some names.
+	Settle call.Method[[]Life, bool] = "settle"
+)
+
+// A Schema has the columns of a data store as all regions together know them.
+type Schema struct {
+	// Name is the region's own name for it.
+	Name graph.ID
+	// Columns are as view.KnownColumns returns them. If there are none, the region's own count.
+	Columns []string
+	// Since is when they became so, in nanoseconds since 1970.
+	Since int64
+}
+
+// A Life says when a data store was last dropped and last written, in nanoseconds since 1970. 0 is never.
+type Life struct {
+	Name             graph.ID
+	Dropped, Written int64
+	// Home is set for the region whose name the node has. That must learn of a drop even if it has never seen the data store.
+	Home graph.Name
+}
+
+// Exists reports whether the data store has not been dropped, or has been written since.
+func (l Life) Exists() bool { return l.Dropped == 0 || l.Written > l.Dropped }

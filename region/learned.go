@@ -1,0 +1,203 @@
+package region
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/call"
+	"headwater/internal/shared"
+	"headwater/region/log"
+)
+
+// learning is the state of what a node learns from other regions; see package shared.
+type learning struct {
+	// turn is held while schemas are learned.
+	turn sync.Mutex
+	// any is set once the state of the log has a learned schema.
+	any atomic.Bool
+}
+
+// The state of the log has a learnedSchemas in JSON under learnedPrefix and the ID of a node.
+const learnedPrefix, learnedEnd = "learned/", "learned0"
+
+// learnedSchemas are the schemas that all regions together have had for a data store, while the region's own were others.
+type learnedSchemas struct {
+	// Name is the name on the border. They are stored under the one that it resolves to in the region.
+	Name string `json:"name"`
+	// History is oldest first.
+	History []learnedSchema `json:"history"`
+}
+
+// A learnedSchema counts from a time on. Without columns, the region's own do.
+type learnedSchema struct {
+	From    int64    `json:"from"`
+	Columns []string `json:"columns"`
+}
+
+// maxLearnedSchemas is how many schemas of a data store are kept, the newest ones.
+const maxLearnedSchemas = 16
+
+func (l *learnedSchemas) current() []string {
+	if len(l.History) == 0 {
+		return nil
+	}
+	return l.History[len(l.History)-1].Columns
+}
+
+func readLearned(state *log.Txn, id graph.ID) (l learnedSchemas, err error) {
+	if b := state.Get(learnedPrefix + id.String()); b != nil {
+		err = json.Unmarshal(b, &l)
+	}
+	return l, errors.Join(err, state.Err())
+}
+
+// openLearned finds out whether anything has been learned.
+func (n *Node) openLearned() error {
+	state := n.log.BeginReading()
+	state.Scan(learnedPrefix, learnedEnd, func(string, []byte) bool {
+		n.learning.any.Store(true)
+		return false
+	})
+	return state.Err()
+}
+
+// Share makes a server answer the methods with which regions learn from each other.
+func (n *Node) Share(s *call.Server) {
+	shared.Learn.Handle(s, n.learn)
+	shared.Learned.Handle(s, n.learnedNames)
+	shared.Lives.Handle(s, n.lives)
+	shared.Settle.Handle(s, n.settle)
+}
+
+// columnsAt returns the columns that a data store had at a time in all regions, as far as they are known, and until when. If none
+// were known then, they are the first that became known. id is what its name resolves to.
+func (n *Node) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
+	columns, until, err = n.ownColumnsAt(ctx, name, id, at)
+	if err != nil || !n.learning.any.Load() {
+		return columns, until, err
+	}
+	learned, err := readLearned(n.log.BeginReading(), id)
+	if err != nil || len(learned.History) == 0 {
+		return columns, until, err
+	}
+	history := learned.History
+	i := max(0, len(history)-1)
+	for i > 0 && history[i].From > at {
+		i--
+	}
+	next := int64(plan.Forever)
+	if i+1 < len(history) {
+		next = history[i+1].From
+	}
+	switch {
+	case history[i].From > at && len(columns) > 0:
+		return columns, min(until, history[i].From), nil
+	case history[i].Columns == nil:
+		return columns, min(until, next), nil
+	}
+	return history[i].Columns, next, nil
+}
+
+// learn implements shared.Learn. It stores the schemas that SQL needs, and has that derived again.
+func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []graph.ID, err error) {
+	n.learning.turn.Lock()
+	defer n.learning.turn.Unlock()
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	d := log.Delivery{State: n.log.BeginBeside()}
+	for _, s := range schemas {
+		node, err := v.Resolve(ctx, s.Name)
+		if err != nil {
+			return nil, err
+		}
+		changed, err := n.learnSchema(ctx, v, d.State, node, s)
+		if err != nil {
+			return nil, err
+		}
+		if changed {
+			d.Events = append(d.Events, []graph.Delta{{Task: graph.RederiveUsers, Node: node, Time: s.Since}})
+		}
+		deletions, err := view.StoredDeletions(v, s.Name)
+		if err != nil {
+			return nil, err
+		}
+		if len(deletions) > 0 {
+			dropped = append(dropped, s.Name)
+		}
+	}
+	if len(d.Events) == 0 {
+		return dropped, nil
+	}
+	if err := n.CanAppend(); err != nil {
+		return nil, err
+	}
+	n.learning.any.Store(true)
+	_, err = n.log.AppendDelivery(ctx, d)
+	return dropped, err
+}
+
+// learnSchema adds a schema of a node to the state, unless derivations have it already or do not need it.
+func (n *Node) learnSchema(ctx context.Context, v view.View, state *log.Txn, node graph.ID, s shared.Schema) (changed bool, _ error) {
+	learned, err := readLearned(state, node)
+	if err != nil {
+		return false, err
+	}
+	if learned.current() == nil {
+		if users, err := n.dependents(ctx, v, node, 1); err != nil || len(users) == 0 {
+			return false, err
+		}
+	}
+	var own []string
+	if _, err := v.Nodes(ctx, []graph.ID{node}, view.WantDocumented, func(stored view.Node) error {
+		for _, c := range stored.Facts.Columns {
+			own = append(own, c.Path)
+		}
+		return nil
+	}); err != nil {
+		return false, err
+	}
+	if slices.Equal(own, s.Columns) {
+		s.Columns = nil
+	}
+	if slices.Equal(learned.current(), s.Columns) {
+		return false, nil
+	}
+
+	// A report that arrives late replaces what was learned about the time after it.
+	learned.History = slices.DeleteFunc(learned.History, func(old learnedSchema) bool { return old.From >= s.Since })
+	learned.History = append(learned.History[max(0, len(learned.History)-maxLearnedSchemas+1):], learnedSchema{s.Since, s.Columns})
+	learned.Name = s.Name.String()
+	b, err := json.Marshal(learned)
+	state.Set(learnedPrefix+node.String(), b)
+	return true, err
+}
+
+// learnedNames implements shared.Learned.
+func (n *Node) learnedNames(context.Context, bool) (names []graph.ID, err error) {
+	state := n.log.BeginReading()
+	state.Scan(learnedPrefix, learnedEnd, func(key string, value []byte) bool {
+		var l learnedSchemas
+		var name graph.ID
+		if err = json.Unmarshal(value, &l); err == nil {
+			name, err = graph.ParseID(l.Name)
+		}
+		if err != nil {
+			err = fmt.Errorf("%s: %w", key, err)
+		} else if l.current() != nil {
+			names = append(names, name)
+		}
+		return err == nil
+	})
+	return names, errors.Join(err, state.Err())
+}

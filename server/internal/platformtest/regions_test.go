@@ -1,0 +1,347 @@
+package platformtest
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"headwater/demo/shop"
+	"headwater/internal/longtest"
+	"headwater/internal/querygen"
+)
+
+var regionNames = []string{"eu", "us", "ap"}
+
+// aboutTheCluster has the queries whose answers describe the regions or the rules that join them, which one server has not.
+var aboutTheCluster = []string{"regions", "catalog"}
+
+// aboutTheGraph has all others. A new query must be added to one of the lists.
+var aboutTheGraph = strings.Fields(`node search reports report lineage overview recentChanges runs health rootCause deadlines usage reads
+	materializedViewUsage lineageCheck sqlChain flowFlags tagged tagSettings tagRuleDryRun impact backfill analyzeSql paths serviceMap
+	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements`)
+
+// uncompared has the fields that are left out, each with the reason.
+var uncompared = map[string]string{
+	"Lineage.groups":          "they are the regions",
+	"NodeGroup.count":         "of a schema that several regions report, it is the largest of their counts",
+	"Doubt.nodes":             "they are the first few by ID",
+	"FlowFlag.number":         "it is a version of the catalog",
+	"NotificationDryRun.from": "it is the time of the query",
+	"Notification.link":       "it has the address of the server",
+}
+
+// A spread sends the same messages to one server, and at random to three regions.
+type spread struct {
+	*cluster
+	alone  *site
+	random *rand.Rand
+	// places has the region of each job and table. The sources of one job report to one region.
+	places map[string]*site
+}
+
+func newSpread(t *testing.T, seed uint64, namespaces ...string) *spread {
+	s := &spread{newGateway(t), newSite(t), rand.New(rand.NewPCG(seed, 44)), map[string]*site{}}
+	for _, name := range regionNames {
+		s.addRegion(name)
+	}
+	for _, namespace := range namespaces {
+		mutate(t, s.url, `setNamespaceRule(namespace: %q, region: %q)`, namespace, regionNames[s.random.IntN(3)])
+	}
+	return s
+}
+
+func (s *spread) place(subject string) *site {
+	if s.places[subject] == nil {
+		s.places[subject] = s.regions[s.random.IntN(3)]
+	}
+	return s.places[subject]
+}
+
+// send sends a listing or a batch, whose messages are divided by their subjects.
+func (s *spread) send(r request, subject func(message string) string) {
+	s.t.Helper()
+	s.alone.send(r)
+	var listing struct {
+		Kind  string            `json:"kind"`
+		Items []json.RawMessage `json:"items"`
+	}
+	var into any = &listing.Items
+	if r.method == http.MethodPut {
+		into = &listing
+	}
+	if err := json.Unmarshal([]byte(r.body), into); err != nil {
+		s.t.Fatal(err)
+	}
+	parts := map[*site][]json.RawMessage{}
+	for _, message := range listing.Items {
+		at := s.place(subject(string(message)))
+		parts[at] = append(parts[at], message)
+	}
+	for _, at := range s.regions {
+		if listing.Items = parts[at]; len(listing.Items) > 0 {
+			r.body = encode(into)
+			at.send(r)
+		}
+	}
+}
+
+// mutate makes a change at both.
+func (s *spread) mutate(call string, arguments ...any) {
+	s.t.Helper()
+	mutate(s.t, s.alone.url, call, arguments...)
+	mutate(s.t, s.url, call, arguments...)
+}
+
+// queries returns a query for all fields of each node, and all other queries about some nodes. values are as for querygen.New.
+func (s *spread) queries(nodes, refs []string, values map[string][]string) (queries []string) {
+	var reports []string
+	for _, r := range ask[struct{ Reports []named }](s.t, s.url, `{ reports { name } }`).Reports {
+		reports = append(reports, fmt.Sprintf("%q", r.Name))
+	}
+	now := fmt.Sprintf("%q", time.Now().Format(time.RFC3339Nano))
+	all := map[string][]string{
+		"report.name": reports, "first": {"400"}, "depth": {"9"}, "asOf": {"", now}, "at": {now}, "tag": {"", `"pii"`}, "health.of": {"$ids"},
+		"limit": {"400"}, "backfill.first": {""}, "backfill.last": {""}, "paths.first": {"10"}, "deadlines.first": {"2"}, "rootCause.first": {"20"},
+		"tagRuleDryRun.first": {"100"},
+		"overview.by":         {"NAMESPACE", "DATABASE", "SCHEMA"}, "lineage.direction": {"BOTH"}, "recentChanges.meaningful": {"false", "true"},
+		"tagRuleDryRun.rules": {`{name: "r", tag: "pii", column: "mail"}`}, "notificationDryRun.rule": {`{match: {name: "*"}, receiver: "none",
+			events: [FAILED_RUN, MISSING_RUN, LATE_PARTITION, FAILED_TEST, ROW_DROP, SCHEMA_CHANGE, SQL_CHANGE]}`},
+	}
+	maps.Copy(all, values)
+	g := querygen.New(s.t, "../../../schema.graphql", refs, all)
+	node := g.Schema.Query.Fields.ForName("node")
+	for _, ref := range slices.Concat(nodes, refs) {
+		queries = append(queries, g.Operation("query", "node(of: "+ref+")", node))
+	}
+
+	for field := range uncompared {
+		g.Without[field] = true
+	}
+	for _, kind := range append(g.Schema.GetPossibleTypes(g.Schema.Types["Node"]), g.Schema.Types["Node"]) {
+		for _, f := range kind.Fields {
+			g.Without[kind.Name+"."+f.Name] = !slices.Contains([]string{"id", "namespace", "name", "path"}, f.Name)
+		}
+	}
+	for _, f := range g.Schema.Query.Fields {
+		switch {
+		case slices.Contains(aboutTheGraph, f.Name):
+			for _, call := range g.Calls(f) {
+				queries = append(queries, g.Operation("query", call, f))
+			}
+		case !strings.HasPrefix(f.Name, "__") && !slices.Contains(aboutTheCluster, f.Name):
+			s.t.Errorf("this test does not know the query %s", f.Name)
+		}
+	}
+	return queries
+}
+
+var fieldPattern = regexp.MustCompile(`^query { (\w+)`)
+
+// compare asks both all queries until the answers are equal: regions learn from each other in the background.
+func (s *spread) compare(refs []string, values map[string][]string) {
+	for _, at := range append(slices.Clone(s.regions), s.alone) {
+		if at.settle() == 0 {
+			s.t.Fatalf("%s got no message; take another seed", at.config.Region)
+		}
+	}
+	one, many := newRespondent(s.t, s.alone.url), newRespondent(s.t, s.url)
+	var nodes []string
+	for name := range one.ids {
+		namespace, name, _ := strings.Cut(name, " ")
+		nodes = append(nodes, fmt.Sprintf("{namespace: %q, name: %q}", namespace, name))
+	}
+	pending, found, answered := s.queries(nodes, refs, values), map[string]string{}, map[string]bool{}
+	for deadline := time.Now().Add(*patience); len(pending) > 0; time.Sleep(100 * time.Millisecond) {
+		clear(found)
+		pending = slices.DeleteFunc(pending, func(query string) bool {
+			equal, field := true, fieldPattern.FindStringSubmatch(query)[1]
+			want, got := one.answer(one.withIDs(query)), many.answer(many.withIDs(query))
+			answered[field] = answered[field] || want.(object)["errors"] == nil
+			differences("", want, got, func(path string, want, got any) {
+				call, _, _ := strings.Cut(query, "\n")
+				equal, found[path] = false, fmt.Sprintf("%.200s\n\tone server: %.500s\n\tregions:    %.500s", call, encode(want), encode(got))
+			})
+			return equal
+		})
+		if time.Now().After(deadline) {
+			break
+		}
+	}
+	for _, field := range aboutTheGraph {
+		if !answered[field] {
+			s.t.Errorf("no call of %s was answered; give it other arguments", field)
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(found)) {
+		s.t.Errorf("%s of %s", path, found[path])
+	}
+}
+
+// withIDs replaces $ids in a query by those of all nodes.
+func (r *respondent) withIDs(query string) string {
+	return strings.ReplaceAll(query, "$ids", encode(slices.Collect(maps.Values(r.ids))))
+}
+
+var patience = flag.Duration("patience", time.Minute, "how long answers over regions may differ from those of one server")
+
+// toolOf returns the tool that a message of the ferry line is about, or else the message.
+func toolOf(message string) string {
+	if strings.Contains(message, `"dataStore"`) {
+		return message
+	}
+	for _, tool := range []string{"airflow", "cron"} {
+		if strings.Contains(message, tool) {
+			return tool
+		}
+	}
+	return "dbt"
+}
+
+func TestRegionsAnswerEveryQueryAsOneServer(t *testing.T) {
+	for seed := range uint64(longtest.Size(4, 1)) {
+		t.Run(fmt.Sprint("ferry/", seed), func(t *testing.T) { compareFerry(t, seed) })
+	}
+	for seed := range uint64(longtest.Size(2, 1)) {
+		t.Run(fmt.Sprint("shop/", seed), func(t *testing.T) { compareShop(t, seed) })
+	}
+}
+
+func refTo(namespace, name string) string {
+	if table, column, ok := strings.Cut(name, "#"); ok {
+		return fmt.Sprintf(`{namespace: %q, name: %q, column: %q}`, namespace, table, column)
+	}
+	return fmt.Sprintf(`{namespace: %q, name: %q}`, namespace, name)
+}
+
+func compareFerry(t *testing.T, seed uint64) {
+	t.Parallel()
+	p := newPlatform("db")
+	s := newSpread(t, seed, p.namespace)
+	ref := func(name string) string { return refTo(p.namespace, "ferry."+name) }
+	for night := range nights {
+		for _, source := range allSources {
+			s.send(p.report(source, night), toolOf)
+		}
+	}
+	s.send(batch(
+		p.sqlTask("copy.sql", "create table far.riders as select * from app.riders"),
+		p.sqlTask("again.sql", "create table far.again as select * from far.riders"),
+		p.sqlTask("joined.sql", "create table far.joined as select mail, fare from far.again, app.trips"),
+		p.query(p.began(nights-1, 30), "ann", "select contact from crm.people"),
+		p.query(p.began(nights-1, 31), "bob", "select phone from far.again"),
+	), func(message string) string { return message })
+	s.mutate(`defineTag(name: "pii")`)
+	s.mutate(`setTagRules(rules: {name: "mail", tag: "pii", column: "mail", match: {namespace: %q, name: "ferry.app.*"}})`, p.namespace)
+	s.mutate(`setDeadline(name: "books", of: %s, at: "06:00")`, ref("books.entries"))
+	s.mutate(`announceChange(of: %s, text: "Fares will be in cents.")`, ref("app.trips"))
+	s.mutate(`flagFlow(kind: WRONG, from: %s, to: %s)`, ref("mart.fares"), ref("books.entries"))
+	s.mutate(`declare(changes: {kind: OWNER, of: %s, value: "ann"})`, ref("app.trips"))
+	s.compare([]string{
+		ref("app.trips"), ref("stage.trips"), ref("mart.fares"), ref("mart.tolls"), ref("books.entries"), ref("far.again"),
+		ref("app.riders#mail"), ref("mart.fares#net"), ref("far.joined#mail"),
+		refTo("dbt-db", "ferry.mart.line.fares"), refTo("repo-db", "cron/export.sql"),
+	}, map[string][]string{
+		"query": {`""`, `"mail"`, `"again mail"`, `"fares"`, `"ridres"`}, "paths.to": {ref("books.entries")},
+		"analyzeSql.namespace": {fmt.Sprintf("%q", p.namespace)}, "analyzeSql.sql": {`"insert into ferry.far.riders select * from ferry.far.again"`},
+	})
+}
+
+func compareShop(t *testing.T, seed uint64) {
+	t.Parallel()
+	now := time.Now()
+	events, err1 := shop.Events(now)
+	night, zone, err2 := shop.Night(now)
+	applications, err3 := shop.Requests()
+	queries, err4 := shop.QueryLog(now)
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
+		t.Fatal(err)
+	}
+	var messages []any
+	for _, e := range events {
+		messages = append(messages, json.RawMessage(e))
+	}
+	for _, e := range night {
+		messages = append(messages, json.RawMessage(e.Body))
+	}
+
+	var namespaces []string
+	for _, found := range regexp.MustCompile(`"namespace":"(\w+://[^"]+)"`).FindAllStringSubmatch(encode(messages), -1) {
+		namespaces = append(namespaces, found[1])
+	}
+	slices.Sort(namespaces)
+	s := newSpread(t, seed, slices.Compact(namespaces)...)
+	s.send(batch(messages...), familiesOf(messages))
+	for _, r := range append(applications, queries) {
+		for _, at := range []*site{s.alone, s.place("applications")} {
+			res, err := http.Post(at.url+r.Path, r.ContentType, bytes.NewReader(r.Body))
+			if err != nil || res.Body.Close() != nil || res.StatusCode != http.StatusOK {
+				t.Fatal(r.Path, res, err)
+			}
+		}
+	}
+	for _, at := range append(slices.Clone(s.regions), s.alone) {
+		if err := at.region.Traces.Flush(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s.mutate(`defineTag(name: "pii", level: "confidential")`)
+	s.mutate(`setDeadline(name: "cash", of: %s, at: %q, timeZone: %q)`, refTo(shop.Namespace, shop.CashTable), shop.CashDue, zone)
+	s.compare([]string{
+		refTo(shop.Namespace, shop.CashTable), refTo(shop.Namespace, shop.Table+"#"+shop.Column), refTo(shop.Office, shop.Page+"#"+shop.Field),
+	}, map[string][]string{
+		"query": {`"net revenue"`, `"cash"`}, "paths.to": {refTo(shop.Office, shop.Page)}, "depth": {"3"},
+		// The report on security has the tags that leave their region, and a first report of many services is named after any.
+		"report.name": {`"heat"`, `"cost"`, `"unused"`, `"layers"`, `"quality"`, `"drift"`, `"connections"`}, "recentChanges.meaningful": {"false"},
+	})
+}
+
+// familiesOf returns a function that names the family of the job in one of some events: the jobs that name each other as parents
+// or predecessors.
+func familiesOf(events []any) func(event string) string {
+	jobsIn := func(event string) (names []string) {
+		var visit func(key string, v any)
+		visit = func(key string, v any) {
+			list, _ := v.([]any)
+			for _, e := range list {
+				visit("", e)
+			}
+			o, _ := v.(object)
+			if key == "job" {
+				names = append(names, fmt.Sprint(o["namespace"], o["name"]))
+			}
+			for key, e := range o {
+				visit(key, e)
+			}
+		}
+		var decoded any
+		_ = json.Unmarshal([]byte(event), &decoded)
+		visit("", decoded)
+		return slices.Sorted(slices.Values(names))
+	}
+	parents := map[string]string{}
+	root := func(job string) string {
+		for parents[job] != "" {
+			job = parents[job]
+		}
+		return job
+	}
+	for _, event := range events {
+		names := jobsIn(encode(event))
+		for _, name := range names {
+			if root(name) != root(names[0]) {
+				parents[root(name)] = root(names[0])
+			}
+		}
+	}
+	return func(event string) string { return root(append(jobsIn(event), event)[0]) }
+}
