@@ -57,13 +57,15 @@ func (f *follower) restore() error {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if c.Format != checkpointFormat || !covers(c.Filter, f.filter) {
+	lacking, ok := lackingNames(c.Filter, f.filter)
+	if c.Format != checkpointFormat || !ok {
 		return nil
 	}
 	f.names = make([]graph.Name, len(c.Names))
 	for i, n := range c.Names {
 		f.names[i] = graph.Name{Kind: graph.DataStoreKind, Region: f.region.Name, Namespace: n[0], Name: n[1]}
 	}
+	c.Filter.Names, f.unchecked = append(c.Filter.Names, lacking...), lacking
 	f.filter, f.cursor, f.savedCursor, f.complete = c.Filter, c.Cursor, c.Cursor, true
 	f.addNames(f.names)
 	return nil
@@ -72,7 +74,7 @@ func (f *follower) restore() error {
 // save atomically writes a checkpoint if the cursor has moved since the last.
 func (f *follower) save() error {
 	f.mu.Lock()
-	path, due := f.checkpointPath(), f.complete && f.cursor != f.savedCursor
+	path, due := f.checkpointPath(), f.complete && len(f.unchecked) == 0 && f.cursor != f.savedCursor
 	if path == "" || !due {
 		f.mu.Unlock()
 		return nil

@@ -1,6 +1,13 @@
 package gateway
 
-import "headwater/gateway/feed"
+import (
+	"context"
+	"errors"
+
+	"headwater/gateway/feed"
+	"headwater/graph/view"
+	"headwater/internal/call"
+)
 
 // FeedGraph returns the regions and the naming that exports and the change feed read now. Until the catalog is known it
 // returns graph.ErrUnavailable.
@@ -10,7 +17,7 @@ func (g *Gateway) FeedGraph() (*feed.Graph, error) {
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	all := &feed.Graph{Reader: g.Reader(), Index: g.index, Regions: map[string]feed.Region{}}
+	all := &feed.Graph{Reader: g.Reader(), Index: g.index, Ask: g.callRegions, Regions: map[string]feed.Region{}}
 	for r := range g.index.Catalog().Regions() {
 		var region feed.Region
 		if f := g.followers[r.Name]; f != nil {
@@ -19,4 +26,15 @@ func (g *Gateway) FeedGraph() (*feed.Graph, error) {
 		all.Regions[r.Name] = region
 	}
 	return all, nil
+}
+
+// callRegions implements feed.Graph.Ask.
+func (g *Gateway) callRegions(ctx context.Context, ask func(context.Context, *call.Client) error) []view.Gap {
+	_, gaps := askRegions(ctx, g, g.regionNames(), g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
+		if reason := f.Missing(); reason != "" { // it may have other data, and its names can't be resolved
+			return false, errors.New(reason)
+		}
+		return true, ask(ctx, f.link.Calls)
+	})
+	return gaps
 }

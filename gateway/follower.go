@@ -17,48 +17,6 @@ import (
 	"headwater/region/bus"
 )
 
-// NameFilter returns the filter for names in the regions' streams: those that the catalog may map to another region or
-// to a global table, and one name of each namespace, so that it is known which namespaces several regions report.
-func NameFilter(s *catalog.State) bus.Filter {
-	f := bus.Filter{Namespaces: []string{border.GlobalNamespace}, OnePerNamespace: true}
-	for r := range s.NamespaceRules() {
-		if !r.Apart {
-			f.Namespaces = append(f.Namespaces, r.Namespace)
-		}
-	}
-	for r := range s.NamingRules() {
-		f.Prefixes = append(f.Prefixes, bus.QualifiedName{Namespace: r.Namespace, Name: r.Prefix})
-	}
-	for a := range s.Aliases() {
-		f.Names = append(f.Names, bus.QualifiedName{Namespace: a.From.Namespace, Name: a.From.Name})
-	}
-	return f
-}
-
-// covers reports whether a filter lets through all that another does.
-func covers(f, other bus.Filter) bool {
-	namespace := func(name string) bool { return slices.Contains(f.Namespaces, name) }
-	if other.OnePerNamespace && !f.OnePerNamespace {
-		return false
-	}
-	for _, name := range other.Namespaces {
-		if !namespace(name) {
-			return false
-		}
-	}
-	for _, p := range other.Prefixes {
-		if !namespace(p.Namespace) && !slices.Contains(f.Prefixes, p) {
-			return false
-		}
-	}
-	for _, n := range other.Names {
-		if !namespace(n.Namespace) && !slices.Contains(f.Names, n) {
-			return false
-		}
-	}
-	return true
-}
-
 // A follower follows the change stream of one region. It adds the region's names to the border index, and its changes
 // to a changeTracker.
 //
@@ -67,7 +25,7 @@ func covers(f, other bus.Filter) bool {
 //  2. Entries are applied in order, each once. An entry that doesn't continue the stream ends the connection, and the
 //     follower resumes from its cursor.
 //  3. If the stream can't be resumed (it no longer has the cursor, or it is another stream, as after a restore from a
-//     backup), or the catalog needs more names, the follower takes a new snapshot of names. With each snapshot the
+//     backup), or the catalog needs further namespaces, the follower takes a new snapshot of names. With each snapshot the
 //     changeTracker begins a new generation, since changes may have been missed.
 //  4. Names are never removed from an index. One that its region no longer has can't make an answer wrong; it is gone
 //     when the index is rebuilt after a snapshot.
@@ -92,6 +50,9 @@ type follower struct {
 	indexes  []weak.Pointer[border.Index]
 	names    []graph.Name
 	complete bool
+	// unchecked are the names of new aliases in the filter. The indexes have them as the catalog spells them, but not yet as the region
+	// does, which may be in another case. That is no reason for a gap.
+	unchecked []bus.QualifiedName
 	// connected is set once the region has sent an entry or a heartbeat over the current connection. All names that it had
 	// at indexedRevision are in indexes then.
 	connected       bool
@@ -161,8 +122,8 @@ func (f *follower) useIndex(filter bus.Filter, index *border.Index) {
 	if f.replaced { // the new data may have been accepted
 		f.retryNow()
 	}
-	if !covers(f.filter, filter) {
-		f.filter, f.complete = filter, false
+	if lacking, ok := lackingNames(f.filter, filter); !ok || len(lacking) > 0 {
+		f.filter, f.complete, f.unchecked = filter, f.complete && ok, append(f.unchecked, lacking...)
 		if f.restart != nil {
 			f.restart()
 		}
@@ -251,6 +212,10 @@ func (f *follower) follow(ctx context.Context) error {
 		// Changes after the cursor will arrive. Answers that were made before it may have missed some.
 		f.changes.beginGeneration(f.currentRevision(ctx))
 	}
+	var checking sync.WaitGroup
+	defer checking.Wait()
+	defer cancel()
+	checking.Go(func() { f.checkNames(ctx) })
 	err := f.link.Stream.Follow(ctx, cursor, filter, func(entries []bus.Entry) error {
 		f.mu.Lock()
 		defer f.mu.Unlock()
@@ -279,7 +244,7 @@ func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor,
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if reflect.DeepEqual(filter, f.filter) {
-		f.names, f.cursor, f.complete = names, cursor, true
+		f.names, f.cursor, f.complete, f.unchecked = names, cursor, true, nil
 		f.addNames(names)
 	}
 	f.lastContact, f.err = began, nil

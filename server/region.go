@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"path/filepath"
 	"sync"
 	"time"
 
@@ -63,6 +64,7 @@ type Region struct {
 	queries *audit.Decoder
 	history *health.Store
 	reports *reports.Service
+	indexes indexes
 	// tags is nil for one of several regions.
 	tags   *tagging.Tracker
 	cache  *cache.Cache
@@ -164,7 +166,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	s.history = c.RunsConfig.newStore()
 	o.Splicer, o.History = s.splicer, s.history
 	if c.ServeGateways {
-		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, s.graphForStandbys(), logger); err != nil {
+		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, graphWithIndexes{s.graphForStandbys(), filepath.Join(c.Data, "graph")}, logger); err != nil {
 			return nil, err
 		}
 		if err := s.standbys.Announce(ctx, s.peers); err != nil {

@@ -30,6 +30,7 @@ func (s *Region) routes() (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.openIndexes()
 	s.openTags(catalog)
 	notifier, err := s.openNotifier(catalog)
 	if err != nil {
@@ -41,7 +42,7 @@ func (s *Region) routes() (http.Handler, error) {
 		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
 	}
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports, Words: s.openWords(), Tags: s.tags, Policy: guard, Doubts: s.doubts,
+		Notifier: notifier, Reports: s.reports, Words: s.indexes.words, Tags: s.tags, Policy: guard, Doubts: s.doubts,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
@@ -118,6 +119,8 @@ func (s *Region) routeGateways() (err error) {
 	}
 	calls := &call.Server{Region: s.config.Region}
 	s.Node.Share(calls)
+	s.indexes.words.Serve(calls)
+	s.indexes.firstTags.Serve(calls)
 	s.router.handle(rpc.Prefix, access.Members, onceCaughtUp(s.partialWalks))
 	s.router.handle(call.Prefix, access.Members, onceCaughtUp(calls))
 	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)

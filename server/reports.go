@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"headwater/gateway/api"
@@ -20,7 +21,8 @@ func (s *Region) openReports(c api.Catalog) {
 	own, _ := s.feedGraph()
 	f := &feed.Feed{Graph: s.feedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
+		Scan:     reports.Resuming(f, filepath.Join(s.config.Data, "graph", snapshotFile), s.logger),
+		Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
 		Doubts: s.doubts,
 	}, c, s.metrics)
 	if local, ok := c.(reports.Recorder); ok {
@@ -30,10 +32,15 @@ func (s *Region) openReports(c api.Catalog) {
 
 // openReports prepares the reports on all regions.
 func (s *Gateway) openReports() {
+	var file string
+	if s.Config.Data != "" {
+		file = filepath.Join(s.Config.Data, snapshotFile)
+	}
 	g := s.Gateway
 	f := &feed.Feed{Graph: g.FeedGraph}
 	s.reports = newReports(reports.Sources{
-		Scan: f.Snapshot, Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
+		Scan:     reports.Resuming(f, file, s.Logger),
+		Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
 		Tags: s.tags, Log: s.Logger, Doubts: g.Doubts,
 	}, g.Catalog, s.metrics)
 }

@@ -94,13 +94,13 @@ var layout = map[string][]string{
 
 	// Reports on the whole graph.
 	"analysis/quality":       {"analysis/report", "graph/snapshot"},
-	"graph/snapshot":         {"graph", "graph/view"},
+	"graph/snapshot":         {"internal/cachefile", "graph", "graph/view"},
 	"analysis/report":        {"graph", "graph/snapshot", "graph/view", "internal/doubt"},
 	"analysis/dag":           {"graph/snapshot"},
 	"analysis/heat":          {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":          {"analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"gateway/reports":        {"gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// Patterns with *.
 	"internal/wildcard":        {},
@@ -108,18 +108,21 @@ var layout = map[string][]string{
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
-	"internal/retry":  {},
-	"internal/call":   {},
-	"internal/shared": {"graph", "internal/call"},
+	"internal/retry":     {},
+	"internal/call":      {},
+	"internal/cachefile": {},
+	"internal/shared":    {"graph", "internal/call"},
 	// It removes secrets from the folders of earlier releases.
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
 	"analysis/tags":   {"analysis/report", "graph", "graph/plan", "graph/view"},
-	"gateway/tagging": {"analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern"},
+	"gateway/tagging": {"internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
 
 	// Searches by words.
-	"gateway/search": {"gateway/feed", "graph", "graph/view"},
+	"gateway/search": {"internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/call"},
+
+	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/call"},
 
 	// Tools for agents. They are clients of GraphQL.
 	"gateway/mcp": {"internal/apiclient"},
@@ -159,7 +162,7 @@ var layout = map[string][]string{
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern"},
 	"gateway/export":       {"gateway/feed", "graph"},
 	"gateway/notify":       {"internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
-	"gateway/feed":         {"broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
+	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
@@ -248,7 +251,7 @@ var homes = map[string][]string{
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
-	"github.com/klauspost/compress":          {"backup", "graph/nebula", "region/rpc", "server"},
+	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
 	"github.com/apache/thrift":               {"ingest/dbcatalog"},
 	"github.com/go-sql-driver/mysql":         {"ingest/dbcatalog"},

@@ -29,6 +29,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/gateway/federation"
 	"headwater/graph/view"
+	"headwater/internal/call"
 	"headwater/internal/retry"
 	"headwater/region/cdc"
 )
@@ -59,6 +60,8 @@ type Graph struct {
 	Reader view.Reader
 	// Index is nil for a region on its own.
 	Index *border.Index
+	// Ask calls a function for all regions at once, and returns a gap for each that it fails for. It is nil for a region on its own.
+	Ask func(context.Context, func(context.Context, *call.Client) error) []view.Gap
 }
 
 // A Region is one region of a Graph.

@@ -31,16 +31,25 @@ func (f *Feed) Now(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	c, err := f.now(ctx, g)
+	if err != nil {
+		return "", err
+	}
+	return c.String(), nil
+}
+
+// now is Now for a graph.
+func (f *Feed) now(ctx context.Context, g *Graph) (_ *cursor, err error) {
 	c := f.newCursor(g)
 	for name, r := range g.Regions {
 		if err = errNotConnected; r.Source != nil {
 			c.Regions[name], err = r.Source.Head(ctx)
 		}
 		if err != nil {
-			return "", fmt.Errorf("%w: a feed without a cursor starts in all regions; region %q: %v", graph.ErrUnavailable, name, err)
+			return nil, fmt.Errorf("%w: a feed without a cursor starts in all regions; region %q: %v", graph.ErrUnavailable, name, err)
 		}
 	}
-	return c.String(), nil
+	return c, nil
 }
 
 // Follow calls emit with the changes after a cursor, and then with new ones, until ctx ends or an error occurs. The

@@ -46,6 +46,8 @@ func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) erro
 // A sink receives what a scan finds. The nodes of a region come before its flows.
 type sink interface {
 	gap(region, reason string) error
+	// unknown returns those of some names whose nodes it needs, and may reuse the list. It tells the resolver about the others.
+	unknown(*resolver, []graph.ID) []graph.ID
 	nodes([]*view.Node) error
 	flows(*flowConverter, []plan.EditedFlow) error
 	columnEnds(*flowConverter, []cdc.ColumnEnd)
@@ -60,6 +62,8 @@ type eventSink struct {
 func (s eventSink) gap(region, reason string) error {
 	return s.emit([]Event{{Type: Gap, Region: region, Reason: reason}})
 }
+
+func (eventSink) unknown(_ *resolver, names []graph.ID) []graph.ID { return names }
 
 func (s eventSink) nodes(nodes []*view.Node) error {
 	var events []Event
@@ -201,8 +205,8 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 	}}
 	for i := range b.Entries {
 		edits := &b.Entries[i].Edits
-		if len(edits.Nodes) > 0 && !s.gaps[region] {
-			if err := s.addNodes(ctx, region, edits.Nodes); err != nil {
+		if !s.gaps[region] {
+			if err := s.addNodes(ctx, region, s.sink.unknown(&s.resolver, edits.Nodes)); err != nil {
 				return err
 			}
 		}
@@ -221,6 +225,9 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 
 // addNodes emits the nodes that names of a region resolve to, unless they have been emitted.
 func (s *scan) addNodes(ctx context.Context, region string, names []graph.ID) (err error) {
+	if len(names) == 0 {
+		return nil
+	}
 	var l *lookup
 	var ids []graph.ID
 	isNew := func(region string) bool { return !s.gaps[region] }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"headwater/gateway/border"
+	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
@@ -15,13 +16,38 @@ import (
 
 // Snapshot scans all regions into a snapshot. Unlike Scan it makes no events, and does not count as an export.
 func (f *Feed) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
+	return f.SnapshotAfter(ctx, nil, "")
+}
+
+// SnapshotAfter is like Snapshot, but takes the nodes that have not changed from an earlier one, which had a cursor. So it reads
+// little from disk: regions have the flows in memory. earlier may be nil.
+func (f *Feed) SnapshotAfter(ctx context.Context, earlier *snapshot.Nodes, cursor string) (*snapshot.Snapshot, error) {
 	began := time.Now()
-	var sink snapshotSink
-	if _, err := f.scan(ctx, Selection{outline: true}, &sink); err != nil {
+	g, err := f.Graph()
+	if err != nil {
 		return nil, err
+	}
+
+	// What changes from here on may or may not be in the snapshot, and is read again for the next one.
+	var sink snapshotSink
+	now, missing := f.now(ctx, g)
+	if missing == nil {
+		sink.reuse = findChanged(ctx, g, earlier, cursor, now)
+	}
+	scanned, err := f.scan(ctx, Selection{outline: true}, &sink)
+	if err != nil {
+		return nil, err
+	}
+	if missing == nil {
+		if _, err := f.graphOf(now); err != nil { // the scan may have had another naming than the nodes that it reused
+			return nil, err
+		}
 	}
 	s := sink.builder.Build()
 	s.Time, s.Gaps = began, sink.gaps
+	if missing == nil && scanned != "" {
+		s.Cursor = now.String()
+	}
 	slices.SortFunc(s.Gaps, func(a, b view.Gap) int { return strings.Compare(a.Region, b.Region) })
 	return s, nil
 }
@@ -30,6 +56,25 @@ func (f *Feed) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 type snapshotSink struct {
 	builder snapshot.Builder
 	gaps    []view.Gap
+	// reuse is nil if all nodes are read.
+	reuse *reuse
+}
+
+func (s *snapshotSink) unknown(r *resolver, names []graph.ID) []graph.ID {
+	if s.reuse == nil {
+		return names
+	}
+	return slices.DeleteFunc(names, func(name graph.ID) bool {
+		n := s.reuse.nodes.Find(name)
+		if n == snapshot.None || s.reuse.changed[n] {
+			return false
+		}
+		s.builder.Reuse(s.reuse.nodes, n)
+		if node := s.reuse.nodes.ID(n); node != name {
+			r.targets[name] = node
+		}
+		return true
+	})
 }
 
 func (s *snapshotSink) gap(region, reason string) error {

@@ -1,8 +1,8 @@
 package search
 
 import (
+	"cmp"
 	"context"
-	"slices"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -25,6 +25,8 @@ type Page struct {
 	Ranks []Rank
 	More  bool
 	Gaps  []view.Gap
+	// Behind is set if an index was still being built, or lacked changes.
+	Behind bool
 }
 
 // The numbers of nodes that Find first takes from the index, and that it reads at a time, beyond those of the page.
@@ -34,10 +36,18 @@ const (
 )
 
 // Find returns the nodes that an index proposes, and that match in a view. The index may be nil.
-func Find(ctx context.Context, x *Index, v view.View, r Request) (page Page, err error) {
+func Find(ctx context.Context, x *Index, v view.View, r Request) (Page, error) {
+	if x == nil || r.Query == nil {
+		return Page{}, nil
+	}
+	return find(ctx, v, r, func(r *Request, limit int) ([]Rank, error) { return x.search(ctx, r, limit) })
+}
+
+// find returns the nodes that match in a view, of those that a function proposes. That returns fewer than limit only if it has no more.
+func find(ctx context.Context, v view.View, r Request, propose func(r *Request, limit int) ([]Rank, error)) (page Page, err error) {
 	limit := r.Filter.Limit
-	for take, read := limit+spareCandidates, limit+spareReads; x != nil && r.Query != nil; take *= 8 {
-		proposed, err := x.search(ctx, &r, take)
+	for take, read := limit+spareCandidates, limit+spareReads; ; take *= 8 {
+		proposed, err := propose(&r, take)
 		if err != nil {
 			return page, err
 		}
@@ -78,14 +88,23 @@ func (r *Request) verify(ctx context.Context, v view.View, proposed []Rank) ([]R
 		matches[n.ID] = r.filters(&n, r.Filter.Tag) && (r.Selects == nil || r.Selects(&n)) && r.Query.Matches(&n)
 		return ctx.Err()
 	})
-	return slices.DeleteFunc(slices.Clone(proposed), func(r Rank) bool { return !matches[r.ID] }), gaps, err
+
+	// A region proposes its own name for a node. The first one that leads to it counts.
+	var ranks []Rank
+	for i := 0; i < len(proposed) && err == nil; i++ {
+		rank := proposed[i]
+		if rank.node, err = v.Resolve(ctx, rank.ID); matches[rank.node] {
+			matches[rank.node], ranks = false, append(ranks, rank)
+		}
+	}
+	return ranks, gaps, err
 }
 
 // IDs returns the IDs of the matches.
 func (p Page) IDs() []graph.ID {
 	ids := make([]graph.ID, len(p.Ranks))
 	for i := range ids {
-		ids[i] = p.Ranks[i].ID
+		ids[i] = cmp.Or(p.Ranks[i].node, p.Ranks[i].ID)
 	}
 	return ids
 }

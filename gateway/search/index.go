@@ -1,15 +1,16 @@
 // Package search finds nodes by words: in any order, in the names of columns with their data stores, in descriptions, and with
 // typing errors. Stores only find a text that a name contains as it is.
 //
-// A [Tracker] keeps an [Index] of all regions in memory. Nothing is stored, and the index only proposes nodes: [Find] reads them
+// A [Tracker] keeps the [Index] of a region, or asks those of all regions. An index only proposes nodes: [Find] reads them
 // from the caller's view and matches them again. So results are never older than the view, and follow its policies.
 package search
 
 import (
-	"hash/maphash"
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/cespare/xxhash/v2"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -36,7 +37,6 @@ type Index struct {
 	classOf []uint32
 	// columnLists has the numbers of the columns of all entries.
 	columnLists []uint32
-	seed        maphash.Seed
 }
 
 type word struct {
@@ -76,7 +76,7 @@ const replaced = 0
 func NewIndex() *Index {
 	return &Index{
 		wordNumbers: map[string]uint32{}, classNumbers: map[string]uint32{}, columnNumbers: map[[2]string]uint32{}, positions: map[[16]byte]uint32{},
-		classes: []view.Node{replaced: {}}, seed: maphash.MakeSeed(),
+		classes: []view.Node{replaced: {}},
 	}
 }
 
@@ -106,7 +106,7 @@ func (x *Index) Set(n *view.Node) {
 		columns[i] = x.columnNumber(n.ID, &n.Facts.Columns[i])
 	}
 	names, description, class := namesOf(n), clipDescription(n.Facts.Description), x.classNumber(n)
-	e := entry{id: [16]byte(n.ID[:16]), texts: maphash.Comparable(x.seed, [2]string{names, description})}
+	e := entry{id: [16]byte(n.ID[:16]), texts: xxhash.Sum64String(names + "\x00" + description)}
 	if at, ok := x.positions[e.id]; ok {
 		if x.entries[at].texts == e.texts && slices.Equal(x.columnsOf(int(at)), columns) {
 			x.classOf[at] = class
@@ -183,13 +183,18 @@ func (x *Index) columnNumber(dataStore graph.ID, f *graph.Field) uint32 {
 
 func (x *Index) classNumber(n *view.Node) uint32 {
 	key := strings.Join(append([]string{n.ID.Kind().String(), n.Name.Region, n.Name.Namespace, n.Facts.Kind, n.Facts.Platform}, n.Facts.Owners...), "\x00")
-	number, ok := x.classNumbers[key]
-	if !ok {
-		number = uint32(len(x.classes))
-		parts := strings.Split(key, "\x00") // unlike those of n, these strings keep nothing else in memory
-		x.classNumbers[key], x.classes = number, append(x.classes, view.Node{
-			ID: n.ID, Name: graph.Name{Region: parts[1], Namespace: parts[2]}, Facts: graph.Facts{Kind: parts[3], Platform: parts[4], Owners: parts[5:]},
-		})
+	if number, ok := x.classNumbers[key]; ok {
+		return number
 	}
+	return x.addClass(key, n.ID)
+}
+
+// addClass adds the class of a key, and of the kind of a node.
+func (x *Index) addClass(key string, node graph.ID) uint32 {
+	number := uint32(len(x.classes))
+	parts := strings.Split(key, "\x00") // unlike those of a node, these strings keep nothing else in memory
+	x.classNumbers[key], x.classes = number, append(x.classes, view.Node{
+		ID: node, Name: graph.Name{Region: parts[1], Namespace: parts[2]}, Facts: graph.Facts{Kind: parts[3], Platform: parts[4], Owners: parts[5:]},
+	})
 	return number
 }

@@ -50,6 +50,10 @@ type term struct {
 //
 // Chinese is not divided into words. Each character must instead be found together with one of its neighbours.
 type Query struct {
+	// text and similar are what it was made from.
+	text    string
+	similar bool
+
 	terms []term
 	// all has every term, and optional those pairs of characters that their neighbours can replace.
 	all, optional termSet
@@ -76,7 +80,7 @@ func newQualifiedQuery(text string, similar bool) *Query {
 }
 
 func newQuery(text string, similar bool) *Query {
-	q := &Query{}
+	q := &Query{text: text, similar: similar}
 	var particles []term
 	pairs := 0
 	for word, s := range words(text) {

@@ -16,6 +16,8 @@ import (
 type Rank struct {
 	order uint32
 	ID    graph.ID
+	// node is what ID resolves to, once that is known.
+	node graph.ID
 }
 
 func newOrder(score int, kind uint32, length uint16) uint32 {
@@ -39,7 +41,7 @@ func ParseRank(cursor string) (r Rank, ok bool) {
 	if !marked || err != nil || len(b) != 4+len(r.ID) {
 		return r, false
 	}
-	return Rank{binary.BigEndian.Uint32(b), graph.ID(b[4:])}, true
+	return Rank{order: binary.BigEndian.Uint32(b), ID: graph.ID(b[4:])}, true
 }
 
 // best collects the first ranks after one.

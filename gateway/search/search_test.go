@@ -207,3 +207,5 @@ func TestDistance(t *testing.T) {
 		}
 	}
 }
+
+func (*nodes) Resolve(_ context.Context, id graph.ID) (graph.ID, error) { return id, nil }

@@ -1,50 +1,162 @@
 package tagging
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
-	"strings"
+	"time"
 
 	"headwater/analysis/tags"
+	"headwater/gateway/border"
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
+	"headwater/gateway/internal/derived"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/call"
+	"headwater/internal/retry"
 )
 
-// roots knows which data stores and processes have first tags. Stores have no index of tags, so it is filled by a scan and then
-// follows the feed. It also has the tags that are not defined, so that a new definition needs no scan. A new rule does.
+// roots knows which data stores and processes have first tags that count. It begins with what the regions know, and then follows
+// the feed.
 type roots struct {
-	rules   []catalog.TagRule
-	matcher tags.Matcher
-	// tagged has the tags of nodes and their columns, and those that rules give them, without columns and duplicates.
+	settings settings
+	matcher  tags.Matcher
+	// tagged has the tags of nodes, as firstTagsOf returns them.
 	tagged map[graph.ID][]graph.Tag
-	// cursor is empty until a scan has read all regions.
+	// cursor is empty until all regions have been read.
 	cursor string
-	// gaps are the regions that the last scan or read of changes lacked.
+	// gaps are the regions that were missing when they were last asked, or their changes read.
 	gaps []view.Gap
 }
 
-// scan reads all nodes. Those that are known stay if a region is missing.
-func (r *roots) scan(ctx context.Context, f *feed.Feed, rules []catalog.TagRule) error {
+// begin asks the regions for their first tags, or own if they can't be asked. Those that are known stay if a region is missing.
+func (r *roots) begin(ctx context.Context, f *feed.Feed, own *FirstTags, s settings) error {
 	known := r.tagged
-	*r = roots{rules: rules, matcher: tags.Matcher{Rules: compile(rules)}, tagged: map[graph.ID][]graph.Tag{}}
-	err := f.Scan(ctx, feed.Selection{Columns: true}, func(events []feed.Event) error {
-		for i := range events {
-			r.apply(&events[i])
-		}
-		return nil
-	})
-	if r.cursor == "" {
+	*r = roots{settings: s, matcher: tags.Matcher{Rules: compile(s.rules)}, tagged: map[graph.ID][]graph.Tag{}}
+	defer func() {
 		for id, list := range known {
-			if r.tagged[id] == nil {
+			if r.cursor == "" && r.tagged[id] == nil {
 				r.tagged[id] = list
 			}
 		}
+	}()
+
+	// The cursor comes first: what changes after it is read again.
+	cursor, unreachable := f.Now(ctx)
+	g, err := f.Graph()
+	if err != nil {
+		return err
 	}
-	return err
+	all, err := r.ask(ctx, g, own, nil)
+	if err != nil {
+		return err
+	}
+	config := s.config()
+	var counting []graph.Tag
+	for _, a := range all {
+		counting = append(counting, slices.DeleteFunc(a.Tags, func(t graph.Tag) bool { return len(config.Names(t)) == 0 })...)
+	}
+	var found []firstAnswer
+	if len(counting) > 0 {
+		if found, err = r.ask(ctx, g, own, counting); err != nil {
+			return err
+		}
+	}
+	for _, a := range found {
+		for i, nodes := range a.Nodes {
+			for _, id := range nodes {
+				id = resolve(g.Index, id)
+				r.tagged[id] = append(r.tagged[id], a.Tags[i])
+			}
+		}
+	}
+	if err := r.readBorder(ctx, g); err != nil || len(r.gaps) > 0 {
+		return err
+	}
+	r.cursor = cursor
+	return unreachable
+}
+
+// pendingPause is the pause before regions are asked again that are still reading their nodes.
+const pendingPause = 50 * time.Millisecond
+
+// ask asks all regions about some tags, until none is still reading its nodes.
+func (r *roots) ask(ctx context.Context, g *feed.Graph, own *FirstTags, about []graph.Tag) ([]firstAnswer, error) {
+	q := firstQuestion{r.settings.rules, about}
+	for {
+		answers, gaps, ok := derived.AskAll(ctx, g, askFirstTags, q)
+		if !ok {
+			a, _ := own.answer(ctx, q) // it has no errors
+			answers = []firstAnswer{a}
+			gaps = slices.DeleteFunc(gaps, func(gap view.Gap) bool { return gap.Reason == call.ErrUnknown.Error() })
+		}
+		if !slices.ContainsFunc(answers, func(a firstAnswer) bool { return a.Pending }) || !ok && len(gaps) > 0 {
+			r.addGaps(gaps)
+			return answers, nil
+		}
+		if !retry.Sleep(ctx, pendingPause) {
+			return nil, ctx.Err()
+		}
+	}
+}
+
+func (r *roots) addGaps(gaps []view.Gap) {
+	for _, gap := range gaps {
+		if !slices.ContainsFunc(r.gaps, func(known view.Gap) bool { return known.Region == gap.Region }) {
+			r.gaps = append(r.gaps, gap)
+		}
+	}
+}
+
+// resolve returns the node that a region's name resolves to by a border index, which may be nil.
+func resolve(index *border.Index, name graph.ID) graph.ID {
+	if index != nil {
+		if target, ok := index.Target(name); ok {
+			return target
+		}
+	}
+	return name
+}
+
+// borderChunk is how many nodes on the border are read at a time.
+const borderChunk = 1000
+
+// readBorder applies the rules to those nodes on the border that no single region can judge: they have other names or columns
+// elsewhere, or a rule combines facts that different regions may have.
+func (r *roots) readBorder(ctx context.Context, g *feed.Graph) (err error) {
+	if g.Index == nil {
+		return nil
+	}
+	combines := slices.ContainsFunc(r.settings.rules, func(rule catalog.TagRule) bool {
+		return rule.Match.Tag != "" || rule.Description != "" && rule.Type != ""
+	})
+	var nodes []graph.ID
+	for _, id := range g.Index.IDs() {
+		name, isNode := g.Index.Name(id)
+		isOtherName := func(source graph.ID) bool {
+			name.Region, _ = g.Index.Region(source)
+			return name.ID() != source
+		}
+		if g.Index.Global(id) != nil || isNode && len(r.settings.rules) > 0 && (combines || slices.ContainsFunc(g.Index.Sources(id), isOtherName)) {
+			nodes = append(nodes, id)
+		}
+	}
+	for chunk := range slices.Chunk(nodes, borderChunk) {
+		v, err := g.Reader.View(ctx, view.At{})
+		if err != nil {
+			return err
+		}
+		gaps, err := v.Nodes(ctx, chunk, view.WantColumns, func(n view.Node) error {
+			r.set(&n, true)
+			return nil
+		})
+		r.addGaps(gaps)
+		if err = errors.Join(err, v.Close()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // follow reads the changes up to now. It reports whether they can change an index, also if it returns an error.
@@ -83,23 +195,20 @@ func (r *roots) apply(e *feed.Event) {
 	case feed.Checkpoint, feed.End:
 		r.cursor = e.Cursor
 	case feed.NodeSet, feed.NodeRemoved:
-		n := e.Node.View()
-		list := n.Facts.Tags
-		for _, m := range r.matcher.Matches(n) {
-			list = append(list, graph.Tag{Name: m.Rule.Tag})
-		}
-		if e.Partial { // a region that is missing may report the others
-			list = append(list, r.tagged[n.ID]...)
-		}
-		for i := range list {
-			list[i].Column = ""
-		}
-		slices.SortFunc(list, func(a, b graph.Tag) int {
-			return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.Value, b.Value))
-		})
-		if delete(r.tagged, n.ID); len(list) > 0 {
-			r.tagged[n.ID] = slices.Clone(slices.Compact(list))
-		}
+		r.set(e.Node.View(), e.Partial) // a region that is missing may report the others
+	}
+}
+
+// set notes the first tags of a node, in place of those that are known or in addition.
+func (r *roots) set(n *view.Node, add bool) {
+	var known []graph.Tag
+	if add {
+		known = r.tagged[n.ID]
+	}
+	if list := firstTagsOf(n, &r.matcher, known...); len(list) > 0 {
+		r.tagged[n.ID] = list
+	} else {
+		delete(r.tagged, n.ID)
 	}
 }
 

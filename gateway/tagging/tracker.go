@@ -1,7 +1,7 @@
 // Package tagging keeps the propagated tags of a server up to date. Package analysis/tags computes them.
 //
-// Nothing is stored: each gateway, and a server that runs alone, derives them from the graph and the catalog. While the catalog
-// defines no tag, nothing is read.
+// Regions know which nodes have first tags ([FirstTags]). Each gateway, and a server that runs alone, propagates these by the graph
+// and the catalog. While the catalog defines no tag, nothing is read.
 package tagging
 
 import (
@@ -30,13 +30,16 @@ type Catalog interface {
 type Options struct {
 	Feed    *feed.Feed
 	Catalog Catalog
-	Log     *slog.Logger
+	// First has the first tags of Feed's graph, and the caller runs it. If it is nil, the tracker has its own, for when the regions
+	// can't be asked.
+	First *FirstTags
+	Log   *slog.Logger
 }
 
 const (
 	// pollInterval is how often the tracker looks for changes while nobody waits for it.
 	pollInterval = 500 * time.Millisecond
-	// rescanPause is how many times as long as a scan with gaps took the tracker waits before the next.
+	// rescanPause is how many times as long as asking the regions took the tracker waits before it asks again, if one was missing.
 	rescanPause = 10
 )
 
@@ -61,7 +64,7 @@ type Tracker struct {
 	roots roots
 	// dirty is set from a change that affects the index until the index has it.
 	dirty bool
-	// rescanAt is when a scan that had gaps is repeated.
+	// rescanAt is when the regions are asked again, if one was missing.
 	rescanAt time.Time
 }
 
@@ -135,6 +138,12 @@ func (t *Tracker) Await(ctx context.Context, marks map[string]graph.Mark) (*tags
 
 // Run keeps the index up to date until ctx ends.
 func (t *Tracker) Run(ctx context.Context) {
+	if t.options.First == nil {
+		var running sync.WaitGroup
+		defer running.Wait()
+		t.options.First = NewFirstTags(t.options.Feed, "", t.options.Log)
+		running.Go(func() { t.options.First.Run(ctx) })
+	}
 	failed := false
 	for ctx.Err() == nil {
 		t.mu.Lock()
@@ -194,8 +203,8 @@ func (t *Tracker) update(ctx context.Context) error {
 // readRoots brings the roots up to date, and sets dirty if the index is not.
 func (t *Tracker) readRoots(ctx context.Context, p *published) error {
 	r := &t.roots
-	sameRules := slices.Equal(r.rules, p.settings.rules)
-	if r.cursor != "" && sameRules && p.index != nil {
+	same := r.settings.equal(&p.settings)
+	if r.cursor != "" && same && p.index != nil {
 		affects, err := r.follow(ctx, t.options.Feed, p.index)
 		// The index is computed again when a region goes or returns, and when it was missing only while tags were propagated.
 		sameGaps := len(r.gaps) == len(p.index.Gaps) && !slices.ContainsFunc(r.gaps, func(g view.Gap) bool {
@@ -204,12 +213,12 @@ func (t *Tracker) readRoots(ctx context.Context, p *published) error {
 		if t.dirty = t.dirty || affects || !sameGaps; err != nil || r.cursor != "" {
 			return err
 		}
-	} else if sameRules && p.index != nil && p.index.Unread && time.Now().Before(t.rescanAt) {
+	} else if same && p.index != nil && p.index.Unread && time.Now().Before(t.rescanAt) {
 		return nil
 	}
 	began := time.Now()
-	err := r.scan(ctx, t.options.Feed, p.settings.rules)
-	t.dirty, t.rescanAt = true, time.Now().Add(min(rescanPause*time.Since(began), 10*time.Minute))
+	err := r.begin(ctx, t.options.Feed, t.options.First, p.settings)
+	t.dirty, t.rescanAt = true, time.Now().Add(min(rescanPause*time.Since(began), 10*time.Second))
 	return err
 }
 

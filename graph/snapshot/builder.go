@@ -23,6 +23,9 @@ type Builder struct {
 
 	// globals has the members of the global tables.
 	globals map[graph.ID][]graph.ID
+	// reused is set for the nodes that Reuse has added, and reusedClasses has the class for each of the earlier snapshot, plus 1.
+	reused        []bool
+	reusedClasses []uint32
 	// hubs numbers the reported hubs from 0. Until Build, hub i is the node -2-i.
 	hubs           map[graph.ID]Node
 	flows          []edge
@@ -79,13 +82,19 @@ func (b *Builder) pathKey(path string) columnKey {
 	return key
 }
 
+// init prepares the builder for about some nodes, unless that has been done.
+func (b *Builder) init(nodes int) {
+	if b.index == nil {
+		b.index, b.classOf, b.hubs = make(map[[16]byte]Node, nodes), map[classKey]uint32{}, map[graph.ID]Node{}
+		b.columns.starts, b.pathKeys, b.unlisted = []int32{0}, map[string]columnKey{}, map[nodeColumn]columnKey{}
+		b.nodes = make([]record, 0, nodes)
+	}
+}
+
 // AddNode adds a data store or process, unless it has been added. It keeps no reference to n. Of a global table with members it
 // keeps only these: they have its flows.
 func (b *Builder) AddNode(n *view.Node) {
-	if b.index == nil {
-		b.index, b.classOf, b.hubs = map[[16]byte]Node{}, map[classKey]uint32{}, map[graph.ID]Node{}
-		b.columns.starts, b.pathKeys, b.unlisted = []int32{0}, map[string]columnKey{}, map[nodeColumn]columnKey{}
-	}
+	b.init(0)
 	if g := n.Global; g != nil {
 		if b.globals == nil {
 			b.globals = map[graph.ID][]graph.ID{}
@@ -102,7 +111,7 @@ func (b *Builder) AddNode(n *view.Node) {
 	b.index[key] = node
 	r := record{label: b.label(n.ID, n.Name, &n.Facts), updated: n.Updated}
 	r.deleted = n.Deleted != 0
-	b.nodes = append(b.nodes, r)
+	b.nodes, b.reused = append(b.nodes, r), append(b.reused, false)
 	for _, name := range n.Aliases {
 		b.aliases = append(b.aliases, alias{b.label(name.ID(), name, &graph.Facts{}), node})
 	}
@@ -123,16 +132,21 @@ func (b *Builder) label(id graph.ID, name graph.Name, f *graph.Facts) label {
 			tags = append(tags, t.Name)
 		}
 	}
-	key := classKey{name.Region, name.Namespace, f.Kind, f.Platform, strings.Join(f.Owners, "\x00"), strings.Join(tags, "\x00")}
-	c, ok := b.classOf[key]
-	if !ok {
-		c = uint32(len(b.classes))
-		b.classOf[key] = c
-		b.classes = append(b.classes, class{key.region, key.namespace, key.kind, key.platform, slices.Clone(f.Owners), tags})
-	}
+	c := b.classNumber(class{name.Region, name.Namespace, f.Kind, f.Platform, f.Owners, tags})
 	l := label{id: [16]byte(id[:16]), offset: uint32(b.names.Len()), length: uint16(len(name.Name)), class: c}
 	b.names.WriteString(name.Name[:l.length])
 	return l
+}
+
+// classNumber returns the number of a class, which it adds if it is new.
+func (b *Builder) classNumber(c class) uint32 {
+	key := classKey{c.region, c.namespace, c.kind, c.platform, strings.Join(c.owners, "\x00"), strings.Join(c.tags, "\x00")}
+	number, ok := b.classOf[key]
+	if !ok {
+		number, c.owners = uint32(len(b.classes)), slices.Clone(c.owners)
+		b.classOf[key], b.classes = number, append(b.classes, c)
+	}
+	return number
 }
 
 // AddFlow adds a flow of a layer between nodes, their columns or hubs. by is the subject that reports it. A flow may be added
@@ -184,7 +198,7 @@ func (b *Builder) find(slot int, id graph.ID) Node {
 }
 
 func (b *Builder) markColumn(n Node, id graph.ID, flag columnKey) {
-	if !id.IsColumn() {
+	if !id.IsColumn() || b.reused[n] {
 		return
 	}
 	keys := b.columns.of(n)

@@ -35,6 +35,8 @@ type Snapshot struct {
 	Marks map[string]graph.Mark
 	// Gaps are the regions that are missing in whole or in part.
 	Gaps []view.Gap
+	// Cursor says to package feed which changes its nodes have. It is empty if there are gaps.
+	Cursor string
 
 	nodes      []record
 	aliases    []alias // sorted by node

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"headwater/analysis/heat"
 	"headwater/gateway/search"
@@ -57,8 +58,7 @@ type searcher struct {
 	namedQuery view.SearchQuery
 	// hasTag is nil unless the query has a tag that propagates.
 	hasTag func(graph.ID) bool
-	// index is valid once awaited is set. indexing is set if it is not current.
-	index             *search.Index
+	// awaited is set once it has waited for the index of words, and indexing if that was not current.
 	awaited, indexing bool
 	gaps              []view.Gap
 }
@@ -156,6 +156,7 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 	if words == nil || f.quoted {
 		return search.Page{}, nil
 	}
+	var wait time.Duration
 	if !f.awaited {
 		// A region that is missing would only let the update wait, too.
 		share := 0.5
@@ -164,9 +165,8 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 		}
 		waitCtx, cancel := f.session.readContextFor(ctx, share)
 		defer cancel()
-		var current bool
-		f.index, current = f.session.options.Words.Await(waitCtx)
-		f.awaited, f.indexing = true, !current
+		deadline, _ := waitCtx.Deadline()
+		f.awaited, wait = true, max(time.Until(deadline), time.Nanosecond)
 	}
 	text := view.FoldText(f.query.Text)
 	hasText := func(n graph.Name) bool { return text != "" && strings.Contains(view.SearchText(n), text) }
@@ -178,8 +178,8 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 	if r.Filter.Limit = limit; f.hasTag != nil {
 		r.Filter.Tag = ""
 	}
-	page, err := search.Find(ctx, f.index, f.view, r)
-	f.gaps = append(f.gaps, page.Gaps...)
+	page, err := f.session.options.Words.Find(ctx, f.view, r, wait)
+	f.gaps, f.indexing = append(f.gaps, page.Gaps...), f.indexing || page.Behind
 	return page, err
 }
 

@@ -107,6 +107,9 @@ func (r *respondent) canonical(v any) any {
 				delete(v, key)
 			}
 		}
+		if v["__typename"] == "RecentChange" && v["time"] == "on receipt" && v["kind"] == "MODIFIED" {
+			v["kind"] = "ADDED" // two messages of one batch are received at one time by one server, and not by two regions
+		}
 	}
 	return v
 }

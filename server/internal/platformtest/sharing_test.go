@@ -5,13 +5,17 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"headwater/internal/servertest"
 )
 
 // awaitAnswer waits until the answer to a query, as fmt prints it, contains a text.
 func awaitAnswer(t *testing.T, url, want, query string, arguments ...any) {
 	t.Helper()
 	until(t, func() string {
-		if got := fmt.Sprint(ask[any](t, url, query, arguments...)); !strings.Contains(got, want) {
+		var answer any
+		code := servertest.Ask(t, url, fmt.Sprintf(query, arguments...), nil, &answer)
+		if got := fmt.Sprint(answer, code); !strings.Contains(got, want) {
 			return fmt.Sprintf("got %s, want %s in it", got, want)
 		}
 		return ""

@@ -1,0 +1,80 @@
+package platformtest
+
+import (
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"headwater/gateway/feed"
+	"headwater/gateway/reports"
+	"headwater/graph/snapshot"
+	"headwater/internal/longtest"
+	"headwater/internal/servertest"
+)
+
+func linesOf(s *snapshot.Snapshot) (lines []string) {
+	for n := range snapshot.Node(s.Len()) {
+		lines = append(lines, fmt.Sprint(s.Name(n), s.Kind(n), s.Deleted(n), s.Owners(n), s.Aliases(n), s.Columns(n), s.Updated(n), s.Sources(n), s.Writes(n)))
+	}
+	for table, members := range s.GlobalTables() {
+		lines = append(lines, fmt.Sprint(table, members))
+	}
+	return lines
+}
+
+// After random events and changes of the naming, a snapshot that reuses nodes is the one that reads all.
+func TestResumedSnapshotIsWhole(t *testing.T) {
+	t.Parallel()
+	r, g, p := rand.New(rand.NewPCG(1, 44)), newGateway(t), newPlatform("db")
+	regions := []*site{g.addRegion("eu"), g.addRegion("us")}
+	f, file, logger := &feed.Feed{Graph: g.gateway.Gateway.FeedGraph}, filepath.Join(t.TempDir(), "snapshot"), slog.New(slog.DiscardHandler)
+	resumed := reports.Resuming(f, file, logger)
+	table := func() string { return fmt.Sprint("app.t", r.IntN(8)) }
+	name := func() string {
+		return fmt.Sprintf(`{region: %q, namespace: %q, name: "ferry.%s"}`, regionNames[r.IntN(2)], p.namespace, table())
+	}
+	for step := range longtest.Size(150, 50) {
+		at, now, job := regions[r.IntN(2)], p.start.Add(time.Duration(step)*time.Minute), fmt.Sprint("job", r.IntN(6))
+		columns := []string{"id", "mail", "fare"}[r.IntN(2) : 2+r.IntN(2)]
+		change := func(call string, arguments ...any) { // it may be refused
+			servertest.Ask(t, g.url, "mutation { "+fmt.Sprintf(call, arguments...)+" { changed } }", nil, nil)
+		}
+		switch r.IntN(12) {
+		case 0, 1:
+			at.send(batch(p.described(table(), "catalog", "text", fmt.Sprint("team", r.IntN(3)), columns)))
+		case 2, 3:
+			at.send(batch(p.sqlTask(job, fmt.Sprintf("create table %s as select * from %s", table(), table()))))
+		case 4, 5:
+			at.send(batch(p.sqlTask(job, fmt.Sprintf("insert into %s (%[2]s) select %[2]s from %s", table(), columns[0], table()))))
+		case 6:
+			at.send(batch(p.query(now, "ann", "drop table "+table())))
+		case 7:
+			at.send(batch(p.query(now, "ann", fmt.Sprintf("alter table %s rename to t%d", table(), r.IntN(8)))))
+		case 8:
+			change(`setAlias(from: %s, to: %s)`, name(), name())
+		case 9:
+			change(`removeAlias(from: %s)`, name())
+		case 10:
+			change([]string{`setNamespaceRule(namespace: %q, region: "eu")`, `removeNamespaceRule(namespace: %q)`}[r.IntN(2)], p.namespace)
+		default:
+			change(`declareGlobalTable(name: "all", kind: PARTITIONED, members: [%s, %s])`, name(), name())
+		}
+		if _, err := os.Stat(file); err == nil && r.IntN(10) == 0 {
+			resumed = reports.Resuming(f, file, logger)
+		}
+		until(t, func() string {
+			got, err := resumed(t.Context())
+			want, err2 := f.Snapshot(t.Context())
+			if err != nil || err2 != nil || got.Cursor == "" {
+				return fmt.Sprint("no whole snapshot: ", err, err2)
+			}
+			return cmp.Diff(linesOf(want), linesOf(got))
+		})
+	}
+}
