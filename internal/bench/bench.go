@@ -20,6 +20,8 @@ type Options struct {
 	Tasks int
 	// Sizes are the sizes of the platforms that growth and open compare. Default: 10,000 and 100,000.
 	Sizes []int
+	// Regions is the number of regions that the platform is split into. Default: 3.
+	Regions int
 	// Hub is the number of readers of the hub. Default: 1,000,000.
 	Hub int
 	// Runs is how often each result is measured; the median counts. Default: 5.
@@ -39,6 +41,7 @@ type Options struct {
 func (o *Options) defaults() {
 	o.Tasks, o.Hub = cmp.Or(o.Tasks, 100_000), cmp.Or(o.Hub, 1_000_000)
 	o.Runs, o.Seconds = cmp.Or(o.Runs, 5), cmp.Or(o.Seconds, 3)
+	o.Regions = cmp.Or(o.Regions, 3)
 	if len(o.Sizes) == 0 {
 		o.Sizes = []int{10_000, 100_000}
 	}
@@ -72,7 +75,8 @@ var benchmarks = []benchmark{
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},
 	{"writers", "query latency during heavy writes, compared with an idle server", (*suite).writers},
-	{"regions", "a platform in three regions, compared with a single one", (*suite).regions},
+	{"regions", "a platform in several regions, compared with a single one", (*suite).regions},
+	{"gateway", "search, restricted readers, reports and memory at a gateway, also after a restart and an alias", (*suite).gateway},
 	{"cache", "queries over regions with and without the answer cache", (*suite).cache},
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
 	{"history", "the size of the history of runs on disk, week by week (3 minutes)", (*suite).history},

@@ -42,6 +42,11 @@ func (r *suite) copyPlatform(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return copyStore(from)
+}
+
+// copyStore returns a data folder with a copy of the graph in another.
+func copyStore(from string) (string, error) {
 	dir := from + "-copy"
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(filepath.Join(dir, "graph"), 0o700)); err != nil {
 		return "", err

@@ -15,12 +15,9 @@ import (
 	"headwater/internal/synthetic"
 )
 
-// splitRegions are the regions of the split platform.
-var splitRegions = []string{"r0", "r1", "r2"}
-
 // regionOfTask returns the region that runs a task and has its table.
 func (r *suite) regionOfTask(index int) string {
-	return splitRegions[min(len(splitRegions)-1, index*len(splitRegions)/r.Tasks)]
+	return "r" + strconv.Itoa(min(r.Regions-1, index*r.Regions/r.Tasks))
 }
 
 // regionOfTable returns the region of a table that a task in the region own reads or writes.
@@ -70,7 +67,7 @@ func (r *suite) splitDelta(p *synthetic.Platform, i int, reports string) (delta 
 func (r *suite) buildSplitStores(ctx context.Context) (single string, regions map[string]string, err error) {
 	p := r.platform(r.Tasks)
 	crossing, flows := 0, 0
-	single = fmt.Sprintf("split-%d-single", r.Tasks)
+	single = fmt.Sprintf("split-%d-%d-single", r.Tasks, r.Regions)
 	single, err = r.buildStore(ctx, single, r.Tasks, func(i int) graph.Delta {
 		d, c, n := r.splitDelta(p, i, region)
 		crossing, flows = crossing+c, flows+n
@@ -82,24 +79,28 @@ func (r *suite) buildSplitStores(ctx context.Context) (single string, regions ma
 	if flows > 0 {
 		r.report("%.1f%% of the inputs of tasks are in another region", 100*float64(crossing)/float64(flows))
 	}
+	regions, err = r.buildRegionStores(ctx)
+	return single, regions, err
+}
+
+// buildRegionStores returns the data folder of each region of the split platform.
+func (r *suite) buildRegionStores(ctx context.Context) (regions map[string]string, err error) {
+	p, tasks := r.platform(r.Tasks), map[string][]int{}
+	for i := range r.Tasks {
+		tasks[r.regionOfTask(i)] = append(tasks[r.regionOfTask(i)], i)
+	}
 	regions = map[string]string{}
-	for _, name := range splitRegions {
-		var mine []int
-		for i := range r.Tasks {
-			if r.regionOfTask(i) == name {
-				mine = append(mine, i)
-			}
-		}
-		dir := fmt.Sprintf("split-%d-%s", r.Tasks, name)
+	for name, mine := range tasks {
+		dir := fmt.Sprintf("split-%d-%d-%s", r.Tasks, r.Regions, name)
 		regions[name], err = r.buildRegionStore(ctx, dir, name, len(mine), func(i int) graph.Delta {
 			d, _, _ := r.splitDelta(p, mine[i], name)
 			return d
 		})
 		if err != nil {
-			return "", nil, err
+			return nil, err
 		}
 	}
-	return single, regions, nil
+	return regions, nil
 }
 
 // heapInUse returns the size of live objects in bytes. Three collections are needed: pools release their content in the
@@ -113,7 +114,7 @@ func heapInUse() int64 {
 	return int64(m.HeapAlloc)
 }
 
-// regions compares a platform in three regions with the same platform in one: it measures the start of gateways, the
+// regions compares a platform in several regions with the same platform in one: it measures the start of gateways, the
 // size of their border index, and the latency of queries.
 func (r *suite) regions(ctx context.Context) error {
 	single, dirs, err := r.buildSplitStores(ctx)
@@ -234,7 +235,7 @@ func (r *suite) measureQueries(ctx context.Context, c *client, query string, nam
 // cache measures a mix of repeated queries with and without the answer cache, with a round trip of 10 ms between
 // gateway and regions.
 func (r *suite) cache(ctx context.Context) error {
-	_, dirs, err := r.buildSplitStores(ctx)
+	dirs, err := r.buildRegionStores(ctx)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ const (
 // replay sends a day's changes to the regions of the split platform. It measures how long each takes to be visible in
 // every gateway, and whether that grows during the day.
 func (r *suite) replay(ctx context.Context) error {
-	_, dirs, err := r.buildSplitStores(ctx)
+	dirs, err := r.buildRegionStores(ctx)
 	if err != nil {
 		return err
 	}
@@ -57,11 +57,7 @@ func (r *suite) replay(ctx context.Context) error {
 			if was := len(p.Task(i, 0).Inputs); was > 0 && len(t.Inputs) > was && sent%25 == 0 {
 				added = t.Inputs[was].Name
 			}
-			t.Start = time.Now().UTC()
-			t.Output.Namespace += "-" + own
-			for k := range t.Inputs {
-				t.Inputs[k].Namespace += "-" + r.regionOfTable(t.Inputs[k].Name, own)
-			}
+			r.runInRegion(&t, own)
 			part := sent * parts / dayChanges
 			busy <- struct{}{}
 			wg.Go(func() {
@@ -107,4 +103,13 @@ func (r *suite) replay(ctx context.Context) error {
 			"visible in all %d gateways, by fifths of the day: p50 %.1f ms, p99 %.1f ms", len(c.URLs), p50, p99)
 		return nil
 	})
+}
+
+// runInRegion gives the tables of a task the namespaces of the split platform, and lets it start now.
+func (r *suite) runInRegion(t *synthetic.Task, own string) {
+	t.Start = time.Now().UTC()
+	t.Output.Namespace += "-" + own
+	for k := range t.Inputs {
+		t.Inputs[k].Namespace += "-" + r.regionOfTable(t.Inputs[k].Name, own)
+	}
 }

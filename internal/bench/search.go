@@ -28,49 +28,66 @@ func (r *suite) search(ctx context.Context) error {
 		return err
 	}
 	return s.use(func(s *benchServer, c *client) error {
-		var answer struct {
-			Search struct {
-				Nodes, Similar []struct{ Name string }
-				Indexing       bool
-			}
-		}
-		ask := func(text string) error { return c.ask(ctx, searchQuery, map[string]any{"text": text}, &answer) }
 		// The first search also has heat computed, which would take a core from the others.
 		if _, err := awaitReport(ctx, c, "heat"); err != nil {
 			return err
 		}
 		before, began := heapInUse(), time.Now()
-		for answer.Search.Indexing = true; answer.Search.Indexing; time.Sleep(time.Second) {
-			if err := ask("nothing has these words"); err != nil {
-				return err
-			}
+		if err := awaitWords(ctx, c); err != nil {
+			return err
 		}
 		r.report("%d tasks: the index of words takes %.0f s to build, and %d MiB", r.Tasks, time.Since(began).Seconds(), (heapInUse()-before)>>20)
-
-		random, platform := rand.New(rand.NewPCG(1, 2)), r.platform(r.Tasks)
-		var all []time.Duration
-		for _, kind := range searchKinds {
-			var took []time.Duration
-			for range searchesPerKind {
-				table := platform.Table(random.IntN(r.Tasks))
-				// A name is layer.subject_measure_number.
-				words := strings.FieldsFunc(table.Name, func(r rune) bool { return r == '.' || r == '_' })
-				text := kind.text(words, table.Name, table.Columns[random.IntN(len(table.Columns))], random)
-				began := time.Now()
-				if err := ask(text); err != nil {
-					return err
-				}
-				if took = append(took, time.Since(began)); len(answer.Search.Nodes)+len(answer.Search.Similar) == 0 {
-					return fmt.Errorf("%q finds nothing", text)
-				}
-			}
-			r.report("%s: p50 %.1f ms, p95 %.1f ms", kind.name, ms(percentile(took, 0.5)), ms(percentile(took, 0.95)))
-			all = append(all, took...)
-		}
-		p95 := ms(percentile(all, 0.95))
-		r.check(p95 < 100, "under 100 ms", "all %d searches: p50 %.1f ms, p95 %.1f ms", len(all), ms(percentile(all, 0.5)), p95)
-		return nil
+		return r.measureSearches(ctx, c)
 	})
+}
+
+// find returns how many nodes and similar names a search shows, and whether the index of words is still being built.
+func find(ctx context.Context, c *client, text string) (found int, indexing bool, err error) {
+	var answer struct {
+		Search struct {
+			Nodes, Similar []struct{ Name string }
+			Indexing       bool
+		}
+	}
+	err = c.ask(ctx, searchQuery, map[string]any{"text": text}, &answer)
+	return len(answer.Search.Nodes) + len(answer.Search.Similar), answer.Search.Indexing, err
+}
+
+// awaitWords searches until the index of words is complete.
+func awaitWords(ctx context.Context, c *client) error {
+	for ; ; time.Sleep(100 * time.Millisecond) {
+		if _, indexing, err := find(ctx, c, "nothing has these words"); err != nil || !indexing {
+			return err
+		}
+	}
+}
+
+// measureSearches reports the latency of each kind of search.
+func (r *suite) measureSearches(ctx context.Context, c *client) error {
+	random, platform := rand.New(rand.NewPCG(1, 2)), r.platform(r.Tasks)
+	var all []time.Duration
+	for _, kind := range searchKinds {
+		var took []time.Duration
+		for range searchesPerKind {
+			table := platform.Table(random.IntN(r.Tasks))
+			// A name is layer.subject_measure_number.
+			words := strings.FieldsFunc(table.Name, func(r rune) bool { return r == '.' || r == '_' })
+			text := kind.text(words, table.Name, table.Columns[random.IntN(len(table.Columns))], random)
+			began := time.Now()
+			found, _, err := find(ctx, c, text)
+			if err != nil {
+				return err
+			}
+			if took = append(took, time.Since(began)); found == 0 {
+				return fmt.Errorf("%q finds nothing", text)
+			}
+		}
+		r.report("%s: p50 %.1f ms, p95 %.1f ms", kind.name, ms(percentile(took, 0.5)), ms(percentile(took, 0.95)))
+		all = append(all, took...)
+	}
+	p95 := ms(percentile(all, 0.95))
+	r.check(p95 < 100, "under 100 ms", "all %d searches: p50 %.1f ms, p95 %.1f ms", len(all), ms(percentile(all, 0.5)), p95)
+	return nil
 }
 
 // searchKinds make the text of a search from the words and the name of a table, and one of its columns.

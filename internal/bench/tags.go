@@ -25,17 +25,10 @@ func (r *suite) tags(ctx context.Context) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	adminSecret, admin, err := access.NewToken("admin", []access.Role{access.Admin}, nil, 24*time.Hour)
-	if err != nil {
-		return err
-	}
-	readerSecret, reader, err := access.NewToken("reader", []access.Role{access.Reader}, nil, 24*time.Hour)
-	if err != nil {
-		return err
-	}
 	config := server.DefaultRegionConfig()
 	config.Answers, config.Tokens = 0, filepath.Join(dir, "tokens")
-	if err := access.WriteTokens(config.Tokens, []access.Token{admin, reader}); err != nil {
+	adminSecret, readerSecret, err := writeTokens(config.Tokens)
+	if err != nil {
 		return err
 	}
 	s, err := start(config, dir)
@@ -64,6 +57,19 @@ func (r *suite) tags(ctx context.Context) error {
 		}
 		return nil
 	})
+}
+
+// writeTokens writes a file with the tokens of an admin and of a reader, and returns their secrets.
+func writeTokens(file string) (adminSecret, readerSecret string, err error) {
+	adminSecret, admin, err := access.NewToken("admin", []access.Role{access.Admin}, nil, 24*time.Hour)
+	if err != nil {
+		return "", "", err
+	}
+	readerSecret, reader, err := access.NewToken("reader", []access.Role{access.Reader}, nil, 24*time.Hour)
+	if err != nil {
+		return "", "", err
+	}
+	return adminSecret, readerSecret, access.WriteTokens(file, []access.Token{admin, reader})
 }
 
 // spreadTag defines the tag pii, waits for the scan that this starts, and measures how long it takes from the declaration of
