@@ -64,8 +64,9 @@ func (e *engine) newWatcher() func(context.Context) error {
 // isUntidy reports whether an empty batch would have anything to do.
 func (e *engine) isUntidy(at *position) bool {
 	j, _ := parseJournal(at.journal) // it has just been encoded
-	unrecorded := func(id int64) bool { return !slices.Contains(at.sessions, id) }
-	return len(j.Obsolete) > 0 || e.checkpoint.Load() != nil || slices.ContainsFunc(e.pool.sessionIDs(), unrecorded) ||
+	recorded := slices.Concat(at.sessions...)
+	unrecorded := func(id int64) bool { return !slices.Contains(recorded, id) }
+	return len(j.Obsolete) > 0 || e.checkpoint.Load() != nil || slices.ContainsFunc(slices.Concat(e.pool.sessionIDs()...), unrecorded) ||
 		e.unsettledUntil().IsZero() && e.hidden.hasDeletable()
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -21,7 +22,12 @@ type transportError struct {
 	err error
 }
 
-func (e *transportError) Error() string { return fmt.Sprintf("graphd %s: %s", e.address, e.err) }
+func (e *transportError) Error() string {
+	if errors.Is(e.err, io.EOF) || e.err.Error() == io.EOF.Error() { // thrift does not always wrap it
+		return fmt.Sprintf("graphd %s closed the connection; was it stopped?", e.address)
+	}
+	return fmt.Sprintf("graphd %s: %s", e.address, e.err)
+}
 
 func (e *transportError) Unwrap() []error { return []error{graph.ErrUnavailable, e.err} }
 
@@ -44,7 +50,11 @@ func (e *serverError) Error() string {
 	if text != "" {
 		text = fmt.Sprintf(" (%q)", text)
 	}
-	return fmt.Sprintf("graphd %s: %d: %s%s", e.address, e.code, strings.TrimSpace(e.message), text)
+	message := strings.TrimSpace(e.message)
+	if message == "" && e.code == codePartial {
+		message = "only some partitions have answered; is a storaged down?"
+	}
+	return fmt.Sprintf("graphd %s: %d: %s%s", e.address, e.code, message, text)
 }
 
 // Unwrap returns graph.ErrUnavailable for temporary errors.
@@ -74,6 +84,8 @@ var transientMessages = []string{
 	"Storage Error: RPC failure",
 	"Storage Error: Not the leader of",
 	"Storage Error: More than one request trying to",
+	"Storage Error: Atomic operation failed", // the leader has changed during a write
+	"Storage Error: Part ",                   // not found: it has moved to another storaged
 	"RPC failure in MetaClient",
 	"Execution had been killed",
 	"GraphMemoryExceeded",
@@ -103,15 +115,16 @@ func (e *serverError) transient() bool {
 	return false
 }
 
-// uncertain reports whether a failed statement may have been executed, or may still be: the connection was lost, or
-// graphd gave up waiting for storaged.
+// behindGraphd reports whether the error is temporary, and says nothing against graphd or the session.
+func (e *serverError) behindGraphd() bool {
+	return e.transient() && (e.code == codeExecution || e.code == codePartial)
+}
+
+// uncertain reports whether a failed statement may still be executed: the connection was lost, or graphd gave up waiting for a
+// storaged. graphd reports the error of one partition only, so any temporary one may hide that.
 func uncertain(err error) bool {
-	var e *serverError
-	if errors.As(err, &e) {
-		return e.code == codeExecution && hasPrefix(e.message,
-			[]string{"Storage Error: RPC failure", "Execution had been killed"})
-	}
-	return true
+	e, answered := errors.AsType[*serverError](err)
+	return !answered || e.behindGraphd()
 }
 
 // notReadyMessages begin the messages for a space, tag, edge type or column that graphd or storaged does not know yet.
@@ -119,7 +132,7 @@ func uncertain(err error) bool {
 var notReadyMessages = []string{
 	"SpaceNotFound", "EdgeNotFound", "TagNotFound", // graphd
 	"Storage Error: Space not found", "Storage Error: Tag not found", "Storage Error: Edge not found",
-	"Storage Error: Tag prop not found", "Storage Error: Edge prop not found",
+	"Storage Error: Tag prop not found", "Storage Error: Edge prop not found", "Storage Error: Invalid space vid len",
 }
 
 // schemaNotReady reports whether an error means that a part of the schema does not exist, or is not usable yet.

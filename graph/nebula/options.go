@@ -19,7 +19,7 @@ import (
 // Options say where the graph is and what resources it may use. Addresses, Space and Region are required; all other
 // fields have defaults.
 type Options struct {
-	// Addresses are those of graphd, as host:port. They are used in turn.
+	// Addresses are those of graphd, as host:port. Statements are spread over those that answer.
 	Addresses []string
 	// User and Password are for NebulaGraph. Default: root, nebula.
 	User, Password string
@@ -36,13 +36,14 @@ type Options struct {
 	TLS *tls.Config
 	// Partitions and Replicas are used when the space is created. Default: 10 and 1.
 	Partitions, Replicas int
-	// Sessions is the maximum number of concurrent statements. Default: 8.
+	// Sessions is the maximum number of concurrent statements, of which a batch uses up to half. Default: 4 for each
+	// address, and at least 8.
 	Sessions int
 	// Timeout limits one statement. Default: 65 seconds, so that graphd, which waits 60 seconds for storaged, answers
 	// first.
 	Timeout time.Duration
-	// Tries is how often a statement is sent if it fails with a temporary error. With 8 tries the waits add up to 1.3
-	// seconds, which is longer than a partition is without a leader. Default: 8.
+	// Tries is how often a statement is sent if it fails with a temporary error. Default: 8 times, which takes 1.3 seconds,
+	// and on for the first 15 seconds in which a partition has no leader.
 	Tries int
 	// OnDisk disables the topology in memory: flows are read from NebulaGraph.
 	OnDisk bool
@@ -61,6 +62,12 @@ type Options struct {
 
 	// pollInterval is the time between checks of a schema that is not usable yet, readyTimeout how long that may last.
 	pollInterval, readyTimeout time.Duration
+	// electionTime is how long statements are repeated beyond Tries for a partition without a leader.
+	electionTime time.Duration
+	// suspectTime is how long a statement waits before its graphd is checked, and checkTimeout how long that may take.
+	suspectTime, checkTimeout time.Duration
+	// newSessionTime is how long the writes of a session name their space; see pool.ensureInSpace.
+	newSessionTime time.Duration
 	// settleTime is how long a statement that was given up may still take effect.
 	settleTime time.Duration
 	// heartbeat is the interval of background work; a negative value disables it.
@@ -82,14 +89,16 @@ func (o *Options) defaults() {
 		o.Replicas = 1
 	}
 	if o.Sessions == 0 {
-		o.Sessions = 8
+		o.Sessions = max(8, 4*len(o.Addresses))
 	}
 	if o.Timeout == 0 {
 		o.Timeout = 65 * time.Second
 	}
 	if o.Tries == 0 {
-		o.Tries = 8
+		o.Tries, o.electionTime = 8, cmp.Or(o.electionTime, 15*time.Second)
 	}
+	o.suspectTime, o.checkTimeout = cmp.Or(o.suspectTime, time.Second), cmp.Or(o.checkTimeout, 4*time.Second)
+	o.newSessionTime = cmp.Or(o.newSessionTime, 2*time.Second)
 	if o.TopologyBytes == 0 {
 		o.TopologyBytes = 4 << 30
 	}

@@ -110,9 +110,9 @@ func (e *engine) fence(ctx context.Context, before *survey) (survey, error) {
 	if s.owner().writer != e.writer.Load() {
 		return s, ErrFenced
 	}
-	var sessions []int64
+	var sessions []sessionList
 	for _, p := range s.rows {
-		sessions = append(sessions, p.sessions...)
+		sessions = append(sessions, p.sessions)
 	}
 	if err := e.pool.killAbandoned(ctx, sessions); err != nil {
 		e.opts.Log.Warn("can't end the sessions with NebulaGraph that an earlier process left", "err", err)

@@ -1,6 +1,7 @@
 package nebula
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,8 +68,11 @@ func TestServerErrorClasses(t *testing.T) {
 		"Write is blocked when creating snapshot. Please retry later.":          {codeExecution, true, false},
 		"LeaderChanged: Leader changed!":                                        {codeExecution, true, false},
 		"Used memory hits the high watermark(0.800000) of total system memory.": {codeExecution, true, false},
-		"Existed!": {codeExecution, false, false},
-		"":         {codePartial, true, false},
+		"Storage Error: Atomic operation failed.":                               {codeExecution, true, false},
+		"Storage Error: Part 7 not found.":                                      {codeExecution, true, false},
+		"Storage Error: Invalid space vid len.":                                 {codeExecution, false, true},
+		"Existed!":                                                              {codeExecution, false, false},
+		"":                                                                      {codePartial, true, false},
 	} {
 		err := error(&serverError{address: "h:1", code: c.code, message: message,
 			statement: strings.Repeat("GO ", 100)})
@@ -78,7 +82,7 @@ func TestServerErrorClasses(t *testing.T) {
 		if got := schemaNotReady(err); got != c.notReady {
 			t.Errorf("%d %s: schema not ready: %v", c.code, message, got)
 		}
-		if len(err.Error()) > 300 || !strings.Contains(err.Error(), message) {
+		if len(err.Error()) > 300 || !strings.Contains(err.Error(), cmp.Or(message, "only some partitions have answered")) {
 			t.Errorf("error text: %q", err)
 		}
 	}
@@ -161,26 +165,14 @@ func TestGoneCallersLeaveNoSessions(t *testing.T) {
 	p := testSchema(t, o)
 	for range 500 {
 		ctx, cancel := context.WithCancel(t.Context())
-		p.close() // so that each statement needs a new session
 		p.mu.Lock()
-		p.closed = false
+		p.hosts[0].loseIdle() // so that each statement needs a new session
 		p.mu.Unlock()
+		p.hosts[0].suspect()
 		go cancel()
 		_, _ = p.run(ctx, "YIELD 1 AS x", nil) // fails, or not, depending on who is first
 	}
-	for s.Sessions() > o.Sessions {
-		mustRun(t, p, "YIELD 1 AS x", nil)
-		p.mu.Lock()
-		lost := len(p.lost)
-		p.mu.Unlock()
-		if lost > 0 { // they are ended with the next new session
-			p.close()
-			p.mu.Lock()
-			p.closed = false
-			p.mu.Unlock()
-		}
-		runtime.Gosched()
-	}
+	waitFor(t, "the end of the lost sessions", func() bool { return s.Sessions() <= o.Sessions })
 }
 
 func TestWritesNameTheirSpace(t *testing.T) {
@@ -189,7 +181,7 @@ func TestWritesNameTheirSpace(t *testing.T) {
 	mustRun(t, p, "YIELD 1 AS x", nil)
 	// Another connection with the same session has changed its space.
 	p.mu.Lock()
-	shared := p.idle[len(p.idle)-1]
+	shared := p.hosts[0].idle[0]
 	p.mu.Unlock()
 	other := o
 	other.Space = "other_space"
@@ -282,10 +274,10 @@ func TestSessionIsDiscardedAfterError(t *testing.T) {
 		mustRun(t, p, "YIELD 1 AS x", nil)
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		if len(p.idle) != 1 {
-			t.Fatalf("the pool has %d idle sessions", len(p.idle))
+		if len(p.hosts[0].idle) != 1 {
+			t.Fatalf("the pool has %d idle sessions", len(p.hosts[0].idle))
 		}
-		return p.idle[0].id
+		return p.hosts[0].idle[0].id
 	}
 	first := id()
 	if again := id(); again != first {

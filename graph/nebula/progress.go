@@ -37,7 +37,36 @@ type position struct {
 	// journal lists the chunks from which the directory can be rebuilt.
 	journal string
 	// sessions are those of the writer, which the next one ends.
-	sessions []int64
+	sessions sessionList
+}
+
+// A sessionList has the IDs of sessions for each of Options.Addresses. It is stored as one JSON list, with a 0 between two graphds.
+type sessionList [][]int64
+
+func (l sessionList) String() string {
+	ids := []int64{}
+	for i := range l {
+		if i > 0 {
+			ids = append(ids, 0)
+		}
+		ids = append(ids, l[i]...)
+	}
+	b, _ := json.Marshal(ids) // numbers can be encoded
+	return string(b)
+}
+
+func parseSessionList(b []byte) (sessionList, error) {
+	var ids []int64
+	err := json.Unmarshal(b, &ids)
+	l := sessionList{nil}
+	for _, id := range ids {
+		if id == 0 {
+			l = append(l, nil)
+		} else {
+			l[len(l)-1] = append(l[len(l)-1], id)
+		}
+	}
+	return l, err
 }
 
 // fenceBatch is the batch of a writer that has only announced itself, to stop the one before.
@@ -60,11 +89,11 @@ func nextWriter(after int64) int64 { return (after>>32+1)<<32 | int64(rand.Uint3
 
 // progressStatement returns the statement that records a position of the current writer in all partitions.
 func (e *engine) progressStatement(at *position) string {
-	sessions, _ := json.Marshal(at.sessions) // numbers can be encoded
+	sessions := at.sessions.String()
 	var w statementWriter
 	for i, anchor := range e.pool.anchors {
 		w.row(insertHeads[progressTable], edgeText(anchor, anchor, e.writer.Load()), number(int64(i)), text(e.dir.ID),
-			text(e.opts.Region), number(rowLayout), text(at.journal), text(string(sessions)), number(at.batch))
+			text(e.opts.Region), number(rowLayout), text(at.journal), text(sessions), number(at.batch))
 	}
 	return joinTexts(w.statements())
 }
@@ -97,7 +126,8 @@ func (e *engine) survey(ctx context.Context) (s survey, err error) {
 		v := row.Values[2:]
 		p := progress{writer: v[0].GetIVal(), part: int(v[1].GetIVal()), folder: string(v[2].GetSVal()),
 			region: string(v[3].GetSVal()), layout: v[4].GetIVal(), position: position{journal: string(v[5].GetSVal()), batch: v[7].GetIVal()}}
-		if err := json.Unmarshal(v[6].GetSVal(), &p.sessions); err != nil || p.part < 0 || p.part >= len(e.pool.anchors) {
+		p.sessions, err = parseSessionList(v[6].GetSVal())
+		if err != nil || p.part < 0 || p.part >= len(e.pool.anchors) {
 			return s, fmt.Errorf("progress of partition %d: %w", p.part+1, graph.ErrFormat)
 		}
 		s.rows = append(s.rows, p)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	client "github.com/vesoft-inc/nebula-go/v3"
 
@@ -34,7 +33,8 @@ const vidBytes = 32
 // is missing, new columns included.
 //
 // Every graphd and storaged learns of a new schema by its own heartbeat, and each partition of a new space has to elect
-// a leader. So the schema counts as ready only when it can be used through every graphd and in every partition.
+// a leader. So the schema counts as ready only when it can be used in every partition, through every graphd
+// that is up. One that starts later reads the schema first.
 func ensureSchema(ctx context.Context, p *pool) error {
 	ctx, cancel := p.untilReady(ctx)
 	defer cancel()
@@ -54,10 +54,8 @@ func ensureSchema(ctx context.Context, p *pool) error {
 			}
 		}
 	}
-	for _, address := range p.opts.Addresses {
-		if err := p.probeSchema(ctx, address, parts); err != nil {
-			return fmt.Errorf("use the schema of space %s through %s: %w", p.opts.Space, address, err)
-		}
+	if err := p.throughEachGraphd(ctx, func(one *pool) error { return one.probeSchema(ctx, parts) }); err != nil {
+		return fmt.Errorf("use the schema of space %s: %w", p.opts.Space, err)
 	}
 	p.anchors = anchors(parts)
 	return nil
@@ -210,20 +208,37 @@ func (p *pool) runUntilReady(ctx context.Context, inSpace bool, retryOn func(err
 
 func never(error) bool { return false }
 
-// probeSchema uses the whole schema through one graphd, in all partitions.
-func (p *pool) probeSchema(ctx context.Context, address string, parts int) error {
-	o := *p.opts
-	o.Addresses = []string{address}
-	one := &pool{opts: &o, slots: make(chan struct{}, 1)}
-	defer one.close()
-	begun := time.Now()
+// throughEachGraphd calls f with a pool for each graphd that answers. It returns an error if none does.
+func (p *pool) throughEachGraphd(ctx context.Context, f func(one *pool) error) error {
+	var down []error
+	for _, h := range p.hosts {
+		if err := p.checkHost(ctx, h); err != nil {
+			down = append(down, err)
+			continue
+		}
+		o := *p.opts
+		o.Addresses = []string{h.address}
+		one := newPool(&o)
+		err := f(one)
+		one.close()
+		p.sent.Add(one.statements())
+		if err != nil {
+			return fmt.Errorf("through %s: %w", h.address, err)
+		}
+	}
+	if len(down) == len(p.hosts) {
+		return errors.Join(down...)
+	}
+	return nil
+}
+
+// probeSchema uses the whole schema, in all partitions.
+func (p *pool) probeSchema(ctx context.Context, parts int) error {
 	for _, text := range probeStatements(parts) {
-		if _, err := one.runUntilReady(ctx, true, schemaNotReady, text); err != nil {
+		if _, err := p.runUntilReady(ctx, true, schemaNotReady, text); err != nil {
 			return err
 		}
 	}
-	p.sent.Add(one.statements())
-	p.opts.Log.Debug("schema is usable", "space", o.Space, "graphd", address, "took", time.Since(begun))
 	return nil
 }
 

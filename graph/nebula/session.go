@@ -17,15 +17,17 @@ import (
 
 // A session is a connection to a graphd. It uses the client library's wire code, but not its Session type, which has no
 // context, sends a statement again after a timeout, and may then return the result of one statement for the next. A
-// session is for one user at a time, and unusable after an error.
+// session is for one user at a time, and unusable after a transportError.
 type session struct {
 	address string
 	id      int64
 	conn    net.Conn
 	graphd  *graphd.GraphServiceClient
+	host    *host // of the pool that has the session
+	opened  time.Time
 	// inSpace is set after a USE statement.
 	inSpace bool
-	// broken is set if the connection was closed after a complete answer.
+	// broken is set if the connection can't be used any more.
 	broken bool
 }
 
@@ -39,8 +41,19 @@ var errNoAnswer = errors.New("empty answer")
 
 // connect opens a session with one graphd.
 func connect(ctx context.Context, address string, o *Options) (*session, error) {
-	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
-	defer cancel()
+	s, err := handshake(ctx, address, o)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.authenticate(ctx, o.User, o.Password); err != nil {
+		s.close(false)
+		return nil, err
+	}
+	return s, nil
+}
+
+// handshake connects to a graphd, and returns a session that is not authenticated.
+func handshake(ctx context.Context, address string, o *Options) (*session, error) {
 	d := net.Dialer{KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 2 * time.Second,
 		Count: 3}}
 	conn, err := d.DialContext(ctx, "tcp", address)
@@ -61,7 +74,7 @@ func connect(ctx context.Context, address string, o *Options) (*session, error) 
 	s := &session{address: address, conn: conn,
 		graphd: graphd.NewGraphServiceClientFactory(thrift.NewHeaderTransport(buffered),
 			thrift.NewHeaderProtocolFactory())}
-	if err := s.authenticate(ctx, o.User, o.Password); err != nil {
+	if err := s.checkVersion(ctx); err != nil {
 		_ = conn.Close()
 		if o.TLS == nil && errors.Is(err, syscall.ECONNRESET) {
 			err = fmt.Errorf("%w (if graphd has TLS, set --store-tls)", err)
@@ -106,9 +119,6 @@ func (s *session) checkVersion(ctx context.Context) error {
 
 // authenticate starts the session.
 func (s *session) authenticate(ctx context.Context, user, password string) error {
-	if err := s.checkVersion(ctx); err != nil {
-		return err
-	}
 	var auth *graphd.AuthResponse
 	err := s.call(ctx, func() (err error) {
 		if auth, err = s.graphd.Authenticate([]byte(user), []byte(password)); err == nil && auth == nil {
@@ -122,7 +132,7 @@ func (s *session) authenticate(ctx context.Context, user, password string) error
 	if code := auth.GetErrorCode(); code != nebula.ErrorCode_SUCCEEDED {
 		return &serverError{address: s.address, code: int(code), message: string(auth.GetErrorMsg())}
 	}
-	s.id = auth.GetSessionID()
+	s.id, s.opened = auth.GetSessionID(), time.Now()
 	return nil
 }
 
@@ -166,8 +176,7 @@ func (s *session) execute(ctx context.Context, text string, params map[string]*n
 	}
 	// A partial success is an error too.
 	if code := answer.GetErrorCode(); code != nebula.ErrorCode_SUCCEEDED {
-		return nil, &serverError{address: s.address, code: int(code), message: string(answer.GetErrorMsg()),
-			statement: text}
+		return nil, &serverError{address: s.address, code: int(code), message: string(answer.GetErrorMsg()), statement: text}
 	}
 	return client.GenResultSet(answer)
 }

@@ -53,7 +53,7 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 				}
 			}
 			p.server.SetFaults(func(n uint64, text string) nebulatest.Fault {
-				if n%2 == 0 && strings.HasPrefix(text, "USE") {
+				if n%2 == 0 && (strings.Contains(text, "INSERT") || strings.Contains(text, "DELETE")) {
 					return nebulatest.Fault{Kind: nebulatest.PartialWrite}
 				}
 				return nebulatest.Fault{}

@@ -197,7 +197,7 @@ func TestSessionsOfSpaceAdmin(t *testing.T) {
 	h := graphtest.NewHistory(1)
 	feed(t, h, p.store, 3)
 	mustRun(t, console, "DESC TAG process", nil)
-	own := p.store.e.pool.sessionIDs()
+	own := p.store.e.pool.sessionIDs()[0]
 
 	t.Run("refused_process_ends_none", func(t *testing.T) {
 		before := p.store.e.pool.failures.Load()
@@ -213,7 +213,7 @@ func TestSessionsOfSpaceAdmin(t *testing.T) {
 		former := p.takeOver(t)
 		defer mustClose(t, former)
 		waitFor(t, fmt.Sprint("the end of the sessions ", own), func() bool {
-			return server.Sessions() == len(p.store.e.pool.sessionIDs())+1
+			return server.Sessions() == len(p.store.e.pool.sessionIDs()[0])+1
 		})
 		mustRun(t, console, "DESC TAG process", nil)
 		if console.failures.Load() > 0 {

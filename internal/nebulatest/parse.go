@@ -284,6 +284,9 @@ func (p *parser) clause(piped bool) clause {
 		return p.create()
 	case "DROP":
 		c := &dropClause{kind: p.schemaKind()}
+		if c.kind == "TAG" && p.acceptWord("INDEX") {
+			c.kind = "INDEX"
+		}
 		if p.acceptWord("IF") {
 			p.expectWords("EXISTS")
 			c.ifExists = true

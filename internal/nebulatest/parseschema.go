@@ -29,8 +29,8 @@ type (
 		name    string
 		columns []column
 	}
-	// A createIndexClause only checks its tag and column, since the server has no LOOKUP.
-	createIndexClause struct{ tag, column string }
+	// A createIndexClause only records the index, since the server has no LOOKUP.
+	createIndexClause struct{ name, tag, column string }
 	descClause        struct{ kind, name string }
 )
 
@@ -57,9 +57,9 @@ func (p *parser) create() clause {
 // createIndex parses IF NOT EXISTS name ON tag(column(length)).
 func (p *parser) createIndex() clause {
 	p.expectWords("IF", "NOT", "EXISTS")
-	p.name()
+	c := &createIndexClause{name: p.name()}
 	p.expectWords("ON")
-	c := &createIndexClause{tag: p.name()}
+	c.tag = p.name()
 	p.expectMark("(")
 	c.column = p.name()
 	p.expectMark("(")

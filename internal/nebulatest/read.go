@@ -173,7 +173,7 @@ func (r *execution) goFrom(c *goClause, in *table) (*table, error) {
 // eachEdge calls f for each matching edge of a vertex, until it returns false.
 func (r *execution) eachEdge(sp *space, over []*schema, c *goClause, n *env, f func() bool) {
 	p := &sp.partitions[sp.partitionOf(n.start)]
-	found := 0
+	found, limit := 0, r.server.maxEdges(sp.partitionOf(n.start))
 	for _, sc := range over {
 		k := recordKey{sc.name, n.start}
 		n.schema = sc
@@ -196,7 +196,8 @@ func (r *execution) eachEdge(sp *space, over []*schema, c *goClause, n *env, f f
 					continue
 				}
 				// storaged omits further edges without notice.
-				if found++; r.server.opts.MaxEdges > 0 && found > r.server.opts.MaxEdges || !f() {
+				found++
+				if limit > 0 && found > limit || !f() {
 					return
 				}
 			}

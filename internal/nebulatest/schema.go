@@ -2,6 +2,7 @@ package nebulatest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync/atomic"
 )
@@ -56,6 +57,7 @@ type space struct {
 	createdAt       uint64
 	tags, edges     map[string]*schema
 	partitions      []partition
+	indexes         map[string]string // the tags, by the names of their indexes
 }
 
 // graphd knows of a change one heartbeat later, storaged two heartbeats later.
@@ -114,6 +116,9 @@ func (s *store) hasColumn(sc *schema, name string) bool {
 }
 
 func (r *execution) use(c *useClause) error {
+	if r.store.metadDown.Load() {
+		return errMetad
+	}
 	r.store.mu.RLock()
 	_, err := r.store.space(c.space)
 	r.store.mu.RUnlock()
@@ -141,7 +146,7 @@ func (r *execution) createSpace(c *createSpaceClause) error {
 		return errorf(codeExecution, "Invalid param!")
 	}
 	sp := &space{name: c.name, parts: c.parts, replicas: c.replicas, vidLen: int(c.vid),
-		createdAt: atomic.LoadUint64(&s.tick), tags: map[string]*schema{}, edges: map[string]*schema{}}
+		createdAt: atomic.LoadUint64(&s.tick), indexes: map[string]string{}, tags: map[string]*schema{}, edges: map[string]*schema{}}
 	sp.partitions = make([]partition, c.parts)
 	for i := range sp.partitions {
 		sp.partitions[i].init()
@@ -164,9 +169,19 @@ func (r *execution) drop(c *dropClause) error {
 	if err != nil {
 		return err
 	}
+	if c.kind == "INDEX" {
+		if sp.indexes[c.name] == "" && !c.ifExists {
+			return errorf(codeExecution, "Index not existed!")
+		}
+		delete(sp.indexes, c.name)
+		return nil
+	}
 	schemas, _ := sp.schemas(c.kind == "EDGE")
 	if schemas[c.name] == nil && !c.ifExists {
 		return errorf(codeExecution, "Not existed!")
+	}
+	if slices.Contains(slices.Collect(maps.Values(sp.indexes)), c.name) {
+		return errorf(codeExecution, "Related index exists, please drop index first")
 	}
 	delete(schemas, c.name)
 	for i := range sp.partitions {
@@ -176,8 +191,8 @@ func (r *execution) drop(c *dropClause) error {
 }
 
 func (r *execution) createIndex(c *createIndexClause) error {
-	r.store.mu.RLock()
-	defer r.store.mu.RUnlock()
+	r.store.mu.Lock()
+	defer r.store.mu.Unlock()
 	sp, err := r.space()
 	if err != nil {
 		return err
@@ -185,6 +200,7 @@ func (r *execution) createIndex(c *createIndexClause) error {
 	if tag := sp.tags[c.tag]; tag == nil || !slices.ContainsFunc(tag.columns, func(have column) bool { return have.name == c.column }) {
 		return errorf(codeExecution, "Key not existed!")
 	}
+	sp.indexes[c.name] = c.tag
 	return nil
 }
 

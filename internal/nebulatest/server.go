@@ -12,6 +12,7 @@
 //	schema.go   spaces, tags and edge types, and the delay until they are known
 //	store.go    partitions: a vertex is one record, an edge is two
 //	journal.go  the statements that have changed something, to fill another server with
+//	cluster.go  several storageds and graphds: delays, limits, a frozen graphd, metad down
 //	power.go    losing the last writes, as in a power cut
 //	execute.go, write.go, read.go  execution of clauses
 //
@@ -29,6 +30,7 @@ import (
 	"net"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/vesoft-inc/fbthrift/thrift/lib/go/thrift"
 	"github.com/vesoft-inc/nebula-go/v3/nebula"
@@ -55,6 +57,10 @@ type Options struct {
 	// SharedWith makes this server another graphd of the same cluster: it shares storage, heartbeat and sessions with
 	// the given one.
 	SharedWith *Server
+	// Storageds is the number of storageds, and RecordDelay how long each takes to write a record: a vertex, or one end of an
+	// edge. Default: one, without delay.
+	Storageds   int
+	RecordDelay time.Duration
 	// KeepJournal makes the server keep the statements that change something, for Journal.
 	KeepJournal bool
 }
@@ -67,6 +73,7 @@ type Server struct {
 	faults     faults
 	store      *store
 	cache      parseCache
+	frozen     sync.RWMutex // held for writing while the server is frozen
 
 	closed     chan struct{} // closed by Close
 	background sync.WaitGroup
@@ -89,8 +96,10 @@ type sessions struct {
 type session struct {
 	server *Server
 	god    bool
-	mu     sync.Mutex // guards space
-	space  string
+	// signedOut is set if only its own graphd still has the session. sessions.mu guards it.
+	signedOut bool
+	mu        sync.Mutex // guards space
+	space     string
 }
 
 // Start starts a server. The caller must Close it.
@@ -107,6 +116,7 @@ func Start(o Options) (*Server, error) {
 		s.store = o.SharedWith.store
 	} else {
 		s.store = &store{heartbeat: uint64(o.Heartbeat), spaces: map[string]*space{}}
+		s.store.storageds, s.store.recordDelay = make([]sync.Mutex, max(1, o.Storageds)), o.RecordDelay
 		// Servers with different storage use different IDs.
 		s.store.sessions = sessions{byID: map[int64]*session{}, lastID: rand.Int64N(1 << 40)}
 	}
@@ -116,8 +126,8 @@ func Start(o Options) (*Server, error) {
 // Addr returns the address of the server, as host:port.
 func (s *Server) Addr() string { return s.address }
 
-// Statements returns how many statements were received, whether or not they succeeded. USE, KILL and the client
-// library's pings are not counted.
+// Statements returns how many statements were received, whether or not they succeeded. USE, KILL and pings
+// are not counted.
 func (s *Server) Statements() uint64 { return s.statements.Load() }
 
 // Sessions returns the number of sessions.
@@ -230,6 +240,7 @@ var _ graph.GraphService = (*handler)(nil)
 // VerifyClientVersion implements graph.GraphService.
 func (h *handler) VerifyClientVersion(context.Context, *graph.VerifyClientVersionReq) (*graph.VerifyClientVersionResp,
 	error) {
+	h.server.waitWhileFrozen()
 	return &graph.VerifyClientVersionResp{ErrorCode: nebula.ErrorCode_SUCCEEDED}, nil
 }
 
@@ -239,6 +250,7 @@ func (h *handler) Authenticate(_ context.Context, user, password []byte) (*graph
 	refuse := func(code nebula.ErrorCode, message string) (*graph.AuthResponse, error) {
 		return &graph.AuthResponse{ErrorCode: code, ErrorMsg: []byte(message)}, nil
 	}
+	s.waitWhileFrozen()
 	known := string(user) == "root" || s.opts.Admin != "" && string(user) == s.opts.Admin
 	switch {
 	case s.opts.Password == "" && !known:
@@ -247,6 +259,8 @@ func (h *handler) Authenticate(_ context.Context, user, password []byte) (*graph
 		return refuse(nebula.ErrorCode_E_BAD_USERNAME_PASSWORD, "User not exist")
 	case s.opts.Password != "" && string(password) != s.opts.Password:
 		return refuse(nebula.ErrorCode_E_BAD_USERNAME_PASSWORD, "Invalid password")
+	case s.store.metadDown.Load():
+		return refuse(nebula.ErrorCode_E_SESSION_INVALID, "Create session failed: RPC failure in MetaClient")
 	}
 	all := &s.store.sessions
 	all.mu.Lock()
@@ -265,7 +279,11 @@ func (h *handler) Authenticate(_ context.Context, user, password []byte) (*graph
 
 // Signout implements graph.GraphService.
 func (h *handler) Signout(_ context.Context, id int64) error {
-	h.server.store.sessions.kill(id)
+	s := h.server
+	s.waitWhileFrozen()
+	if !s.store.metadDown.Load() {
+		s.store.sessions.signOut(id, s)
+	}
 	return nil
 }
 
@@ -297,13 +315,14 @@ func (h *handler) ExecuteJsonWithParameter(context.Context, int64, []byte, map[s
 	return nil, errNoJSON
 }
 
-// ping is the statement that the client library sends in session 0 to check a connection.
+// ping is the statement with which clients check a session, or in session 0 a connection.
 const ping = "YIELD 1"
 
 // ExecuteWithParameter implements graph.GraphService.
 func (h *handler) ExecuteWithParameter(_ context.Context, id int64, text []byte,
 	params map[string]*nebula.Value) (*graph.ExecutionResponse, error) {
 	s := h.server
+	s.waitWhileFrozen()
 	if id == 0 && string(text) == ping {
 		return reply(&table{columns: []string{"1"}, rows: [][]value{{intValue(1)}}}, nil, ""), nil
 	}
@@ -321,7 +340,7 @@ func (h *handler) ExecuteWithParameter(_ context.Context, id int64, text []byte,
 		s.statements.Add(1)
 		return reply(nil, err, session.currentSpace()), nil
 	}
-	if !plan.counted {
+	if !plan.counted || string(text) == ping {
 		t, err := r.runAll(plan.statements)
 		if err == nil {
 			s.record(r, plan, text)

@@ -12,6 +12,7 @@ import (
 
 // A store is the storage of a cluster: metad and storaged.
 type store struct {
+	cluster
 	heartbeat uint64
 	sessions  sessions
 	tick      uint64 // number of statements; accessed atomically

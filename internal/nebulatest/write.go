@@ -26,6 +26,7 @@ func (w writes) fail(part int, err error) {
 
 // apply writes one partition after the other. Readers may see intermediate states.
 func (r *execution) apply(sp *space, w writes) error {
+	r.store.delay(w)
 	var errs []error
 	for part := range w {
 		if len(w[part].ops) == 0 && w[part].err == nil || !r.partitions.has(part) {
