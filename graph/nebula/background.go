@@ -67,7 +67,7 @@ func (e *engine) isUntidy(at *position) bool {
 	recorded := slices.Concat(at.sessions...)
 	unrecorded := func(id int64) bool { return !slices.Contains(recorded, id) }
 	return len(j.Obsolete) > 0 || e.checkpoint.Load() != nil || slices.ContainsFunc(slices.Concat(e.pool.sessionIDs()...), unrecorded) ||
-		e.unsettledUntil().IsZero() && e.hidden.hasDeletable()
+		e.unsettledUntil().IsZero() && (e.hidden.hasDeletable() || len(e.pinnedRows()) > 0)
 }
 
 // checkpointIfDue writes a checkpoint if the journal needs one, and the last has been adopted or discarded.

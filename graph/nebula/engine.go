@@ -24,7 +24,7 @@ import (
 //  4. If a batch fails or the process crashes, the next attempt gets the same ordinal. Rows of the failed attempt that
 //     it does not write (strays) are hidden by it.
 //  5. All statements are idempotent and may be sent again. A write that timed out may still take effect for
-//     Options.settleTime; until then nothing is deleted, and no row is written again that was being deleted.
+//     Options.settleTime; until then nothing is deleted, and a row that was being deleted is pinned if it is written again.
 //  6. A batch also appends its local writes to the journal, and last of all updates the progress of every partition, which
 //     commits it in the space. Before it sends a row, it stores the keys of all in the space too (the intent). So an empty
 //     directory can be rebuilt, and then continues as after a crash.
@@ -40,7 +40,10 @@ type engine struct {
 	rowsRead, rowsWritten atomic.Uint64
 
 	hidden *hiddenRows
-	cache  *cache // nil if disabled
+	pinned atomic.Pointer[pinnedRows] // nil if there are none
+	cache  *cache                     // nil if disabled
+	// probedAt is when the last successful checkEdgeLimit began, or nil if one has found a limit since.
+	probedAt atomic.Pointer[time.Time]
 
 	writer        atomic.Int64 // see progress.writer
 	committed     atomic.Pointer[position]
@@ -86,6 +89,8 @@ type writePlan struct {
 	hides, unhides, deletes []rowKey
 	// strays are rows that an earlier attempt at this ordinal may have written.
 	strays []rowKey
+	// pins are among the inserts. restores are those of unpins that are written again.
+	pins, unpins, restores pinnedRows
 
 	// Commit sets the rest: the state after the batch.
 	journal    journal
@@ -102,7 +107,7 @@ func (e *engine) Open(ctx context.Context, _ string, last uint64, entries iter.S
 	if err := e.load(last, entries); err != nil {
 		return err
 	}
-	if e.pendingEntries > 0 || e.interrupted { // the statements of a batch may still take effect
+	if last > 0 || e.pendingEntries > 0 || e.interrupted { // statements of the former process may still take effect
 		e.settledAt = time.Now().Add(e.opts.settleTime)
 		for k, h := range e.hidden.rows {
 			h.deletionSent = true
@@ -112,7 +117,7 @@ func (e *engine) Open(ctx context.Context, _ string, last uint64, entries iter.S
 	if err := e.resume(ctx); err != nil {
 		return fmt.Errorf("space %s in NebulaGraph: %w", e.opts.Space, err)
 	}
-	return e.checkHubRows(ctx)
+	return e.checkEdgeLimit(ctx, e.opts.HubRows)
 }
 
 // load takes over the ordinal and the local entries of the directory.
@@ -141,6 +146,13 @@ func (e *engine) loadEntry(n pebble.LocalEntry) error {
 			return errors.Join(err, graph.ErrFormat)
 		}
 		e.hidden.rows[k] = hiddenRow{spans: []span{{fromBytes(n.Value), forever}}}
+	case entryPinned:
+		k, err := parseRowKey(n.Key[1:])
+		if err != nil {
+			return err
+		}
+		e.pinned.CompareAndSwap(nil, &pinnedRows{})
+		e.pinnedRows()[k] = append([]byte{}, n.Value...) // nothing reads yet
 	case entryPending:
 		e.pendingEntries++
 		return e.addPending(n.Value)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -84,16 +83,11 @@ func testFaults(t *testing.T, faults []nebulatest.FaultKind, k, rounds int, chan
 			err = h.CatchUp(t.Context(), p.store)
 			p.server.SetFaults(nil)
 			p.store.e.opts.Timeout = normalTimeout
-			settled := err != nil && strings.Contains(err.Error(), "may still be deleted")
-			if settled || h.IntN(2) == 0 {
+			if h.IntN(2) == 0 {
 				p.server.Release()
 			}
 			if err == nil {
 				break
-			}
-			if settled { // pretend that enough time has passed for all late statements
-				p.store.e.settledAt = time.Time{}
-				p.store.e.hidden.clearDeletionSent()
 			}
 			failed++
 			if !errors.Is(err, graph.ErrUnavailable) {
@@ -134,14 +128,6 @@ func testFaults(t *testing.T, faults []nebulatest.FaultKind, k, rounds int, chan
 		t.Fatal(err)
 	}
 	t.Logf("%d failed batches, %d crashes", failed, crashes)
-}
-
-// clearDeletionSent marks all deletions as finished.
-func (c *hiddenRows) clearDeletionSent() {
-	for k, h := range c.rows {
-		h.deletionSent = false
-		c.rows[k] = h
-	}
 }
 
 // A viewReader is a Reader with a single view.

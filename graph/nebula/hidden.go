@@ -174,10 +174,12 @@ func (c *hiddenRows) markDeleting(keys []rowKey) {
 }
 
 // Kinds of local entries. A hidden entry has the key of a row and the ordinal from which on it is hidden for good. A
-// pending entry has a number and the keys of rows that the batch in progress may have written.
+// pending entry has a number and the keys of rows that the batch in progress may have written. A pinned entry has the key
+// and the value of one of pinnedRows.
 const (
 	entryHidden  = 'C'
 	entryPending = 'P'
+	entryPinned  = 'K'
 )
 
 func hiddenEntryKey(k rowKey) []byte { return k.append([]byte{entryHidden}) }

@@ -82,9 +82,7 @@ func TestPlanWritesHiddenRow(t *testing.T) {
 		e.hidden.acquire(test.oldest)
 		b := newBatch()
 		b.add(k, nil, text("x"))
-		if err := e.planWrites(6, b); err != nil {
-			t.Fatal(err)
-		}
+		e.planWrites(6, b)
 		if len(e.plan.inserts) != test.puts || len(e.plan.unhides) != 1 {
 			t.Errorf("%s: %d rows written, %d unhidden; want %d and 1", test.name, len(e.plan.inserts),
 				len(e.plan.unhides), test.puts)

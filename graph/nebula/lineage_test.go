@@ -237,7 +237,7 @@ func TestManyDifferentFacts(t *testing.T) {
 func TestHubInThePast(t *testing.T) {
 	longtest.SkipShortRace(t)
 	const readers = 5000
-	p := openOnFakeServer(t, modes["topology"], func(o *Options) { o.HubRows = 10_000 })
+	p := openOnFakeServer(t, modes["topology"], func(o *Options) { o.HubRows = 0 })
 	table, deltas := hub(readers)
 	graphtest.Feed(t, p.store, deltas...)
 	before, rows := p.server.Statements(), p.store.Counts().Rows
@@ -289,7 +289,7 @@ func BenchmarkHubInThePast(b *testing.B) {
 		}
 	})
 	b.Run("nebula", func(b *testing.B) {
-		p := openOnFakeServer(b, modes["topology"], func(o *Options) { o.HubRows = 10_000 })
+		p := openOnFakeServer(b, modes["topology"], func(o *Options) { o.HubRows = 0 })
 		p.server.SetFaults(delayed)
 		defer p.server.SetFaults(nil)
 		measure(b, p.store)

@@ -270,11 +270,11 @@ func (u *modelUpdate) readStoredEdges(ctx context.Context, ids []graph.ID, enter
 			starts = withColumns
 		}
 		for some := range slices.Chunk(starts, verticesPerQuery) {
-			rs, err := u.e.read(ctx, "UNWIND $ids AS id | GO FROM $-.id OVER "+t.over(reverse)+" YIELD "+t.yieldKey(), map[string]any{"ids": some})
+			rows, err := u.e.readWhole(ctx, t, reverse, "UNWIND $ids AS id | GO FROM $-.id OVER "+t.over(reverse)+" YIELD "+t.yieldKey(), some)
 			if err != nil {
 				return err
 			}
-			for _, row := range rs.GetRows() {
+			for _, row := range rows {
 				edge := modelEdge{table, string(row.Values[0].GetSVal()), string(row.Values[1].GetSVal()), row.Values[2].GetIVal()}
 				if reverse {
 					edge.from, edge.to = edge.to, edge.from

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 )
@@ -75,49 +74,4 @@ func (s *Store) Counts() Counts {
 		c.Hits, c.Misses = s.e.cache.hits.Load(), s.e.cache.misses.Load()
 	}
 	return c
-}
-
-// hubProbes is the number of vertices that checkHubRows reads. Each may be on another storaged.
-const hubProbes = 4
-
-// checkHubRows checks that storaged returns Options.HubRows rows of one vertex, so that an answer with fewer is known
-// to be complete. On first use it writes these rows.
-func (e *engine) checkHubRows(ctx context.Context) error {
-	vids := make([]graph.ID, hubProbes)
-	for i := range vids {
-		vids[i] = hashID('q', []byte{byte(i)})
-	}
-	count := func() (fewest int, err error) {
-		n := map[graph.ID]int{}
-		rows, err := e.query(ctx, contributorsTable, false, goFrom(&tables[contributorsTable], false),
-			map[string]any{"ids": vidTexts(vids)})
-		for i := range rows {
-			n[rows[i].key.src]++
-		}
-		fewest = e.opts.HubRows
-		for _, v := range vids {
-			fewest = min(fewest, n[v])
-		}
-		return fewest, err
-	}
-	n, err := count()
-	if err != nil || n == e.opts.HubRows {
-		return err
-	}
-	var w statementWriter
-	for _, v := range vids {
-		for i := range e.opts.HubRows {
-			k := rowKey{table: contributorsTable, src: v, dst: v, rank: int64(i)}
-			w.beginRow(insertHeads[k.table])
-			w.text = append(k.text(w.text), `:("",0)`...)
-		}
-	}
-	if err := e.pool.send(ctx, w.statements()...); err != nil {
-		return err
-	}
-	if n, err = count(); err == nil && n < e.opts.HubRows {
-		err = fmt.Errorf("storaged returns only %d of %d rows of one vertex: "+
-			"set its max_edge_returned_per_vertex to at least %d", n, e.opts.HubRows, e.opts.HubRows)
-	}
-	return err
 }

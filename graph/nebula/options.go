@@ -53,8 +53,8 @@ type Options struct {
 	// CacheBytes is the size of the cache of flows, which is used if they are not kept in memory. Default: 256 MiB; a
 	// negative value disables it.
 	CacheBytes int64
-	// HubRows is the number of rows of one vertex from which on an answer of storaged is checked for truncation.
-	// Default: 10,000.
+	// HubRows is the number of rows of one vertex from which on an answer of storaged is continued page by page. Its
+	// max_edge_returned_per_vertex must not be lower. Default: 256.
 	HubRows int
 	// Local configures the local directory. Its Region, OnDisk, TopologyBytes, Log and Remote are set by Open.
 	Local pebble.Options
@@ -106,7 +106,7 @@ func (o *Options) defaults() {
 		o.CacheBytes = 256 << 20
 	}
 	if o.HubRows == 0 {
-		o.HubRows = 10_000
+		o.HubRows = 256
 	}
 	if o.Log == nil {
 		o.Log = slog.Default()

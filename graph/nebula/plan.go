@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
-	"time"
 
 	"headwater/graph"
 	"headwater/graph/pebble"
@@ -53,9 +52,7 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 	if err := e.planObserved(ctx, x, b.Refreshes, info.Observations); err != nil {
 		return nil, err
 	}
-	if err := e.planWrites(n, x); err != nil {
-		return nil, err
-	}
+	e.planWrites(n, x)
 	return e.pendingLocalEntries(), nil
 }
 
@@ -246,16 +243,10 @@ func names[V any](m map[facetKey]V) []graph.ID {
 	return ids
 }
 
-// errSettling returns the error for a row that cannot be written yet, because a deletion of it may still take effect.
-func (e *engine) errSettling(until time.Time) error {
-	return fmt.Errorf("a row to be written may still be deleted by an earlier statement, until %s: %w",
-		until.Format(time.RFC3339), graph.ErrUnavailable)
-}
-
 // planWrites decides which rows batch n inserts, hides, makes visible again and deletes.
-func (e *engine) planWrites(n uint64, x *batch) error {
+func (e *engine) planWrites(n uint64, x *batch) {
 	p := writePlan{ordinal: n, batch: x}
-	oldest := e.hidden.oldest()
+	oldest, pinned, settled := e.hidden.oldest(), e.pinnedRows(), e.unsettledUntil().IsZero()
 	writes := make(map[rowKey]struct{}, len(x.ops))
 	for i := range x.ops {
 		o := &x.ops[i]
@@ -274,8 +265,8 @@ func (e *engine) planWrites(n uint64, x *batch) error {
 				writes[o.key] = struct{}{}
 				continue
 			}
-			if until := e.unsettledUntil(); isHidden && h.deletionSent && !until.IsZero() {
-				return e.errSettling(until)
+			if !settled && (isHidden && h.deletionSent || pinned[o.key] != nil) {
+				p.pin(o)
 			}
 			fallthrough
 		case adds:
@@ -290,14 +281,14 @@ func (e *engine) planWrites(n uint64, x *batch) error {
 			p.strays = append(p.strays, k)
 		}
 	}
-	if e.unsettledUntil().IsZero() {
+	if settled {
 		p.deletes = e.hidden.deletable(oldest, deletesPerBatch+len(p.hides)+len(p.strays), func(k rowKey) bool {
 			_, ok := writes[k]
 			return ok
 		})
+		p.unpin(pinned)
 	}
 	e.plan = p
-	return nil
 }
 
 // deletesPerBatch is the number of rows that a batch deletes, in addition to as many as it hides.

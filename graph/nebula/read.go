@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/vesoft-inc/nebula-go/v3/nebula"
+
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
@@ -55,17 +57,7 @@ func (r *snapshot) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID
 	for len(ids) > 0 {
 		chunk := ids[:min(len(ids), verticesPerQuery)]
 		ids = ids[len(chunk):]
-		rs, err := r.e.read(ctx, fetchVertices(&r.e.tables[nodeTable]), map[string]any{"ids": vidTexts(slices.Compact(slices.Clone(chunk)))})
-		if err != nil {
-			return err
-		}
-		r.e.rowsRead.Add(uint64(len(rs.GetRows())))
-		for _, row := range rs.GetRows() {
-			id, err := parseVID(row.Values[0].GetSVal())
-			if err != nil {
-				return err
-			}
-			v := row.Values[1:]
+		err := r.e.readVertices(ctx, nodeTable, slices.Compact(slices.Clone(chunk)), func(id graph.ID, v []*nebula.Value) error {
 			n := graph.Name{Kind: graph.Kind(v[0].GetIVal()), Region: string(v[1].GetSVal()),
 				Namespace: string(v[2].GetSVal()), Name: string(v[3].GetSVal())}
 			k := rowKey{table: nodeTable, src: id}
@@ -74,14 +66,15 @@ func (r *snapshot) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID
 				in = visible(&k, uint64(v[4].GetIVal()))
 			})
 			if !in {
-				continue
+				return nil
 			}
 			if n.ID() != id {
 				return fmt.Errorf("vertex %s has the name %s, which has another id: the space is damaged", id, n)
 			}
-			if err := emit(id, n); err != nil {
-				return err
-			}
+			return emit(id, n)
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return ctx.Err()
@@ -339,7 +332,7 @@ func (r *snapshot) Partitions(ctx context.Context, names []graph.ID, emit func(g
 	})
 }
 
-// partitions reads rows of partitions. If ends is not nil, only rows to these vertices are read.
+// partitions reads rows of partitions. If ends is not nil, rows to other vertices may be left out.
 func (r *snapshot) partitions(ctx context.Context, names, ends []graph.ID, f func(partitionRow) error) error {
 	return r.e.readEdges(ctx, partitionsTable, false, names, ends, func(_ []graph.ID, rows edgeRows) error {
 		for _, row := range r.visibleRows(rows) {

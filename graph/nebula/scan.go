@@ -2,8 +2,8 @@ package nebula
 
 import (
 	"context"
-	"encoding/base64"
 	"fmt"
+	"slices"
 
 	"github.com/vesoft-inc/nebula-go/v3/nebula"
 
@@ -41,8 +41,8 @@ func (r *edgeRow) start(rev bool) graph.ID {
 type edgeRows []edgeRow
 
 // readEdges reads the rows of an edge type that leave vertices, or enter them if reverse is set. It calls f for every
-// group of up to verticesPerQuery vertices. Rows that storaged truncated are read completely. If ends is not nil, only
-// rows to these vertices are read.
+// group of up to verticesPerQuery vertices. Rows that storaged truncated are read completely. If ends is not nil, rows to
+// other vertices may be left out.
 func (e *engine) readEdges(ctx context.Context, table uint8, reverse bool, vids, ends []graph.ID,
 	f func(chunk []graph.ID, rows edgeRows) error) error {
 	t := &e.tables[table]
@@ -53,14 +53,13 @@ func (e *engine) readEdges(ctx context.Context, table uint8, reverse bool, vids,
 		if ends != nil {
 			statement = goTo(t, vidTexts(ends))
 		}
-		rows, err := e.query(ctx, table, reverse, statement, map[string]any{"ids": vidTexts(chunk)})
+		pinned := e.pinnedRows()
+		rows, err := e.query(ctx, table, reverse, statement, chunk)
+		if err == nil {
+			rows, err = pinned.addEdges(rows, table, reverse, chunk)
+		}
 		if err != nil {
 			return err
-		}
-		if ends == nil {
-			if rows, err = e.readTruncated(ctx, table, reverse, rows); err != nil {
-				return err
-			}
 		}
 		if err := f(chunk, rows); err != nil {
 			return err
@@ -69,15 +68,12 @@ func (e *engine) readEdges(ctx context.Context, table uint8, reverse bool, vids,
 	return ctx.Err()
 }
 
-// query runs a statement that yields what table.yield lists.
-func (e *engine) query(ctx context.Context, table uint8, reverse bool, statement string,
-	params map[string]any) (edgeRows, error) {
-	rs, err := e.read(ctx, statement, params)
+// query runs a statement that starts at vertices and yields what table.yield lists.
+func (e *engine) query(ctx context.Context, table uint8, reverse bool, statement string, vids []graph.ID) (edgeRows, error) {
+	read, err := e.readWhole(ctx, &e.tables[table], reverse, statement, vidTexts(vids))
 	if err != nil {
 		return nil, err
 	}
-	read := rs.GetRows()
-	e.rowsRead.Add(uint64(len(read)))
 	rows := make(edgeRows, len(read))
 	for i, r := range read {
 		k := rowKey{table: table, rank: r.Values[2].GetIVal()}
@@ -94,68 +90,6 @@ func (e *engine) query(ctx context.Context, table uint8, reverse bool, statement
 		rows[i] = edgeRow{k, r.Values[3:]}
 	}
 	return rows, nil
-}
-
-// readTruncated reads the remaining rows of vertices whose rows storaged may have truncated: its option
-// max_edge_returned_per_vertex does that without notice. The limit is known to be at least Options.HubRows, so only
-// vertices with that many rows need a check.
-func (e *engine) readTruncated(ctx context.Context, table uint8, reverse bool, rows edgeRows) (edgeRows, error) {
-	if len(rows) < e.opts.HubRows {
-		return rows, nil
-	}
-	type last struct {
-		n    int
-		rank int64
-		end  graph.ID
-	}
-	hubs := map[graph.ID]last{}
-	track := func(rows edgeRows) {
-		for i := range rows {
-			r := &rows[i]
-			start := r.start(reverse)
-			end := r.start(!reverse)
-			l := hubs[start]
-			if l.n == 0 || r.key.rank > l.rank || r.key.rank == l.rank && compareVIDs(end, l.end) > 0 {
-				l.rank, l.end = r.key.rank, end
-			}
-			l.n++
-			hubs[start] = l
-		}
-	}
-	track(rows)
-	for start, l := range hubs {
-		for l.n >= e.opts.HubRows {
-			page, err := e.query(ctx, table, reverse, goPage(&e.tables[table], reverse, vid(start), l.rank, vid(l.end),
-				hubPage), nil)
-			if err != nil {
-				return nil, err
-			}
-			if len(page) == 0 {
-				break
-			}
-			rows = append(rows, page...)
-			track(page)
-			l = hubs[start]
-		}
-	}
-	return rows, nil
-}
-
-// hubPage is the number of rows that readTruncated requests at once. Each page costs reading all rows before it.
-const hubPage = 50_000
-
-// compareVIDs orders vertices as NebulaGraph does, by their text. The order of base64url differs from that of the
-// bytes.
-func compareVIDs(a, b graph.ID) int {
-	var x, y [vidLen]byte
-	base64.RawURLEncoding.Encode(x[:], a[:])
-	base64.RawURLEncoding.Encode(y[:], b[:])
-	for i := range x {
-		if x[i] != y[i] {
-			return int(x[i]) - int(y[i])
-		}
-	}
-	return 0
 }
 
 func vidTexts(ids []graph.ID) []string {
@@ -176,23 +110,13 @@ func (e *engine) blobs(ctx context.Context, ids []graph.ID) ([][]byte, error) {
 			wanted = append(wanted, id)
 		}
 	}
-	for len(wanted) > 0 {
-		chunk := wanted[:min(len(wanted), blobsPerQuery)]
-		wanted = wanted[len(chunk):]
-		rs, err := e.read(ctx, fetchVertices(&e.tables[blobTable]), map[string]any{"ids": vidTexts(chunk)})
-		if err != nil {
+	for chunk := range slices.Chunk(wanted, blobsPerQuery) {
+		if err := e.readVertices(ctx, blobTable, chunk, func(id graph.ID, values []*nebula.Value) error {
+			at[id] = values[0].GetSVal()
+			return nil
+		}); err != nil {
 			return nil, err
 		}
-		for _, r := range rs.GetRows() {
-			id, err := parseVID(r.Values[0].GetSVal())
-			if err != nil {
-				return nil, err
-			}
-			if r.Values[1].IsSetSVal() {
-				at[id] = r.Values[1].GetSVal()
-			}
-		}
-		e.rowsRead.Add(uint64(len(rs.GetRows())))
 	}
 	contents := make([][]byte, len(ids))
 	for i, id := range ids {
@@ -222,6 +146,15 @@ func (e *engine) blobsOf(ctx context.Context, keys []rowKey) ([][]byte, error) {
 
 // existing calls f with those keys, all of the same table, whose rows are visible in the newest snapshot.
 func (e *engine) existing(ctx context.Context, t *table, keys []rowKey, f func(rowKey)) error {
+	// A pinned row was written by a committed batch, but may be missing in the space.
+	pinned := e.pinnedRows()
+	e.hidden.visible(e.last, func(visible func(*rowKey, uint64) bool) {
+		for _, k := range keys {
+			if pinned[k] != nil && visible(&k, e.last) {
+				f(k)
+			}
+		}
+	})
 	for len(keys) > 0 {
 		chunk := keys[:min(len(keys), verticesPerQuery)]
 		keys = keys[len(chunk):]

@@ -1,6 +1,7 @@
 package nebula
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -92,32 +93,89 @@ func openWithShortTimeout(t *testing.T) *testStore {
 	return p
 }
 
-func TestRowWaitsForPendingDeletion(t *testing.T) {
-	p := openWithShortTimeout(t)
-	for run, table := range []string{"one", "two"} {
-		graphtest.Feed(t, p.store, jobDelta(run, table))
+// A job returns to an input whose rows a lost statement deletes later.
+func TestLateDeletionNeitherStopsBatchesNorLosesRows(t *testing.T) {
+	for name, then := range map[string]func(*testing.T, *testStore){
+		"running":    func(*testing.T, *testStore) {},
+		"restarted":  func(t *testing.T, p *testStore) { p.Reopen(t, 0) },
+		"taken_over": func(t *testing.T, p *testStore) { mustClose(t, p.takeOver(t)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			// The other store gets the same runs without a fault.
+			p, other := openOnFakeServer(t, modes["cache"], func(o *Options) { o.Tries, o.settleTime = 1, time.Hour }),
+				openOnFakeServer(t, modes["neither"], func(*Options) {})
+			t.Cleanup(p.server.Release)
+			run := func(n int, table string) {
+				t.Helper()
+				graphtest.Feed(t, p.store, jobDelta(n, table))
+				graphtest.Feed(t, other.store, jobDelta(n, table))
+			}
+			compare := func(when string) {
+				t.Helper()
+				if got, want := jobGraph(t, p.store), jobGraph(t, other.store); got != want {
+					t.Fatalf("%s:\n%s\nwant\n%s", when, got, want)
+				}
+			}
+			run(0, "one")
+			run(1, "two")
+			ctx, cancel := context.WithCancel(t.Context())
+			p.server.SetFaults(func(_ uint64, text string) nebulatest.Fault {
+				if !strings.Contains(text, "DELETE EDGE") {
+					return nebulatest.Fault{}
+				}
+				cancel()
+				return nebulatest.Fault{Kind: nebulatest.LateExecution}
+			})
+			if err := p.store.e.dir.Tidy(ctx); !errors.Is(err, graph.ErrUnavailable) {
+				t.Fatalf("delayed deletion: %v", err)
+			}
+			p.server.SetFaults(nil)
+
+			run(2, "one")
+			flows := tables[flowTable(graph.UseLayer)].name
+			before := len(p.server.Rows(p.opts.Space, flows))
+			p.server.Release()
+			if len(p.server.Rows(p.opts.Space, flows)) == before {
+				t.Fatal("the late deletion has removed no flow")
+			}
+			then(t, p)
+			compare("after the deletion")
+			run(3, "two")
+			run(4, "one")
+			compare("after further runs")
+
+			p.store.e.opts.settleTime, p.store.e.settledAt = time.Nanosecond, time.Time{}
+			must(t, p.store.e.dir.Tidy(t.Context()))
+			p.Reopen(t, 0)
+			if n := len(p.store.e.pinnedRows()); n > 0 {
+				t.Errorf("%d rows are still pinned", n)
+			}
+			compare("after the writes have settled")
+		})
 	}
-	failNext(p.server, "DELETE", nebulatest.LateExecution)
-	again := jobDelta(2, "three")
-	if err := applyDelta(t, p.store, again); !errors.Is(err, graph.ErrUnavailable) {
-		t.Fatalf("delayed deletion: %v", err)
-	}
-	p.server.SetFaults(nil)
-	if err := applyDelta(t, p.store, jobDelta(2, "one")); !errors.Is(err, graph.ErrUnavailable) ||
-		!strings.Contains(err.Error(), "may still be deleted") {
-		t.Fatalf("a row was written although its deletion may still take effect: %v", err)
-	}
-	if err := applyDelta(t, p.store, again); err != nil {
-		t.Fatalf("batch without the row: %v", err)
-	}
-	p.server.Release()
-	p.store.e.opts.settleTime = time.Nanosecond
-	if err := applyDelta(t, p.store, jobDelta(3, "one")); err != nil {
-		t.Fatal(err)
-	}
-	one := jobDelta(0, "one").Content.Reads[0].Name.ID()
-	if got := jobInputs(t, p.store); len(got) != 1 || got[0] != one {
-		t.Errorf("the job reads %v, want %s", got, one)
+}
+
+// jobGraph returns all that a store has about the nodes of jobDelta.
+func jobGraph(t *testing.T, s view.Store) string {
+	t.Helper()
+	d := jobDelta(0, "one")
+	v, err := s.View(t.Context(), view.At{})
+	must(t, err)
+	dump, err := graphtest.Dump(t.Context(), v, []graph.ID{d.Subject.ID(), d.Content.Reads[0].Name.ID(),
+		d.Content.Writes[0].Name.ID(), jobDelta(0, "two").Content.Reads[0].Name.ID()})
+	must(t, errors.Join(err, v.Close()))
+	return dump
+}
+
+func TestPinnedRowHasItsValues(t *testing.T) {
+	const odd = "a,\"b\"\\n\n\x00\\u0000\xff"
+	p := writePlan{ordinal: 7, batch: newBatch()}
+	k := rowKey{table: flowTables}
+	p.batch.add(k, nil, text(odd), number(-3), boolean(true))
+	p.pin(&p.batch.ops[0])
+	v, err := p.pins.values(k)
+	if err != nil || string(v[0].GetSVal()) != odd || v[1].GetIVal() != -3 || !v[2].GetBVal() || v[3].GetIVal() != 7 {
+		t.Errorf("got %v, %v", v, err)
 	}
 }
 

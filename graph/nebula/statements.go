@@ -90,6 +90,11 @@ func goPage(t *table, reverse bool, vid string, rank int64, end string, limit in
 		" YIELD " + t.yield() + " LIMIT [" + strconv.Itoa(limit) + "]"
 }
 
+// countEdges returns a statement that counts the edges that storaged returns of vertices.
+func countEdges(t *table, vids []string) string {
+	return "GO FROM " + literals(vids) + " OVER " + t.name + " YIELD " + t.name + "._rank AS r | YIELD count(*) AS n"
+}
+
 func (t *table) over(reverse bool) string {
 	if reverse {
 		return t.name + " REVERSELY"

@@ -17,7 +17,7 @@ const platformTasks = 600
 // openPlatform opens a store with one run of all tasks of a generated platform.
 func openPlatform(t testing.TB, m mode) (*testStore, *synthetic.Platform) {
 	t.Helper()
-	p := openTestStoreWith(t, m, func(o *Options) { o.HubRows = 10_000 })
+	p := openTestStoreWith(t, m, func(o *Options) { o.HubRows = 0 })
 	platform := &synthetic.Platform{Tasks: platformTasks, Seed: 1, Region: "local", Narrow: true}
 	for from := 0; from < platformTasks; from += 200 {
 		feedRun(t, p.store, platform, from, from+200, 0)

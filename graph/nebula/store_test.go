@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -291,9 +292,8 @@ func TestTruncatedRowsAreReadCompletely(t *testing.T) {
 		if err := v.Close(); err != nil {
 			t.Error(err)
 		}
-		// One more page for each 50 rows, including the last, empty one.
-		if got, want := server.Statements()-before, uint64(1+(readers+49)/50); readers >= 50 && got > want ||
-			readers < 50 && got != 1 {
+		// One more page for each 50 rows, including the last, empty one; or else one probe.
+		if got, want := server.Statements()-before, uint64(1+(readers+49)/50); got > want {
 			t.Errorf("%d statements for %d flows, want %d at most", got, readers, want)
 		}
 	}
@@ -301,5 +301,43 @@ func TestTruncatedRowsAreReadCompletely(t *testing.T) {
 	if _, err := Open(t.Context(), "data", o); err == nil ||
 		!strings.Contains(err.Error(), "max_edge_returned_per_vertex") {
 		t.Errorf("storaged returns 50 rows of a vertex, HubRows is 51: %v", err)
+	}
+}
+
+// The leader of a partition changes to a storaged with a low limit, after the store was opened.
+func TestLimitOfNewLeaderGivesNoShortAnswer(t *testing.T) {
+	const readers = 200
+	p := openOnFakeServer(t, modes["neither"], func(o *Options) { o.HubRows, o.Partitions = 0, 3 })
+	graphtest.Feed(t, p.store, hubReaders(readers)...)
+	p.store.e.opts.heartbeat = time.Nanosecond // so that the smallest probe is never valid
+	hub := graph.Name{Kind: graph.DataStoreKind, Region: "local", Namespace: "ns", Name: "hub"}.ID()
+	count := func() (n int, err error) {
+		v, err := p.store.View(t.Context(), view.At{})
+		must(t, err)
+		_, err = v.Flows(t.Context(), []graph.ID{hub}, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Downstream},
+			func(fs []view.Flow) error {
+				n += len(fs)
+				return nil
+			})
+		return n, errors.Join(err, v.Close())
+	}
+	for _, limit := range []int{1, 15, 16, 64, 100, readers - 1} {
+		refused := 0
+		for part := range 3 {
+			p.server.SetMaxEdges(part, limit)
+			n, err := count()
+			if errors.Is(err, graph.ErrUnavailable) && strings.Contains(err.Error(), "max_edge_returned_per_vertex") {
+				refused++
+			} else if err != nil || n != readers {
+				t.Errorf("limit %d in partition %d: %d of %d flows: %v", limit, part, n, readers, err)
+			}
+			p.server.SetMaxEdges(part, 0)
+		}
+		if refused == 0 {
+			t.Errorf("limit %d: no read was refused", limit)
+		}
+	}
+	if n, err := count(); err != nil || n != readers {
+		t.Errorf("without a limit: %d of %d flows: %v", n, readers, err)
 	}
 }

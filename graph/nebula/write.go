@@ -26,7 +26,7 @@ func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.
 	for _, id := range e.intents {
 		w.delete(rowKey{table: blobTable, src: id})
 	}
-	if len(e.pending)+len(p.deletes) > 0 {
+	if len(e.pending)+len(p.deletes)+len(p.restores) > 0 {
 		if p.intent, err = e.writeIntent(ctx, intentKey{e.writer.Load(), int64(p.ordinal), false}); err != nil {
 			return nil, fmt.Errorf("begin batch %d: %w", p.ordinal, err)
 		}
@@ -73,6 +73,7 @@ func (p *writePlan) writeRows(w *statementWriter) {
 	for _, k := range p.deletes {
 		w.delete(k)
 	}
+	p.restores.write(w)
 	b := p.batch
 	slices.SortFunc(p.inserts, func(i, j int) int { return cmp.Or(int(b.ops[i].key.table)-int(b.ops[j].key.table), i-j) })
 	for _, i := range p.inserts {
@@ -103,13 +104,14 @@ func (e *engine) committedEntries(p *writePlan) []pebble.LocalEntry {
 			entries = append(entries, pebble.LocalEntry{Key: hiddenEntryKey(k), Value: toBytes(p.ordinal)})
 		}
 	}
-	return entries
+	return append(entries, p.pinnedEntries()...)
 }
 
 // Committed implements pebble.RemoteStore.
 func (e *engine) Committed() {
 	p := &e.plan
 	e.hidden.commit(p)
+	e.commitPins(p)
 	for _, i := range p.inserts {
 		if k := p.batch.ops[i].key; k.table == contributorsTable || k.table == writersTable {
 			e.addKnownIndex(k)
