@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/internal/graphtest"
 	"headwater/internal/nebulatest"
 )
@@ -168,4 +169,58 @@ func TestInitWaitsForStoragedToKnowSpace(t *testing.T) {
 		return nebulatest.Fault{Kind: nebulatest.Refuse, Code: codeExecution, Message: "Storage Error: Invalid space vid len."}
 	})
 	must(t, ensureSchema(t.Context(), dialForTest(t, o)))
+}
+
+func TestLargeBatchIsSentAtOnceThroughAllGraphds(t *testing.T) {
+	a, b, o := startTwoGraphds(t, nebulatest.Options{})
+	p := openOn(t, a, o, modes["neither"], func(*Options) {})
+	for _, h := range p.store.e.pool.hosts {
+		for range 3 {
+			s, err := p.store.e.pool.openAt(h)
+			must(t, err)
+			p.store.e.pool.put(s)
+		}
+	}
+
+	// Each graphd holds back the first two texts with edges that it gets.
+	var held [2]atomic.Int64
+	var committed atomic.Bool
+	for i, s := range []*nebulatest.Server{a, b} {
+		s.SetFaults(func(_ uint64, text string) nebulatest.Fault {
+			if strings.Contains(text, "INSERT EDGE internal_progress") {
+				committed.Store(true)
+			} else if strings.Contains(text, "INSERT EDGE") && held[i].Add(1) <= 2 {
+				return nebulatest.Fault{Kind: nebulatest.LateExecution}
+			}
+			return nebulatest.Fault{}
+		})
+	}
+	const readers = 5000
+	batch, state := plan.Batch{Region: "local", Mark: graph.Mark{Position: 1}}, plan.NewState()
+	for _, d := range hubReaders(readers) {
+		planned, err := plan.LoadAndPlan(t.Context(), p.store, state, &d)
+		must(t, err)
+		batch.Add(planned)
+	}
+	applied := make(chan error, 1)
+	go func() { applied <- p.store.Apply(t.Context(), batch) }()
+	waitFor(t, "two writes in flight at each graphd", func() bool { return held[0].Load() >= 2 && held[1].Load() >= 2 })
+	short, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+	defer cancel()
+	if p.store.e.model.waitForTurn(short) {
+		t.Error("the model does not wait for a large batch")
+	}
+
+	// The batch is not committed while any of its rows is missing.
+	a.Release()
+	flows := func() int { return len(a.Rows(o.Space, tables[flowTable(graph.TableLayer)].name)) }
+	waitFor(t, "all other texts", func() bool { return len(p.store.e.pool.slots) == 2 })
+	if committed.Load() {
+		t.Error("the progress was sent before all rows were stored")
+	}
+	b.Release()
+	must(t, <-applied)
+	if n := flows(); n != readers {
+		t.Errorf("%d flows are stored, want %d", n, readers)
+	}
 }

@@ -22,6 +22,8 @@ import (
 // of the two records of an edge. Statements therefore go to a redo log first, which is replayed after either.
 type model struct {
 	revision atomic.Uint64
+	// notBefore is when the next step may begin, unless it is nil; see standBack.
+	notBefore atomic.Pointer[time.Time]
 	// known is set if revision is the stored one, and failures was pool.failures then. These and the rest are used by
 	// updateModel only.
 	known    bool
@@ -220,11 +222,40 @@ func (e *engine) runRound(ctx context.Context, s *pebble.Store, from, to uint64,
 	return to, e.runStep(ctx, s, ids, distrust)
 }
 
-// yieldFactor is how many times as long as a step has taken the model waits while the region is busy applying its log.
-const yieldFactor = 3
+const (
+	// yieldFactor is how many times as long as a step has taken the model waits while the region is busy applying its log.
+	yieldFactor = 3
+	// While batches of largeBatchRows follow each other, events are waiting, and a step waits up to maxStepPause.
+	largeBatchRows = 2000
+	maxStepPause   = 30 * time.Second
+)
+
+// standBack holds the model's steps back until done is called, and for half as long again, in which a region with a backlog begins
+// its next batch. The model has about as many rows as the batches, and would take that share of NebulaGraph from them.
+func (m *model) standBack() (done func()) {
+	began := time.Now()
+	m.notBefore.Store(new(began.Add(time.Hour)))
+	return func() { m.notBefore.Store(new(time.Now().Add(time.Since(began) / 2))) }
+}
+
+// waitForTurn waits until a step may begin. It returns false if ctx ends first.
+func (m *model) waitForTurn(ctx context.Context) bool {
+	for began := time.Now(); time.Since(began) < maxStepPause; {
+		if until := m.notBefore.Load(); until == nil || time.Now().After(*until) {
+			break
+		}
+		if !retry.Sleep(ctx, 20*time.Millisecond) {
+			return false
+		}
+	}
+	return true
+}
 
 // runStep updates some data stores and processes.
 func (e *engine) runStep(ctx context.Context, s *pebble.Store, ids []graph.ID, distrust bool) error {
+	if !e.model.waitForTurn(ctx) {
+		return waitError(ctx)
+	}
 	began, before := time.Now(), e.rowsWritten.Load()
 	v, err := s.View(ctx, view.At{})
 	if err != nil {

@@ -159,10 +159,10 @@ const defaultPort = "9669"
 
 // ParseURL parses the URL of a graph:
 //
-//	nebula://user:password@host:9669,host2:9669/space?partitions=10&replicas=1
+//	nebula://user:password@host:9669,host2:9669/space?partitions=10&replicas=1&sessions=8
 //
-// User and password are percent-encoded and optional, and so is the port. The parameters are used when the space is
-// created. Errors do not contain the password.
+// User and password are percent-encoded and optional, and so is the port. Partitions and replicas are used when the
+// space is created. Errors do not contain the password.
 func ParseURL(s string) (Options, error) {
 	var o Options
 	bad := func(what string) (Options, error) {
@@ -217,6 +217,8 @@ func ParseURL(s string) (Options, error) {
 			o.Partitions = n
 		case "replicas":
 			o.Replicas = n
+		case "sessions":
+			o.Sessions = n
 		default:
 			return bad("unknown parameter " + name)
 		}

@@ -194,7 +194,8 @@ func (e *engine) writeIntent(ctx context.Context, key intentKey) (blobs []graph.
 	}
 	flush()
 	e.intents = append(e.intents, blobs...)
-	return blobs, e.pool.send(ctx, w.statements()...)
+	statements := w.statements()
+	return blobs, e.pool.retry(ctx, func() error { return e.pool.sendTogether(ctx, statements) })
 }
 
 // readIntents adds the rows that former writers may have written after the last batch to the pending ones.

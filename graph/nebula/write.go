@@ -39,26 +39,36 @@ func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.
 	if p.redo, private, err = e.redo.with(p.ordinal, statements, time.Now(), e.opts.redoTime); err != nil {
 		return nil, err
 	}
-	// The progress goes into the last text, whose statements graphd runs in order.
+	// The progress must follow all rows. graphd runs the statements of one text in order, which saves a small batch a request.
 	p.position = position{batch: int64(p.ordinal), journal: p.journal.String(), sessions: e.pool.sessionIDs()}
-	statements[len(statements)-1].Text += "; " + e.progressStatement(&p.position)
+	last := statement{Text: e.progressStatement(&p.position)}
+	if len(statements) == 1 {
+		last, statements = statement{statements[0].Text + "; " + last.Text, statements[0].Params}, nil
+	}
 
+	if len(p.inserts) >= largeBatchRows {
+		defer e.model.standBack()()
+	}
 	e.cache.beginWrite(p.changedLists())
 	e.hidden.markDeleting(p.deletes)
-	if err := e.sendBatch(ctx, statements, len(p.deletes) > 0); err != nil {
+	if err := e.sendBatch(ctx, statements, last, len(p.deletes) > 0); err != nil {
 		return nil, fmt.Errorf("write rows of batch %d: %w", p.ordinal, err)
 	}
 	return append(private, pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(p.position.journal)}), nil
 }
 
-// sendBatch sends the statements of a batch. After an error it begins again with the check and the first statement, since
-// storaged may have lost power, and with it what it had acknowledged.
-func (e *engine) sendBatch(ctx context.Context, statements []statement, deletes bool) error {
+// sendBatch sends the rows of a batch, and then its last statement. A batch writes or deletes no row twice, so their order does not
+// matter. After an error it begins again with the check and all rows, since storaged may have lost power, and with it what it had
+// acknowledged.
+func (e *engine) sendBatch(ctx context.Context, rows []statement, last statement, deletes bool) error {
 	return e.pool.retry(ctx, func() error {
 		if err := e.check(ctx); err != nil {
 			return finalError{err} // it has been retried
 		}
-		err := e.pool.sendOnce(ctx, statements...)
+		err := e.pool.sendTogether(ctx, rows)
+		if err == nil {
+			err = e.pool.sendOnce(ctx, last)
+		}
 		if err != nil && deletes && uncertain(err) {
 			return finalError{err} // a deletion may take effect later, so its row must stay hidden: plan the batch again
 		}

@@ -3,14 +3,17 @@ package nebula
 import (
 	"context"
 	"strconv"
+	"sync"
 
 	"github.com/vesoft-inc/nebula-go/v3/nebula"
+	"golang.org/x/sync/errgroup"
 
 	"headwater/graph"
 )
 
-// statementBytes is the size of a text with its parameters from which on no row is added. graphd accepts 4 MiB of text.
-const statementBytes = 2 << 20
+// statementBytes is the size of a text with its parameters from which on no row is added. That is a few thousand rows, beyond which
+// a row gets no cheaper, so a large batch has enough texts to keep all graphds and storageds busy.
+const statementBytes = 512 << 10
 
 // A statement is a text of nGQL that writes rows, with its parameters $p0, $p1 …
 type statement struct {
@@ -33,6 +36,36 @@ func (p *pool) sendOnce(ctx context.Context, statements ...statement) error {
 		}
 	}
 	return nil
+}
+
+// sendTogether sends statements that write different rows, several at a time. It repeats none, and begins none after a failure. It
+// waits for all that it has begun, since one that is given up could still take effect. If any of them may, it returns that error.
+func (p *pool) sendTogether(ctx context.Context, statements []statement) error {
+	var (
+		mu      sync.Mutex // guards failure
+		failure error
+		sending errgroup.Group
+	)
+	sending.SetLimit(max(1, p.opts.Sessions/2)) // the others are for readers
+	for _, s := range statements {
+		sending.Go(func() error {
+			mu.Lock()
+			failed := failure != nil
+			mu.Unlock()
+			if failed {
+				return nil
+			}
+			err := p.sendOnce(ctx, s)
+			mu.Lock()
+			defer mu.Unlock()
+			if err != nil && (failure == nil || uncertain(err) && !uncertain(failure)) {
+				failure = err
+			}
+			return nil
+		})
+	}
+	_ = sending.Wait() // the error is in failure
+	return failure
 }
 
 // send sends statements in order, and repeats each as run does.
