@@ -26,6 +26,8 @@ type RegionConfig struct {
 	Init   Bool   `yaml:"init"`
 	// TakeOver lets an empty folder take over the space in NebulaGraph.
 	TakeOver Bool `yaml:"takeOver"`
+	// StoreTags is whether the space has the tags and edges for users.
+	StoreTags Bool `yaml:"storeTags"`
 	// StoreTLS is for connections to NebulaGraph. It is implied by a CA or a certificate.
 	StoreTLS  Bool      `yaml:"storeTLS"`
 	StoreCA   string    `yaml:"storeCA"`
@@ -122,7 +124,8 @@ type name struct {
 func DefaultRegionConfig() RegionConfig {
 	return RegionConfig{
 		Listen: "127.0.0.1:8080", Data: "headwater-data", Region: "local", Retention: Duration(90 * 24 * time.Hour),
-		MinFree: 1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
+		StoreTags: true,
+		MinFree:   1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
 		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
 		NotifyConfig: defaultNotifyConfig(), FailoverAfter: Duration(defaultFailoverAfter),
@@ -185,6 +188,7 @@ func (c *RegionConfig) settings() []setting {
 		{"store", "keep the large part of the graph in NebulaGraph, at the `URL` nebula://user:password@host:9669,host2:9669/space, instead of in the data folder", (*Text)(&c.Store)},
 		{"init", "create the space in NebulaGraph, or update its schema, if necessary", &c.Init},
 		{"take-over", "if the data folder is empty, rebuild it from the space in NebulaGraph, and stop the process that has written there", &c.TakeOver},
+		{"store-tags", "keep tags and edges for users of NebulaGraph's own tools in the space; --store-tags=false halves its writes. A change needs init", &c.StoreTags},
 		{"store-tls", "connect to NebulaGraph with TLS", &c.StoreTLS},
 		{"store-ca", "PEM `file` with the CA of graphd (default: those of the system); implies store-tls", (*Text)(&c.StoreCA)},
 		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},

@@ -25,7 +25,7 @@ func (c *RegionConfig) NebulaOptions() (o nebula.Options, ok bool, err error) {
 	if o, err = nebula.ParseURL(c.Store); err != nil {
 		return o, false, fmt.Errorf("store: %w", err)
 	}
-	o.Region, o.Init, o.TakeOver = c.Region, bool(c.Init), bool(c.TakeOver)
+	o.Region, o.Init, o.TakeOver, o.NoModel = c.Region, bool(c.Init), bool(c.TakeOver), !bool(c.StoreTags)
 	o.TLS, err = clientTLS("store", bool(c.StoreTLS), c.StoreCA, c.StoreCert, c.StoreKey)
 	return o, err == nil, err
 }

@@ -19,7 +19,7 @@ func (e *engine) Run(ctx context.Context, s *pebble.Store) {
 	var running sync.WaitGroup
 	running.Go(func() { e.repeat(ctx, "checking the space", e.newWatcher()) })
 	running.Go(func() { e.repeat(ctx, "writing a checkpoint of the directory", e.checkpointIfDue) })
-	if !e.opts.Local.Import {
+	if !e.opts.Local.Import && !e.opts.NoModel {
 		running.Go(func() {
 			e.repeat(ctx, "updating the tags and edges for users", func(ctx context.Context) error { return e.updateModel(ctx, s) })
 		})

@@ -117,6 +117,11 @@ func (e *engine) Open(ctx context.Context, _ string, last uint64, entries iter.S
 	if err := e.resume(ctx); err != nil {
 		return fmt.Errorf("space %s in NebulaGraph: %w", e.opts.Space, err)
 	}
+	if e.pool.unwantedModel {
+		if err := e.dropModel(ctx); err != nil {
+			return fmt.Errorf("drop the tags and edges for users in space %s: %w", e.opts.Space, err)
+		}
+	}
 	return e.checkEdgeLimit(ctx, e.opts.HubRows)
 }
 

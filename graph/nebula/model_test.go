@@ -104,3 +104,51 @@ func TestModelFollowsChanges(t *testing.T) {
 func without(all, others []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(others, s) }), "\n")
 }
+
+func TestModelIsSwitchedOffAndOn(t *testing.T) {
+	p, h := openOnFakeServer(t, modes["topology"], func(*Options) {}), graphtest.NewHistory(1)
+	feed(t, h, p.store, 20)
+	if len(p.modelRows(t)) == 0 {
+		t.Fatal("the model has no rows")
+	}
+	refused := func(o Options, dir, want string) {
+		t.Helper()
+		if _, err := Open(t.Context(), dir, o); err == nil || !strings.Contains(err.Error(), want) {
+			t.Fatalf("got %v, want an error with %q", err, want)
+		}
+	}
+	stored := func() (n int) {
+		for _, table := range modelTables {
+			n += len(p.server.Rows(p.opts.Space, table.name))
+		}
+		return n
+	}
+	off := p.opts
+	off.NoModel = true
+	refused(off, "other", "it is in use")
+	off.Init = false
+	refused(off, "other", "start once with --init, which drops them")
+	if stored() == 0 {
+		t.Fatal("a process that was refused has dropped the model")
+	}
+
+	p.opts.NoModel = true
+	p.Reopen(t, 0)
+	p.opts.Init = false
+	p.Reopen(t, 0)
+	feed(t, h, p.store, 20)
+	checkEqual(t, h, p.store)
+	if n := stored(); n > 0 {
+		t.Errorf("the model has %d rows while it is off", n)
+	}
+
+	p.opts.NoModel = false
+	refused(p.opts, "other", "--init creates it")
+	p.opts.Init = true
+	p.Reopen(t, 0)
+	fresh := openOnFakeServer(t, modes["topology"], func(o *Options) { o.Local.Import = true })
+	importFrom(t, fresh.store.Store, p.store.Store)
+	if got, want := p.modelRows(t), fresh.modelRows(t); !slices.Equal(got, want) {
+		t.Errorf("too many:\n%s\nmissing:\n%s", without(got, want), without(want, got))
+	}
+}

@@ -56,7 +56,7 @@ func (o *Options) local(remote pebble.RemoteStore) pebble.Options {
 // if NebulaGraph can be reached. From then on, batches and all reads of NebulaGraph fail with [ErrFenced].
 func (s *Store) Fenced() <-chan struct{} { return s.e.health.fenced }
 
-// ModelRevision returns the revision up to which the tags and edges for users have all changes.
+// ModelRevision returns the revision up to which the tags and edges for users have all changes, or 0 with Options.NoModel.
 func (s *Store) ModelRevision() uint64 { return s.e.model.revision.Load() }
 
 // Counts are statistics of the requests to NebulaGraph since the store was opened.

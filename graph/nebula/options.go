@@ -32,6 +32,9 @@ type Options struct {
 	// TakeOver lets an empty directory take the place of the one that the space belongs to. It is rebuilt from the space, and
 	// the process that has written so far is fenced.
 	TakeOver bool
+	// NoModel leaves out the tags and edges for users. If the space has them, they are dropped, which needs Init; so does
+	// creating them again.
+	NoModel bool
 	// TLS, unless nil, is used for connections to graphd. Its ServerName defaults to the host of each address.
 	TLS *tls.Config
 	// Partitions and Replicas are used when the space is created. Default: 10 and 1.

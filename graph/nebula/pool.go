@@ -24,7 +24,9 @@ type pool struct {
 	slots chan struct{} // one slot for each running statement
 	// anchors has a vertex in each partition of the space. ensureSchema sets it.
 	anchors []string
-	sent    atomic.Uint64
+	// unwantedModel is set by ensureSchema if the space has tags or edges for users despite Options.NoModel.
+	unwantedModel bool
+	sent          atomic.Uint64
 	// failures counts the statements that have failed, even if they succeeded when they were repeated. Those that the caller
 	// has given up do not count.
 	failures atomic.Uint64

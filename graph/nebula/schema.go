@@ -24,6 +24,7 @@ const (
 	dropTable     = "DROP %s IF EXISTS %s"
 	// createIndex lets users find vertices of a tag by name. Longer names are found too.
 	createIndex = "CREATE TAG INDEX IF NOT EXISTS %[1]s_by_name ON %[1]s(name(128))"
+	dropIndex   = "DROP TAG INDEX IF EXISTS %s_by_name"
 )
 
 // vidBytes is the length of the space's vertex IDs.
@@ -42,9 +43,12 @@ func ensureSchema(ctx context.Context, p *pool) error {
 	if err != nil {
 		return err
 	}
+	if err := p.findUnwantedModel(ctx); err != nil {
+		return err
+	}
 	// An index lacks the rows that storaged got before it knew of the index. Since the indexes are created before the last
 	// table, a storaged that knows all tables knows them too.
-	for _, t := range allTables() {
+	for _, t := range p.opts.tables() {
 		if err := p.ensureTable(ctx, &t); err != nil {
 			return err
 		}
@@ -61,8 +65,13 @@ func ensureSchema(ctx context.Context, p *pool) error {
 	return nil
 }
 
-// allTables returns all tags and edge types.
-func allTables() []table { return slices.Concat(modelTables, tables) }
+// tables returns all tags and edge types that the space needs.
+func (o *Options) tables() []table {
+	if o.NoModel {
+		return tables
+	}
+	return slices.Concat(modelTables, tables)
+}
 
 // untilReady returns a context for waiting until a schema is usable.
 func (p *pool) untilReady(ctx context.Context) (context.Context, context.CancelFunc) {
@@ -234,7 +243,7 @@ func (p *pool) throughEachGraphd(ctx context.Context, f func(one *pool) error) e
 
 // probeSchema uses the whole schema, in all partitions.
 func (p *pool) probeSchema(ctx context.Context, parts int) error {
-	for _, text := range probeStatements(parts) {
+	for _, text := range probeStatements(p.opts.tables(), parts) {
 		if _, err := p.runUntilReady(ctx, true, schemaNotReady, text); err != nil {
 			return err
 		}
@@ -243,10 +252,10 @@ func (p *pool) probeSchema(ctx context.Context, parts int) error {
 }
 
 // probeStatements returns statements that write, read and delete a row of each tag and edge type in every partition.
-func probeStatements(parts int) []string {
+func probeStatements(tables []table, parts int) []string {
 	vids := verticesByPartition("__probe_", parts)
 	var texts []string
-	for _, t := range allTables() {
+	for _, t := range tables {
 		insert, del := []byte(t.insertHead()), []byte(t.deleteHead())
 		columns := make([]string, len(t.columns))
 		for j, c := range t.columns {

@@ -51,7 +51,7 @@ func TestEnsureSchemaWaitsForHeartbeats(t *testing.T) {
 	one := dialForTest(t, o)
 	for i := range tables {
 		mustRun(t, one, tables[i].probe([]string{"x"}), nil)
-		mustRun(t, one, probeStatements(10)[3*i], nil)
+		mustRun(t, one, probeStatements(o.tables(), 10)[3*i], nil)
 	}
 }
 
