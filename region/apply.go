@@ -98,7 +98,7 @@ func (n *Node) apply(ctx context.Context) error {
 		if w.throttled = n.throttled(runtime.NumCPU()); w.throttled {
 			most = throttledEntries
 		}
-		entries, err := n.log.Read(wait, from, most, batchBytes)
+		entries, err := n.log.Read(wait, from, most, n.options.BatchBytes)
 		switch {
 		case errors.Is(err, log.ErrClosed):
 			return w.wait()

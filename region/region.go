@@ -57,6 +57,8 @@ type Options struct {
 	MaxLag uint64
 	// MaxBytes is how many bytes of deltas may be on their way into the log. Default: 256 MiB.
 	MaxBytes int64
+	// BatchBytes is how many bytes of the log are applied at once. They take about fifty times as much memory. Default: 2 MiB.
+	BatchBytes int
 	// MinFree is the free disk space, in bytes, below which Append refuses events. Default: 1 GiB; a negative value
 	// disables the check.
 	MinFree int64
@@ -112,6 +114,9 @@ func (o *Options) defaults() {
 	}
 	if o.MaxBytes == 0 {
 		o.MaxBytes = 256 << 20
+	}
+	if o.BatchBytes == 0 {
+		o.BatchBytes = batchBytes
 	}
 	if o.MinFree == 0 {
 		o.MinFree = 1 << 30

@@ -26,8 +26,11 @@ type RegionConfig struct {
 	Init   Bool   `yaml:"init"`
 	// TakeOver lets an empty folder take over the space in NebulaGraph.
 	TakeOver Bool `yaml:"takeOver"`
-	// StoreTags is whether the space has the tags and edges for users.
-	StoreTags Bool `yaml:"storeTags"`
+	// StoreNoTags leaves the tags and edges for users out of the space.
+	StoreNoTags Bool `yaml:"storeNoTags"`
+	// StoreCopies limits the folder's copies of names, facts and columns, and StoreRedo its last writes. 0 is the default.
+	StoreCopies Size `yaml:"storeCopies"`
+	StoreRedo   Size `yaml:"storeRedo"`
 	// StoreTLS is for connections to NebulaGraph. It is implied by a CA or a certificate.
 	StoreTLS  Bool      `yaml:"storeTLS"`
 	StoreCA   string    `yaml:"storeCA"`
@@ -120,12 +123,14 @@ type name struct {
 	Name      string `yaml:"name"`
 }
 
+// defaultCache is the default of RegionConfig.Cache.
+const defaultCache = 384 << 20
+
 // DefaultRegionConfig returns the default settings.
 func DefaultRegionConfig() RegionConfig {
 	return RegionConfig{
 		Listen: "127.0.0.1:8080", Data: "headwater-data", Region: "local", Retention: Duration(90 * 24 * time.Hour),
-		StoreTags: true,
-		MinFree:   1 << 30, Cache: 384 << 20, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
+		MinFree: 1 << 30, Cache: defaultCache, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
 		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
 		NotifyConfig: defaultNotifyConfig(), FailoverAfter: Duration(defaultFailoverAfter),
@@ -164,6 +169,8 @@ func (c *RegionConfig) check() error {
 		return errors.New("init: requires a store")
 	case c.Store == "" && (bool(c.TakeOver || c.StoreTLS) || c.StoreCA+c.StoreCert+c.StoreKey != ""):
 		return errors.New("take-over, store-tls, store-ca, store-cert and store-key require a store")
+	case c.Store == "" && (bool(c.StoreNoTags) || c.StoreCopies != 0 || c.StoreRedo != 0):
+		return errors.New("store-no-tags, store-copies and store-redo require a store")
 	case c.MinFree == 0:
 		c.MinFree = -1
 	}
@@ -188,7 +195,9 @@ func (c *RegionConfig) settings() []setting {
 		{"store", "keep the large part of the graph in NebulaGraph, at the `URL` nebula://user:password@host:9669,host2:9669/space, instead of in the data folder", (*Text)(&c.Store)},
 		{"init", "create the space in NebulaGraph, or update its schema, if necessary", &c.Init},
 		{"take-over", "if the data folder is empty, rebuild it from the space in NebulaGraph, and stop the process that has written there", &c.TakeOver},
-		{"store-tags", "keep tags and edges for users of NebulaGraph's own tools in the space; --store-tags=false halves its writes. A change needs init", &c.StoreTags},
+		{"store-no-tags", "leave out the tags and edges for users of NebulaGraph's own tools, which are half of all writes; a change needs init", &c.StoreNoTags},
+		{"store-copies", "disk for copies of the names, facts and columns in NebulaGraph, as a `size`; the rest is read from there. 0 is no limit", &c.StoreCopies},
+		{"store-redo", "disk for the last writes to NebulaGraph, as a `size`, and as much for those of the tags for users. They repair a power cut of a storaged without wal_sync. 0 is 256MiB", &c.StoreRedo},
 		{"store-tls", "connect to NebulaGraph with TLS", &c.StoreTLS},
 		{"store-ca", "PEM `file` with the CA of graphd (default: those of the system); implies store-tls", (*Text)(&c.StoreCA)},
 		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},
@@ -196,7 +205,7 @@ func (c *RegionConfig) settings() []setting {
 		{"retention", "how long old versions are kept, as a `duration` like 90d; -1d keeps them forever", &c.Retention},
 		{"min-free", "refuse events while less disk space than this `size` is free", &c.MinFree},
 		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},
-		{"cache", "memory for cached rows, as a `size`; flows take about 80 bytes each in addition", &c.Cache},
+		{"cache", "memory for cached rows, as a `size`; flows take about 80 bytes each in addition. With NebulaGraph, less than the default also shrinks buffers and batches", &c.Cache},
 		{"flow-memory", "memory for flows, as a `size`; if they need more, they are read from the store. 0 is no limit, or 4GiB with NebulaGraph", &c.FlowMemory},
 		{"timeout", "time limit of a query, as a `duration`", &c.Timeout},
 		originsSetting(&c.AllowOrigin),

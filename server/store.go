@@ -25,9 +25,21 @@ func (c *RegionConfig) NebulaOptions() (o nebula.Options, ok bool, err error) {
 	if o, err = nebula.ParseURL(c.Store); err != nil {
 		return o, false, fmt.Errorf("store: %w", err)
 	}
-	o.Region, o.Init, o.TakeOver, o.NoModel = c.Region, bool(c.Init), bool(c.TakeOver), !bool(c.StoreTags)
+	o.Region, o.Init, o.TakeOver, o.NoModel = c.Region, bool(c.Init), bool(c.TakeOver), bool(c.StoreNoTags)
 	o.TLS, err = clientTLS("store", bool(c.StoreTLS), c.StoreCA, c.StoreCert, c.StoreKey)
 	return o, err == nil, err
+}
+
+// minBufferedCache is the cache below which buffers shrink no further, as that would cost much time and save little.
+const minBufferedCache = 48 << 20
+
+// buffer returns the size of a buffer that is one of so many parts of the default cache. It is 0, for the buffer's own default,
+// unless the graph is in NebulaGraph and the cache is smaller than the default.
+func (c *RegionConfig) buffer(parts int64) int64 {
+	if c.Store == "" || c.Cache == 0 || c.Cache >= defaultCache {
+		return 0
+	}
+	return max(int64(c.Cache), minBufferedCache) / parts
 }
 
 // storeName returns the store's URL without user and password.
@@ -56,7 +68,8 @@ func openStore(ctx context.Context, c *RegionConfig, forImport bool, logger *slo
 		return store, nil, err
 	}
 	// The folder needs less of the cache, and flows that are not in memory need some.
-	folder.CacheBytes = int64(c.Cache) / 3
+	folder.CacheBytes, folder.MemTableBytes, folder.CopyBytes = int64(c.Cache)/3, uint64(c.buffer(6)), int64(c.StoreCopies)
+	o.RedoBytes = int64(c.StoreRedo)
 	o.Local, o.CacheBytes, o.TopologyBytes, o.Log = folder, int64(c.Cache)/3, int64(c.FlowMemory), logger
 	if o.Init {
 		logger.Info("creating the space if it does not exist; this may take half a minute", "store", storeName(&o))
@@ -77,7 +90,7 @@ func (s *Region) openFolder(ctx context.Context) (err error) {
 	if s.Store, s.nebula, err = OpenStore(ctx, c, s.logger); err != nil {
 		return err
 	}
-	if s.Log, err = log.Open(filepath.Join(c.Data, "log"), log.Options{Log: s.logger}); err != nil {
+	if s.Log, err = log.Open(filepath.Join(c.Data, "log"), log.Options{Log: s.logger, CacheBytes: c.buffer(3)}); err != nil {
 		return err
 	}
 	if err := region.JoinLog(ctx, s.Store, s.Log); err != nil {

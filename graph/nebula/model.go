@@ -171,7 +171,7 @@ func (e *engine) beginRound(ctx context.Context, from modelProgress) error {
 // writeModel stores statements in the redo log, and sends them.
 func (e *engine) writeModel(ctx context.Context, statements []statement) error {
 	m := &e.model
-	redo, entries, err := m.redo.with(m.written+1, statements, time.Now(), e.opts.redoTime)
+	redo, entries, err := m.redo.with(m.written+1, statements, time.Now(), e.opts)
 	if err == nil {
 		err = e.dir.SetPrivate(entries)
 	}

@@ -16,11 +16,12 @@ import (
 type mode struct {
 	memory bool
 	cache  int64
+	copies int64
 }
 
 var modes = map[string]mode{
 	"topology": {memory: true, cache: -1},
-	"cache":    {cache: 64 << 10}, // so small that entries are often evicted
+	"cache":    {cache: 64 << 10, copies: 4 << 10}, // so small that entries are often evicted
 	"neither":  {cache: -1},
 }
 
@@ -58,7 +59,7 @@ func openOn(t testing.TB, server *nebulatest.Server, o Options, m mode, change f
 	t.Helper()
 	p := &testStore{opts: o, server: server, fs: vfs.NewCrashableMem()}
 	p.opts.Region, p.opts.HubRows, p.opts.settleTime = "local", 20, 1
-	p.opts.OnDisk, p.opts.CacheBytes = !m.memory, m.cache
+	p.opts.OnDisk, p.opts.CacheBytes, p.opts.Local.CopyBytes = !m.memory, m.cache, m.copies
 	p.opts.Local.CacheBytes, p.opts.Local.FactsBytes, p.opts.Local.MemTableBytes = 8<<20, 1<<20, 256<<10
 	change(&p.opts)
 	p.open(t)

@@ -56,6 +56,9 @@ type Options struct {
 	// CacheBytes is the size of the cache of flows, which is used if they are not kept in memory. Default: 256 MiB; a
 	// negative value disables it.
 	CacheBytes int64
+	// RedoBytes limits the statements that the directory keeps to repair a power cut: those of batches, and apart from them those
+	// of the tags and edges for users. The last batch is always kept. Default: 256 MiB, more than a minute at full speed.
+	RedoBytes int64
 	// HubRows is the number of rows of one vertex from which on an answer of storaged is continued page by page. Its
 	// max_edge_returned_per_vertex must not be lower. Default: 256.
 	HubRows int
@@ -121,6 +124,7 @@ func (o *Options) defaults() {
 	o.heartbeat = cmp.Or(o.heartbeat, time.Second)
 	// Linux writes dirty pages within about 35 seconds.
 	o.redoTime = cmp.Or(o.redoTime, 10*time.Minute)
+	o.RedoBytes = cmp.Or(o.RedoBytes, 256<<20)
 	o.journalBytes = cmp.Or(o.journalBytes, 16<<20)
 	if o.pollInterval == 0 {
 		o.pollInterval = 200 * time.Millisecond

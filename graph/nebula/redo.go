@@ -23,9 +23,6 @@ const (
 	privateBegun = "B"
 )
 
-// maxRedoBytes limits the size of the redo log, which is more than a minute of writing at full speed.
-const maxRedoBytes = 256 << 20
-
 // A redoLog lists the last batches, whose statements the directory keeps. NebulaGraph does not sync its disk by default, and
 // loses the last seconds of writes in a power cut. The region's own log cannot repair that: each partition goes back to a batch
 // of its own, and the others have deleted rows that planning from there would need. A redoLog is not modified.
@@ -45,15 +42,15 @@ type redoBatch struct {
 
 func (r *redoLog) key(ordinal uint64) []byte { return append([]byte(r.prefix), toBytes(ordinal)...) }
 
-// with returns the log after a batch, and the entries that store it. Batches are dropped that are older than keep.
-func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, keep time.Duration) (redoLog, []pebble.LocalEntry, error) {
+// with returns the log after a batch, and the entries that store it. Batches are dropped beyond Options.redoTime and RedoBytes.
+func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, o *Options) (redoLog, []pebble.LocalEntry, error) {
 	var encoded bytes.Buffer
 	if err := gob.NewEncoder(&encoded).Encode(statements); err != nil {
 		return r, nil, err
 	}
 	value := append(toBytes(uint64(now.UnixNano())), compress(encoded.Bytes())...)
 	entries := []pebble.LocalEntry{{Key: r.key(ordinal), Value: value}}
-	for len(r.batches) > 0 && (r.bytes > maxRedoBytes || r.batches[0].at < now.Add(-keep).UnixNano()) {
+	for len(r.batches) > 0 && (int64(r.bytes+len(value)) > o.RedoBytes || r.batches[0].at < now.Add(-o.redoTime).UnixNano()) {
 		entries = append(entries, pebble.LocalEntry{Key: r.key(r.batches[0].ordinal)})
 		r.bytes, r.batches = r.bytes-r.batches[0].bytes, r.batches[1:]
 	}

@@ -36,7 +36,7 @@ func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.
 	}
 	p.writeRows(&w)
 	statements := w.statements()
-	if p.redo, private, err = e.redo.with(p.ordinal, statements, time.Now(), e.opts.redoTime); err != nil {
+	if p.redo, private, err = e.redo.with(p.ordinal, statements, time.Now(), e.opts); err != nil {
 		return nil, err
 	}
 	// The progress must follow all rows. graphd runs the statements of one text in order, which saves a small batch a request.

@@ -38,6 +38,9 @@ type Options struct {
 	// Remote keeps the large rows if it is not nil. The directory then has a write-ahead log, and a batch is durable
 	// when it has been applied.
 	Remote RemoteStore
+	// CopyBytes limits the local copies of remote names, facts and columns. With a limit, only names that are read get one. Default:
+	// no limit.
+	CopyBytes int64
 	// TopologyBytes limits the memory of the topology; a larger graph is read from its rows. Default: no limit.
 	TopologyBytes int64
 	// Import opens the store for Store.Import, which may have been interrupted before. It implies OnDisk.
@@ -148,7 +151,7 @@ func pebbleOptions(o *Options) *pebble.Options {
 	p.Levels[0].Compression = func() *block.CompressionProfile { return block.NoCompression }
 	p.MemTableStopWritesThreshold = 4
 	p.L0CompactionThreshold, p.L0StopWritesThreshold = 6, 24
-	p.LBaseMaxBytes = 512 << 20
+	p.LBaseMaxBytes = 8 * int64(o.MemTableBytes)
 	// Otherwise a large compaction, which can take minutes, keeps new data from being merged until writes stall.
 	p.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 3 }
 	return p

@@ -16,9 +16,9 @@ import (
 // instead of 23 ms if a statement takes two. There are copies only of names that a contribution mentions, and not of
 // processes of which a contribution is deleted.
 //
-// A name gets its copy when it is first mentioned, or when a reader has read the remote rows. A batch updates or
-// deletes the copies of all names whose remote rows it changes, in the same write as its mark. So a copy that a
-// snapshot has is always that of the snapshot's state.
+// A name gets its copy when it is first mentioned, unless Options.CopyBytes is set, or when a reader has read the
+// remote rows. A batch updates or deletes the copies of all names whose remote rows it changes, in the same write as
+// its mark. So a copy that a snapshot has is always that of the snapshot's state.
 type nameCopy struct {
 	name    graph.Name
 	facts   []view.ReportedFacts // of equal facts with the same rank, the newest
@@ -147,7 +147,9 @@ func (a *applier) writeCopies() {
 		if k := a.newKey(spaceCopy).id(id); n == nil {
 			a.delete(k)
 		} else {
-			a.set(k, graph.Encode(nil, n, codeNameCopy)...)
+			encoded := graph.Encode(nil, n, codeNameCopy)
+			a.set(k, encoded...)
+			a.remote.copyBytes += idLen + len(encoded)
 		}
 	}
 }
@@ -166,9 +168,35 @@ func (s *Store) keepCopies(at graph.Mark, copies map[graph.ID]*nameCopy) {
 	for id, n := range copies {
 		set(b, inSpace(spaceCopy).id(id), graph.Encode(nil, n, codeNameCopy))
 	}
+	size := b.Len()
 	if err := b.Commit(pebble.NoSync); err != nil {
 		s.opts.Log.Warn("can't keep a copy of remote rows", "region", s.opts.Region, "err", err)
 	}
+	s.limitCopies(int64(size))
+}
+
+// limitCopies notes that copies have been written, and keeps them within Options.CopyBytes. They may have replaced others, so it
+// measures them when the limit seems to be reached. If they take more than half of it, it deletes all: those in use return with
+// one read, which is cheaper than recording each use. The caller must hold Store.copying, or be opening the store.
+func (s *Store) limitCopies(written int64) {
+	limit := s.opts.CopyBytes
+	s.copyBytes += written
+	if limit == 0 || s.copyBytes <= limit {
+		return
+	}
+	var size int64
+	err := scan(s.db, inSpace(spaceCopy), func(id, v []byte) (bool, error) {
+		size += int64(len(id) + len(v))
+		return size <= limit/2, nil
+	})
+	if err == nil && size > limit/2 {
+		size, err = 0, s.db.DeleteRange(inSpace(spaceCopy), prefixEnd(inSpace(spaceCopy)), pebble.NoSync)
+	}
+	if err != nil {
+		s.opts.Log.Warn("can't limit the copies of remote rows", "region", s.opts.Region, "err", err)
+		return
+	}
+	s.copyBytes = size
 }
 
 // checkCopies deletes all copies if an earlier version of headwater, which does not update them, has applied batches.

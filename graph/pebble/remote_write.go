@@ -25,10 +25,14 @@ type remoteBatch struct {
 	lists map[graph.ID]uint16
 	// copies has the copies of all names whose remote rows the batch changes, nil for those that will be deleted.
 	copies map[graph.ID]*nameCopy
+	// copyBytes is their size once they are written. copyNew is set if new names get a copy.
+	copyBytes int
+	copyNew   bool
 }
 
 func (w *remoteBatch) reset() {
 	w.info, w.recordIndex, w.copies = BatchInfo{}, map[graph.Key]int{}, map[graph.ID]*nameCopy{}
+	w.copyBytes = 0
 }
 
 // openRemote opens the remote store with the contents of the local directory.
@@ -44,7 +48,8 @@ func (s *Store) openRemote(ctx context.Context) error {
 		return err
 	}
 	s.copyable = s.mark
-	s.applier.remote = &remoteBatch{lists: map[graph.ID]uint16{}}
+	s.limitCopies(s.opts.CopyBytes + 1) // their size is not known yet
+	s.applier.remote = &remoteBatch{lists: map[graph.ID]uint16{}, copyNew: s.opts.CopyBytes == 0}
 	return s.opts.Remote.Open(ctx, s.id, s.ordinal, s.localEntries())
 }
 
@@ -96,6 +101,7 @@ func (s *Store) commit(ctx context.Context, b *plan.Batch, w *pebble.Batch) erro
 		return err
 	}
 	s.copyable = b.Mark
+	s.limitCopies(int64(s.applier.remote.copyBytes))
 	s.ordinal = n
 	e.Committed()
 	return nil
@@ -206,7 +212,9 @@ func (a *applier) remoteName(n *graph.Name, id graph.ID) error {
 		a.indexText(view.SearchText(*n), id)
 		a.newNames = append(a.newNames, id)
 		a.remote.info.Names, a.remote.info.NameIDs = append(a.remote.info.Names, *n), append(a.remote.info.NameIDs, id)
-		a.remote.copies[id] = &nameCopy{name: *n}
+		if a.remote.copyNew {
+			a.remote.copies[id] = &nameCopy{name: *n}
+		}
 	case !bytes.Equal(have, sum):
 		return fmt.Errorf("name %s and another name share the id %s", n, id)
 	}

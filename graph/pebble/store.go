@@ -93,9 +93,11 @@ type Store struct {
 	checkpointedAt time.Time
 	checkpointTook time.Duration
 
-	copying sync.Mutex // guards copyable; held while copies of remote rows are written
+	copying sync.Mutex // guards the fields below; held while copies of remote rows are written
 	// copyable is the mark of the state of which readers may write copies, the last one that was committed.
 	copyable graph.Mark
+	// copyBytes is at least the size of all copies, if that is limited.
+	copyBytes int64
 
 	checkpointing sync.Mutex // held while a checkpoint is written
 	background    sync.WaitGroup

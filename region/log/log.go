@@ -40,6 +40,8 @@ type Options struct {
 	// FS is the file system. Default: that of the machine.
 	FS  vfs.FS
 	Log *slog.Logger
+	// CacheBytes is the size of the block cache. A memory table and the newest entries get a quarter of that each. Default: 128 MiB.
+	CacheBytes int64
 }
 
 // A Log is a durable queue of entries. It is safe for concurrent use, including calls during Close, which return
@@ -103,8 +105,11 @@ func Open(dir string, o Options) (*Log, error) {
 	if o.Log == nil {
 		o.Log = slog.Default()
 	}
+	if o.CacheBytes == 0 {
+		o.CacheBytes = 4 * maxRecentBytes
+	}
 	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
-	options := &pebble.Options{FS: o.FS, MemTableSize: 32 << 20, CacheSize: 128 << 20}
+	options := &pebble.Options{FS: o.FS, MemTableSize: uint64(o.CacheBytes / 4), CacheSize: o.CacheBytes}
 	for i := range options.Levels {
 		options.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}
@@ -113,6 +118,7 @@ func Open(dir string, o Options) (*Log, error) {
 		return nil, fmt.Errorf("open log in %s: %w", dir, err)
 	}
 	l := &Log{db: db, wake: make(chan struct{}, 1), done: make(chan struct{}), appended: make(chan struct{})}
+	l.recent.limit = int(o.CacheBytes / 4)
 	if err := l.load(dir); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
@@ -255,7 +261,7 @@ func (l *Log) Advance(applied uint64) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.last, l.first, l.recent = applied, applied+1, recentEntries{}
+	l.last, l.first, l.recent = applied, applied+1, recentEntries{limit: l.recent.limit}
 	return nil
 }
 

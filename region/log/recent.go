@@ -1,13 +1,16 @@
 package log
 
+import "cmp"
+
 // recentEntries holds the newest entries in memory.
 type recentEntries struct {
 	entries []Entry // with consecutive offsets
 	sizes   []int   // of their binary form
 	bytes   int
+	limit   int // of bytes; 0 means maxRecentBytes
 }
 
-// maxRecentBytes limits the size of the entries in memory, counted in binary form.
+// maxRecentBytes is the default limit on the size of the entries in memory, counted in binary form.
 const maxRecentBytes = 32 << 20
 
 // add adds the next entry, and drops the oldest if there are too many.
@@ -16,7 +19,7 @@ func (r *recentEntries) add(e Entry, size int) {
 		r.drop(n)
 	}
 	r.entries, r.sizes, r.bytes = append(r.entries, e), append(r.sizes, size), r.bytes+size
-	for r.bytes > maxRecentBytes {
+	for r.bytes > cmp.Or(r.limit, maxRecentBytes) {
 		// Drop a quarter at a time, since the rest is copied when the slice grows.
 		r.drop(1 + len(r.entries)/4)
 	}
