@@ -68,7 +68,11 @@ func openStore(ctx context.Context, c *RegionConfig, forImport bool, logger *slo
 		return store, nil, err
 	}
 	// The folder needs less of the cache, and flows that are not in memory need some.
-	folder.CacheBytes, folder.MemTableBytes, folder.CopyBytes = int64(c.Cache)/3, uint64(c.buffer(6)), int64(c.StoreCopies)
+	folder.MemTableBytes = uint64(c.buffer(6))
+	folder.CacheBytes, folder.CopyBytes = int64(c.Cache)/3, int64(c.StoreCopies)
+	if folder.MemTableBytes > 0 {
+		folder.CacheBytes += 2 * int64(folder.MemTableBytes) // two tables count as a part of it, and would leave nothing
+	}
 	o.RedoBytes = int64(c.StoreRedo)
 	o.Local, o.CacheBytes, o.TopologyBytes, o.Log = folder, int64(c.Cache)/3, int64(c.FlowMemory), logger
 	if o.Init {

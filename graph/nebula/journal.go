@@ -202,7 +202,8 @@ func (e *engine) readChunks(ctx context.Context, ids ...graph.ID) ([][]byte, err
 // The compressor adds a checksum. Neither fails with these options, nor starts goroutines for single buffers.
 var (
 	compressor = sync.OnceValue(func() *zstd.Encoder {
-		w, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithZeroFrames(true), zstd.WithEncoderConcurrency(2))
+		w, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithZeroFrames(true), zstd.WithEncoderConcurrency(2),
+			zstd.WithWindowSize(1<<20))
 		return w
 	})
 	decompressor = sync.OnceValue(func() *zstd.Decoder {

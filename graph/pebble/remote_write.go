@@ -212,6 +212,7 @@ func (a *applier) remoteName(n *graph.Name, id graph.ID) error {
 		a.indexText(view.SearchText(*n), id)
 		a.newNames = append(a.newNames, id)
 		a.remote.info.Names, a.remote.info.NameIDs = append(a.remote.info.Names, *n), append(a.remote.info.NameIDs, id)
+		a.dropCopy(id) // so that it is not looked for
 		if a.remote.copyNew {
 			a.remote.copies[id] = &nameCopy{name: *n}
 		}

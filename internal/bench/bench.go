@@ -32,8 +32,10 @@ type Options struct {
 	Dir string
 	// Inputs is a folder with graphs/debian-bookworm. If that is missing, postgres skips it.
 	Inputs string
-	// Store is the URL of a space in NebulaGraph that does not exist yet, for nebula.
+	// Store is the URL of a space in NebulaGraph that does not exist yet, for nebula, footprint and faults.
 	Store string
+	// Control is the program with which faults disturbs that cluster.
+	Control string
 	// Results go to Out, progress to Log.
 	Out, Log io.Writer
 }
@@ -83,11 +85,14 @@ var benchmarks = []benchmark{
 	{"temporary", "a week of Atlas' messages, two thirds about temporary tables (20 minutes)", (*suite).temporary},
 	{"replay", "freshness during a day of changes, replayed 100 times as fast (15 minutes)", (*suite).replay},
 	{"nebula", "a platform moved from Pebble to NebulaGraph and back (needs -store)", (*suite).nebula},
+	{"storageds", "new tasks per second in a simulated NebulaGraph with one storaged, and with four", (*suite).storageds},
+	{"footprint", "memory and disk of a region on NebulaGraph with small settings, and of one on Pebble (needs -store)", (*suite).footprint},
+	{"faults", "a region under load while the daemons of NebulaGraph are killed and frozen (needs -store and -control)", (*suite).faults},
 	{"postgres", "the same queries in PostgreSQL (needs the Debian package postgresql)", (*suite).postgres},
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"doubts", "sources", "history", "temporary", "replay", "nebula", "postgres"}
+var optional = []string{"doubts", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

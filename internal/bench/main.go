@@ -38,7 +38,9 @@ func main() {
 		"keep the generated platforms in this `folder` for the next run; by default they are deleted")
 	flag.StringVar(&o.Inputs, "inputs", cmp.Or(os.Getenv("HEADWATER_INPUTS"), "../shared/inputs"),
 		"`folder` with the package graph of Debian in graphs/debian-bookworm, for postgres")
-	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that nebula creates and drops")
+	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that nebula, footprint and faults create and drop")
+	flag.StringVar(&o.Control, "control", "", "`program` for faults. It gets kill, start, freeze or thaw, and metad, graphd1, graphd2 or "+
+		"storaged1 to storaged3; or ngql and statements")
 	against := flag.String("against", "",
 		"also run the benchmarks of this git `revision`, and fail if a rate, time or size is over 10% worse than there")
 	rounds := flag.Int("rounds", 3, "with -against: how many `times` each side runs")
@@ -46,7 +48,7 @@ func main() {
 	flag.CommandLine.Usage = func() {
 		fmt.Fprintf(flag.CommandLine.Output(), "Usage: go run ./internal/bench [flags] [benchmark ...]\n\nFlags:\n")
 		flag.PrintDefaults()
-		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except the last five):")
+		fmt.Fprintln(flag.CommandLine.Output(), "\nBenchmarks (by default all except "+strings.Join(optional, ", ")+"):")
 		for _, f := range benchmarks {
 			fmt.Fprintf(flag.CommandLine.Output(), "  %-10s %s\n", f.name, f.description)
 		}
