@@ -19,7 +19,7 @@ import (
 // this state.
 //
 // Its rows have the keys and values of a store without a remote store, and these spaces: parts and records, names, observed
-// facets, partitions, deletions, the change log, and the newest entry of the change stream.
+// facets, partitions, deletions, the change log, and the newest entries of the change stream with their edits.
 type Dump struct{ state *state }
 
 // Dump returns the newest state. Writers are not blocked.
@@ -60,12 +60,32 @@ func (d *Dump) Chunks(ctx context.Context) iter.Seq2[[]byte, error] {
 				return err
 			}
 		}
-		return r.iterate(inSpace(spaceStream), (*pebble.Iterator).Last, func(it *pebble.Iterator) (bool, error) {
-			v, err := it.ValueAndErr()
-			c.set(it.Key(), v)
-			return false, err
-		})
+		return r.dumpStream(c)
 	})
+}
+
+// dumpedEntries is how many entries of the change stream a dump has. The report on quality takes its delays from as many.
+const dumpedEntries = 10_000
+
+// dumpStream writes the newest entries of the change stream, and their edits.
+func (r *rows) dumpStream(c *chunker) error {
+	var last uint64
+	if err := r.iterate(inSpace(spaceStream), (*pebble.Iterator).Last, func(it *pebble.Iterator) (bool, error) {
+		last = sequenceOf(it)
+		return false, nil
+	}); err != nil {
+		return err
+	}
+	first := key(nil).u64(last - min(last, dumpedEntries) + 1)
+	for _, space := range [...]byte{spaceStream, spaceEdits} {
+		if err := scanFrom(r.snap, inSpace(space), first, func(rest, v []byte) (bool, error) {
+			c.set(append(inSpace(space), rest...), v)
+			return true, c.endGroup()
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // eachKeys calls f with the keys of a space, without its byte, contributionsPerRead at a time.

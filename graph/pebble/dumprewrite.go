@@ -117,7 +117,7 @@ func (w *dumpRewriter) row(_ pebble.InternalKeyKind, k, v []byte) error {
 		return nil
 	case spaceRecord:
 		return w.contribution(v)
-	case spaceStream:
+	case spaceStream, spaceEdits:
 		return nil
 	}
 	if err := w.releaseContributions(); err != nil { // they come first

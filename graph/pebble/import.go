@@ -91,7 +91,7 @@ type importedChunk struct {
 	// The rest has no place in a batch.
 	names        []graph.Name
 	observations []Observation
-	changeLog    [][2][]byte // keys and values
+	changeLog    [][2][]byte // keys and values, also of the edits of the change stream
 }
 
 // add decodes one row.
@@ -124,7 +124,7 @@ func (c *importedChunk) add(_ pebble.InternalKeyKind, k, v []byte) error {
 		deletions, err := plan.DecodeDeletions(v)
 		c.batch.Changes = append(c.batch.Changes, plan.Change{Deletions: []plan.DeletionsEdit{{Node: id, Deletions: deletions}}})
 		return err
-	case space == spaceChange && len(k) == 9:
+	case (space == spaceChange || space == spaceEdits) && len(k) == 9:
 		c.changeLog = append(c.changeLog, [2][]byte{k, v})
 	case space == spaceStream && len(k) == 9:
 		c.batch.Stream = append(c.batch.Stream, plan.StreamEntry{Sequence: binary.BigEndian.Uint64(k[1:]), Value: v})
@@ -155,7 +155,7 @@ func (c *importedChunk) write(a *applier) error {
 		a.set(append(a.newKey(k[0]), k[1:]...), v...)
 	}
 	for _, row := range c.changeLog {
-		a.set(append(a.newKey(spaceChange), row[0][1:]...), row[1]...)
+		a.set(append(a.newKey(row[0][0]), row[0][1:]...), row[1]...)
 	}
 	return nil
 }
