@@ -145,7 +145,8 @@ services:
     depends_on:
       add-eu: {condition: service_completed_successfully}
       add-us: {condition: service_completed_successfully}
-  # Without --wal_sync, metad and storaged acknowledge writes that a power cut can undo.
+  # Without --wal_sync, metad and storaged acknowledge writes that a power cut can undo. With
+  # replicas, the intervals and the timeout decide how long a lost storaged stops a region.
   metad:
     <<: *nebula
     image: vesoft/nebula-metad:v3.8.0
@@ -156,6 +157,7 @@ services:
       - --port=9559
       - --ws_http_port=19559
       - --data_path=/data/meta
+      - --heartbeat_interval_secs=2
       - --wal_sync=true
       - --logtostderr=true
       - --redirect_stdout=false
@@ -173,6 +175,8 @@ services:
       - --port=9779
       - --ws_http_port=19779
       - --data_path=/data/storage
+      - --heartbeat_interval_secs=2
+      - --raft_heartbeat_interval_secs=3
       - --wal_sync=true
       - --logtostderr=true
       - --redirect_stdout=false
@@ -191,6 +195,8 @@ services:
       - --ws_ip=graphd
       - --port=9669
       - --ws_http_port=19669
+      - --heartbeat_interval_secs=2
+      - --storage_client_timeout_ms=5000
       - --logtostderr=true
       - --redirect_stdout=false
     depends_on:

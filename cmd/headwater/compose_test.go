@@ -204,3 +204,23 @@ func TestComposeDurability(t *testing.T) {
 		}
 	}
 }
+
+// TestComposeShortensElections checks that NebulaGraph has the settings that its guide recommends for a cluster.
+func TestComposeShortensElections(t *testing.T) {
+	guide, err := os.ReadFile("../../docs/nebulagraph.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	services := readCompose(t)
+	for name, flags := range map[string][]string{
+		"metad":    {"--heartbeat_interval_secs=2"},
+		"storaged": {"--heartbeat_interval_secs=2", "--raft_heartbeat_interval_secs=3"},
+		"graphd":   {"--heartbeat_interval_secs=2", "--storage_client_timeout_ms=5000"},
+	} {
+		for _, flag := range flags {
+			if !slices.Contains(services[name].Command, flag) || !strings.Contains(string(guide), flag) {
+				t.Errorf("%s or the guide lacks %s", name, flag)
+			}
+		}
+	}
+}

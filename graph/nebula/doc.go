@@ -14,21 +14,24 @@
 //	batch.go       the net effect of a batch on rows
 //	write.go       committing a batch; writer.go combines rows into statements
 //	hidden.go      which rows are hidden from which snapshots
+//	pinned.go      rows that a late deletion may remove
 //	read.go        the rows of one snapshot
-//	scan.go        reading edges and blobs in large portions
+//	scan.go        reading edges and blobs in large portions; truncation.go shows that none are missing
 //	cache.go       cache of flows
 //	progress.go    the last batch of each writer in each partition
 //	ownership.go   which directory may write: takeover, fencing, intents
 //	journal.go     the directory's rows in the space, and their checkpoints
 //	health.go      noticing lost writes and newer writers; redo.go repairs the former
 //	model.go       the model's schema and rounds; modelupdate.go compares and writes its rows
+//	modeldrop.go   switching the model off
 //	background.go  what runs beside the batches
 //	migrate.go     spaces of layout 1
 //	statements.go  tags, edge types, and forms of nGQL
 //	rows.go        keys of rows and IDs of vertices
 //	schema.go      creating and checking spaces and schemas
 //	drop.go        dropping a space
-//	pool.go        sessions with graphd, retries
+//	pool.go        sessions; host.go watches each graphd
+//	run.go         running a statement, retries
 //	session.go     one session
 //	errors.go, params.go, quote.go  errors, parameters and literals of nGQL
 //
