@@ -32,6 +32,7 @@ func TestCopiesAreBounded(t *testing.T) {
 	// isCopied reads nodes, and reports whether that has needed no row of the space.
 	isCopied := func(ids []graph.ID) bool {
 		t.Helper()
+		must(t, p.store.e.dir.Tidy(t.Context())) // views see the copies that were made before their batch
 		before, found := p.store.Counts().Rows, 0
 		v, err := p.store.View(t.Context(), view.At{})
 		must(t, err)

@@ -139,7 +139,7 @@ func replaceCopies(t testing.TB, p *testStore, with map[string][]byte) (previous
 func TestCopiesFromOtherVersions(t *testing.T) {
 	for name, m := range modes {
 		t.Run(name, func(t *testing.T) {
-			p := openOnFakeServer(t, m, func(*Options) {})
+			p := openOnFakeServer(t, m, func(o *Options) { o.Local.CopyBytes = 0 })
 			h := graphtest.NewHistory(11)
 			compare := func() {
 				t.Helper()

@@ -39,7 +39,7 @@ type pool struct {
 
 	mu          sync.Mutex    // guards the fields below, and those of the hosts
 	opening     *opening      // nil unless a session is being opened
-	released    chan struct{} // closed and replaced when a session becomes idle
+	released    chan struct{} // closed and replaced when a session becomes idle or ends
 	lostWriteAt time.Time     // see lastLostWrite
 	closed      bool
 }
@@ -112,13 +112,36 @@ func (p *pool) get(ctx context.Context) (_ *session, call context.Context, end f
 		select {
 		case <-released:
 		case <-attempt.done:
-			if attempt.err != nil {
+			if attempt.err == nil {
+				continue
+			}
+			if !p.hasSessions() {
 				return nil, nil, nil, attempt.err
 			}
+			// Without metad, the sessions that are in use have to do.
+			select {
+			case <-released:
+			case <-ctx.Done():
+			}
 		case <-ctx.Done():
+		}
+		if ctx.Err() != nil {
 			return nil, nil, nil, timeoutError(ctx, "open a session with NebulaGraph")
 		}
 	}
+}
+
+// hasSessions reports whether any session is idle or in use.
+func (p *pool) hasSessions() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.ContainsFunc(p.hosts, func(h *host) bool { return len(h.sessions) > len(h.lost) })
+}
+
+// wakeWaiting lets the callers of get look again. The caller must hold pool.mu.
+func (p *pool) wakeWaiting() {
+	close(p.released)
+	p.released = make(chan struct{})
 }
 
 // open tries hosts in turn to open a session, which becomes idle. It goes on if no caller waits any more: graphd may have created
@@ -182,8 +205,7 @@ func (p *pool) put(s *session) {
 	keep := !p.closed && !s.broken && len(h.idle) < p.opts.Sessions
 	if keep {
 		h.idle = append(h.idle, s)
-		close(p.released)
-		p.released = make(chan struct{})
+		p.wakeWaiting()
 	}
 	p.mu.Unlock()
 	if !keep {
@@ -197,6 +219,7 @@ func (p *pool) end(s *session) {
 	s.close(!broken)
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.wakeWaiting()
 	h := s.host
 	if broken {
 		h.lost = append(h.lost, s.id)

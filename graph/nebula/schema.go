@@ -217,28 +217,32 @@ func (p *pool) runUntilReady(ctx context.Context, inSpace bool, retryOn func(err
 
 func never(error) bool { return false }
 
-// throughEachGraphd calls f with a pool for each graphd that answers. It returns an error if none does.
+// throughEachGraphd calls f with a pool for each graphd that answers. If none does, it waits for one until ctx ends.
 func (p *pool) throughEachGraphd(ctx context.Context, f func(one *pool) error) error {
-	var down []error
-	for _, h := range p.hosts {
-		if err := p.checkHost(ctx, h); err != nil {
-			down = append(down, err)
-			continue
+	for {
+		var down []error
+		for _, h := range p.hosts {
+			if err := p.checkHost(ctx, h); err != nil {
+				down = append(down, err)
+				continue
+			}
+			o := *p.opts
+			o.Addresses = []string{h.address}
+			one := newPool(&o)
+			err := f(one)
+			one.close()
+			p.sent.Add(one.statements())
+			if err != nil {
+				return fmt.Errorf("through %s: %w", h.address, err)
+			}
 		}
-		o := *p.opts
-		o.Addresses = []string{h.address}
-		one := newPool(&o)
-		err := f(one)
-		one.close()
-		p.sent.Add(one.statements())
-		if err != nil {
-			return fmt.Errorf("through %s: %w", h.address, err)
+		if len(down) < len(p.hosts) {
+			return nil
+		}
+		if !retry.Sleep(ctx, p.opts.pollInterval) {
+			return errors.Join(down...)
 		}
 	}
-	if len(down) == len(p.hosts) {
-		return errors.Join(down...)
-	}
-	return nil
 }
 
 // probeSchema uses the whole schema, in all partitions.

@@ -138,8 +138,12 @@ func TestUpdateStatements(t *testing.T) {
 			before := p.store.Counts().Statements
 			update(run)
 			// Reads: a record, its parts, contributors and writers. Writes: new rows, and deletions of rows that an
-			// earlier batch has hidden.
-			if n := p.store.Counts().Statements - before; n > 6 {
+			// earlier batch has hidden. Those of 200 tasks take two texts, and the progress a third.
+			most := uint64(6)
+			if name == "200 changed tasks" {
+				most += 2
+			}
+			if n := p.store.Counts().Statements - before; n > most {
 				t.Errorf("%s: %d statements", name, n)
 			}
 		}

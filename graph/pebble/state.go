@@ -107,8 +107,11 @@ func (s *Store) publishBatch(b *plan.Batch, updated func() error) error {
 	if err == nil && s.topology != nil {
 		err = s.publishTopology(b)
 	}
-	if err != nil {
-		// Go on without the topology, for example because the graph has outgrown it.
+	if errors.Is(err, topology.ErrFull) {
+		s.opts.Log.Warn("the flows exceed the memory limit; reading them from the store from now on, which is slower",
+			"region", s.opts.Region, "err", err)
+		s.topology = nil
+	} else if err != nil {
 		s.opts.Log.Error("update of the flows in memory failed; reading them from disk from now on, which is slower",
 			"region", s.opts.Region, "err", err)
 		s.topology = nil
