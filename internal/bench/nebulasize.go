@@ -54,7 +54,6 @@ func (r *suite) simulatedRate(ctx context.Context, storageds, tasks int) (rate f
 	defer second.Close()
 	config, dir := server.DefaultRegionConfig(), r.path("simulated")
 	config.Store, config.Init, config.StoreNoTags = nebula.Scheme+first.Addr()+","+second.Addr()+"/bench?partitions=12", true, true
-	config.Timeout = server.Duration(time.Hour)
 	err = using(config, dir, func(s *benchServer, c *client) error {
 		_, applied, err := r.sendAll(ctx, s, c, bodies(r.platform(tasks), 0, 500, nil), 1)
 		rate = float64(tasks) / applied.Seconds()
@@ -189,7 +188,11 @@ func (r *suite) loadPaced(ctx context.Context, c *client, p *synthetic.Platform)
 		if to%perWait == 0 || to == p.Tasks {
 			path += "?wait=applied"
 		}
-		if err := c.post(ctx, path, body, &answer); err != nil {
+		err := c.post(ctx, path, body, &answer)
+		for tries := 0; err != nil && bytes.Contains(answer.Bytes(), []byte("has not been applied yet")) && tries < 20; tries++ {
+			err = c.post(ctx, path, []byte("[]"), &answer) // the events are in the log, so this only waits
+		}
+		if err != nil {
 			return err
 		}
 		if to%(10*perWait) == 0 {
