@@ -18,6 +18,16 @@ var ErrFenced = fmt.Errorf("%w: another process has taken over the space in Nebu
 var ErrInUse = errors.New("it is in use, but the region's directory is empty. If the region's former directory is lost, " +
 	"start with --take-over, which rebuilds it from the space and stops any process that still writes there")
 
+// A takenOverError refuses a directory whose space has another one. It matches ErrFenced, so that a former primary which was down
+// during the takeover continues like one that was running.
+type takenOverError struct{}
+
+func (takenOverError) Error() string {
+	return "it belongs to another directory, which may have taken it over. To take it back, start on an empty directory with --take-over"
+}
+
+func (takenOverError) Is(target error) bool { return target == ErrFenced }
+
 // Attach implements pebble.Journal. It makes this process the only writer of the space, and rebuilds the directory if that takes
 // the place of another one. A process that is refused has written nothing, and disturbs no other.
 func (e *engine) Attach(ctx context.Context, d pebble.Directory) error {
@@ -76,8 +86,7 @@ func (e *engine) admit(s *survey) (rebuild bool, err error) {
 	case d.Empty:
 		return false, ErrInUse
 	default:
-		return false, errors.New("it belongs to another directory, which may have taken it over. " +
-			"To take it back, start on an empty directory with --take-over")
+		return false, takenOverError{}
 	}
 	return rebuild, e.checkBatches(s, rebuild)
 }

@@ -221,3 +221,13 @@ func TestSessionsOfSpaceAdmin(t *testing.T) {
 		}
 	})
 }
+
+func TestFormerDirectoryIsFencedWhenItOpens(t *testing.T) {
+	p := openOnFakeServer(t, modes["neither"], func(*Options) {})
+	feed(t, graphtest.NewHistory(1), p.store, 3)
+	former := p.opts
+	mustClose(t, p.takeOver(t))
+	if _, err := Open(t.Context(), "data", former); !errors.Is(err, ErrFenced) {
+		t.Errorf("got %v, want ErrFenced", err)
+	}
+}
