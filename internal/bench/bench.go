@@ -36,6 +36,8 @@ type Options struct {
 	Store string
 	// Control is the program with which faults disturbs that cluster.
 	Control string
+	// Marquez is the URL of a Marquez with an empty database, and MarquezPIDs has its processes, separated by commas.
+	Marquez, MarquezPIDs string
 	// Results go to Out, progress to Log.
 	Out, Log io.Writer
 }
@@ -88,11 +90,12 @@ var benchmarks = []benchmark{
 	{"storageds", "new tasks per second in a simulated NebulaGraph with one storaged, and with four", (*suite).storageds},
 	{"footprint", "memory and disk of a region on NebulaGraph with small settings, and of one on Pebble (needs -store)", (*suite).footprint},
 	{"faults", "a region under load while the daemons of NebulaGraph are killed and frozen (needs -store and -control)", (*suite).faults},
+	{"marquez", "the same events and questions at Marquez (needs -marquez; try -tasks 2000)", (*suite).marquez},
 	{"postgres", "the same queries in PostgreSQL (needs the Debian package postgresql)", (*suite).postgres},
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"doubts", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "postgres"}
+var optional = []string{"doubts", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

@@ -18,8 +18,8 @@ const dbtModels, dbtLayers, dbtColumns, dbtMacros = 5000, 10, 20, 500
 // dbt measures a scan of a large project of dbt beside dbt parse, if that is installed, and the impact of a commit with one file.
 func (r *suite) dbt(ctx context.Context) error {
 	binary, folder := r.path("headwater"), r.path("dbt-project")
-	if out, err := exec.CommandContext(ctx, "go", "build", "-o", binary, "headwater/cmd/headwater").CombinedOutput(); err != nil {
-		return fmt.Errorf("build the command: %w\n%s", err, out)
+	if err := buildCommand(ctx, binary); err != nil {
+		return err
 	}
 	timed := func(args ...string) (seconds float64, out []byte, err error) {
 		cmd := exec.CommandContext(ctx, args[0], args[1:]...)

@@ -41,6 +41,8 @@ func main() {
 	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that nebula, footprint and faults create and drop")
 	flag.StringVar(&o.Control, "control", "", "`program` for faults. It gets kill, start, freeze or thaw, and metad, graphd1, graphd2 or "+
 		"storaged1 to storaged3; or ngql and statements")
+	flag.StringVar(&o.Marquez, "marquez", "", "`URL` of a running Marquez with an empty database, which marquez fills")
+	flag.StringVar(&o.MarquezPIDs, "marquez-pids", "", "the `processes` of that Marquez and of its PostgreSQL, separated by commas, for their memory")
 	against := flag.String("against", "",
 		"also run the benchmarks of this git `revision`, and fail if a rate, time or size is over 10% worse than there")
 	rounds := flag.Int("rounds", 3, "with -against: how many `times` each side runs")

@@ -7,12 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
-	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"headwater/graph/nebula"
@@ -79,8 +76,8 @@ func (r *suite) footprint(ctx context.Context) (err error) {
 	}
 	space.Region = "local"
 	binary := r.path("headwater")
-	if out, err := exec.CommandContext(ctx, "go", "build", "-o", binary, "headwater/cmd/headwater").CombinedOutput(); err != nil {
-		return fmt.Errorf("build the command: %w\n%s", err, out)
+	if err := buildCommand(ctx, binary); err != nil {
+		return err
 	}
 	whole, err := r.measureFootprint(ctx, "Pebble", binary, nil)
 	if err != nil {
@@ -200,41 +197,4 @@ func (r *suite) loadPaced(ctx context.Context, c *client, p *synthetic.Platform)
 		}
 	}
 	return nil
-}
-
-// serving runs `headwater serve` while f uses it. It returns the process's peak memory in MiB, which is 0 on other systems than
-// Linux, and how long f took.
-func (r *suite) serving(ctx context.Context, binary string, flags []string, f func(*client) error) (peak float64, took time.Duration, err error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return 0, 0, err
-	}
-	address := free.Addr().String()
-	if err := free.Close(); err != nil {
-		return 0, 0, err
-	}
-	cmd := exec.CommandContext(ctx, binary, append([]string{"serve", "--listen", address}, flags...)...)
-	cmd.Stderr = r.Log
-	if err := cmd.Start(); err != nil {
-		return 0, 0, err
-	}
-	defer func() { err = errors.Join(err, cmd.Process.Signal(os.Interrupt), cmd.Wait()) }()
-
-	c := newClient("http://" + address)
-	defer c.close()
-	for began := time.Now(); ; time.Sleep(100 * time.Millisecond) {
-		err := c.send(ctx, "GET", "/readyz", nil, new(bytes.Buffer))
-		if err == nil {
-			break
-		}
-		if ctx.Err() != nil || time.Since(began) > 3*time.Minute {
-			return 0, 0, fmt.Errorf("the region is not ready: %w", err)
-		}
-	}
-	began := time.Now()
-	err = f(c)
-	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", cmd.Process.Pid))
-	_, highWater, _ := strings.Cut(string(status), "VmHWM:")
-	_, _ = fmt.Sscan(highWater, &peak)
-	return peak / 1024, time.Since(began), err
 }

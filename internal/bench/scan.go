@@ -21,8 +21,8 @@ const (
 // scan measures the command from its start until a folder can be queried.
 func (r *suite) scan(ctx context.Context) error {
 	binary := r.path("headwater")
-	if out, err := exec.CommandContext(ctx, "go", "build", "-o", binary, "headwater/cmd/headwater").CombinedOutput(); err != nil {
-		return fmt.Errorf("build the command: %w\n%s", err, out)
+	if err := buildCommand(ctx, binary); err != nil {
+		return err
 	}
 	seconds := map[int]float64{}
 	for _, scripts := range []int{fewScripts, manyScripts} {
