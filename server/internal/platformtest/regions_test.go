@@ -192,7 +192,7 @@ func (r *respondent) withIDs(query string) string {
 	return strings.ReplaceAll(query, "$ids", encode(slices.Collect(maps.Values(r.ids))))
 }
 
-var patience = flag.Duration("patience", time.Minute, "how long answers over regions may differ from those of one server")
+var patience = flag.Duration("patience", 5*time.Minute, "how long answers over regions may differ from those of one server")
 
 // toolOf returns the tool that a message of the ferry line is about, or else the message.
 func toolOf(message string) string {
