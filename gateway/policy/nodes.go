@@ -9,11 +9,10 @@ import (
 	"headwater/graph/view"
 )
 
-// Nodes implements view.View. A node of a region that is a gap is left out: only that region knows whether its name is an alias of
-// a hidden node.
-func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error) ([]view.Gap, error) {
+// existing returns those of some nodes that exist for the reader, as the inner view has them. A node of a region that is a gap is
+// left out: only that region knows whether its name is an alias of a hidden node.
+func (v *View) existing(ctx context.Context, ids []graph.ID, want view.Want) (nodes []view.Node, _ []view.Gap, _ error) {
 	inner, byPlaceholder := v.revealAll(ids)
-	var nodes []view.Node
 	var found []graph.ID
 	gaps, err := v.inner.Nodes(ctx, inner, want, func(n view.Node) error {
 		nodes, found = append(nodes, n), append(found, n.ID)
@@ -23,15 +22,22 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 		err = v.learn(ctx, found)
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	nodes = slices.DeleteFunc(nodes, func(n view.Node) bool {
+	return slices.DeleteFunc(nodes, func(n view.Node) bool {
 		if v.hides(n.ID) {
 			return !byPlaceholder[n.ID]
 		}
 		return v.remote && slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Region == n.Name.Region })
-	})
+	}), gaps, nil
+}
 
+// Nodes implements view.View.
+func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error) ([]view.Gap, error) {
+	nodes, gaps, err := v.existing(ctx, ids, want)
+	if err != nil {
+		return nil, err
+	}
 	var withText []graph.ID
 	for i := range nodes {
 		n := &nodes[i]

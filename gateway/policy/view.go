@@ -174,15 +174,18 @@ func (v *View) Flows(ctx context.Context, frontier []graph.ID, q view.FlowQuery,
 
 // Search implements view.View. It finds no placeholders.
 func (v *View) Search(ctx context.Context, q view.SearchQuery) (view.SearchPage, error) {
-	// The query is matched again with what the reader sees: a data store is also found by the tags of its columns.
 	return view.SearchAmong(ctx, v.inner, q, func(ids []graph.ID) (map[graph.ID]bool, []view.Gap, error) {
 		visible := map[graph.ID]bool{}
-		want := view.WantBrief
-		if q.Tag != "" {
-			want = 0
+		if q.Tag == "" { // no text is shown, so the secrets in them need not be looked for
+			nodes, gaps, err := v.existing(ctx, ids, view.WantBrief)
+			for i := range nodes {
+				visible[nodes[i].ID] = true
+			}
+			return visible, gaps, err
 		}
-		gaps, err := v.Nodes(ctx, ids, want, func(n view.Node) error {
-			visible[n.ID] = q.Tag == "" || !v.set.partly[n.ID] || q.Selects(&n)
+		// The query is matched again with what the reader sees: a data store is also found by the tags of its columns.
+		gaps, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
+			visible[n.ID] = !v.set.partly[n.ID] || q.Selects(&n)
 			return nil
 		})
 		return visible, gaps, err

@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 )
 
-// minAmongPage is the least number of matches that SearchAmong reads at a time, since most of them may be left out.
+// minAmongPage is the least number of matches that SearchAmong reads at a time once its first page has not been enough.
 const minAmongPage = 100
 
 // SearchAmong is View.Search among the nodes that selects returns, which is called with sorted IDs. Its pages are full, and its
@@ -15,8 +15,7 @@ const minAmongPage = 100
 func SearchAmong(ctx context.Context, v View, q SearchQuery,
 	selects func([]graph.ID) (map[graph.ID]bool, []Gap, error)) (found SearchPage, err error) {
 	limit := q.Limit
-	q.Limit = max(limit+1, minAmongPage)
-	for {
+	for q.Limit += limit/4 + 2; ; q.Limit = max(q.Limit, minAmongPage) {
 		page, err := v.Search(ctx, q)
 		if err != nil {
 			return found, err

@@ -54,9 +54,25 @@ func (r *suite) tags(ctx context.Context) error {
 				return err
 			}
 			r.report("small queries of %s under a policy: p50 %.2f ms, p99 %.2f ms", who[0], ms(percentile(took, 0.5)), ms(percentile(took, 0.99)))
+			if took, err = r.searchNames(ctx, c); err != nil {
+				return err
+			}
+			r.report("searches of %s under a policy: p50 %.2f ms, p95 %.2f ms", who[0], ms(percentile(took, 0.5)), ms(percentile(took, 0.95)))
 		}
 		return nil
 	})
+}
+
+// searchNames returns how long it takes to search for the beginnings of names, the second time.
+func (r *suite) searchNames(ctx context.Context, c *client) (took []time.Duration, err error) {
+	err = awaitWords(ctx, c)
+	for i := 0; i < 2*searchesPerKind && err == nil; i++ {
+		name, began := r.platform(r.Tasks).Table(i%searchesPerKind*7919%r.Tasks).Name, time.Now()
+		if _, _, err = find(ctx, c, name[:len(name)/2]); i >= searchesPerKind {
+			took = append(took, time.Since(began))
+		}
+	}
+	return took, err
 }
 
 // writeTokens writes a file with the tokens of an admin and of a reader, and returns their secrets.
