@@ -92,17 +92,20 @@ func (r *suite) askAboutJobs(ctx context.Context, s *benchServer, c *client, sou
 		return err
 	}
 	const roots = 40
-	for _, change := range []impactCase{{"by table", "DATA", false}, {"by column", "DATA", true}} {
+	for _, change := range []impactCase{
+		{"by table", "DATA", false}, {"by column", "DATA", true}, {"a table is retired", "DROP", false}, {"a column is dropped", "DROP", true},
+	} {
 		var impact, lineage time.Duration
 		for i := range roots {
 			first := i * r.Tasks / roots / jobsPerGroup * jobsPerGroup
-			a, b, _, err := r.compareImpact(ctx, c, synthetic.Table{Namespace: logNamespace, Name: jobTable(first), Columns: []string{"id"}}, change)
+			a, b, _, err := r.compareImpact(ctx, c, synthetic.Table{Namespace: logNamespace, Name: jobTable(first), Columns: []string{"day"}}, change)
 			if err != nil {
 				return err
 			}
 			impact, lineage = impact+a, lineage+b
 		}
-		r.report("%d sources, %s: lineage %.2f ms, impact %.2f ms", sources, change.title, 1000*lineage.Seconds()/roots, 1000*impact.Seconds()/roots)
+		r.report("%d sources, %s: lineage %.2f ms, impact %.2f ms: %.1f times", sources, change.title,
+			ms(lineage)/roots, ms(impact)/roots, impact.Seconds()/lineage.Seconds())
 	}
 	return nil
 }
