@@ -123,17 +123,12 @@ func (s *search) followOpaque(ctx context.Context, tables []link, steps map[grap
 		return err
 	}
 	for _, l := range tables {
-		code, err := s.scripts.Script(ctx, l.task)
+		why, err := s.scripts.Opaque(ctx, l.task)
+		if why != "" {
+			err = s.follow(ctx, []link{l}, steps, why)
+		}
 		if err != nil {
 			return err
-		}
-		if code == nil {
-			continue
-		}
-		if why := code.Opaque(); why != "" {
-			if err := s.follow(ctx, []link{l}, steps, why); err != nil {
-				return err
-			}
 		}
 	}
 	return nil
