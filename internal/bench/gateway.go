@@ -215,6 +215,7 @@ func (g *gatewayRun) reportsAgain(ctx context.Context, when string) error {
 	began := time.Now()
 	return g.timed("all reports "+when, func() error {
 		for _, info := range list.Reports {
+			asked := time.Now()
 			var answer struct{ Report struct{ Time *time.Time } }
 			for answer.Report.Time == nil || answer.Report.Time.Before(began) {
 				if err := g.admin.ask(ctx, `query ($name: String!) { report(name: $name) { time } }`, map[string]any{"name": info.Name}, &answer); err != nil {
@@ -222,6 +223,7 @@ func (g *gatewayRun) reportsAgain(ctx context.Context, when string) error {
 				}
 				time.Sleep(10 * time.Millisecond)
 			}
+			g.report("%s %s: %.1f s", info.Name, when, time.Since(asked).Seconds())
 		}
 		return nil
 	})
