@@ -95,12 +95,15 @@ func (s *site) settle() (primary int) {
 	s.t.Helper()
 	s.await("a primary has two standbys", func() bool {
 		primary = slices.IndexFunc(s.copies, func(m *machine) bool {
-			at := &member{url: "http://" + m.address}
-			return strings.HasPrefix(at.get("/readyz?role=primary"), "ok") && strings.Contains(at.get("/metrics"), "\nheadwater_standbys 2\n")
+			return strings.HasPrefix((&member{url: "http://" + m.address}).get("/readyz?role=primary"), "ok") && hasStandbys(m, 2)
 		})
 		return primary >= 0
 	})
 	return primary
+}
+
+func hasStandbys(m *machine, n int) bool {
+	return strings.Contains((&member{url: "http://" + m.address}).get("/metrics"), fmt.Sprintf("\nheadwater_standbys %d\n", n))
 }
 
 // await waits for a condition, and shows the logs of the copies if it does not come.
@@ -275,7 +278,8 @@ func TestFailover(t *testing.T) {
 	random := rand.New(rand.NewPCG(*failoverSeed, 0))
 	var longest time.Duration
 	for n := range *failovers {
-		victim, role := s.settle(), "the primary"
+		primary := s.settle()
+		victim, role := primary, "the primary"
 		s.awaitIntake()
 		if n%5 == 4 {
 			victim, role = (victim+1+random.IntN(2))%3, "a standby"
@@ -290,6 +294,10 @@ func TestFailover(t *testing.T) {
 		took := time.Since(began)
 		longest = max(longest, took)
 		t.Logf("%s was %s, the gateways' leader killed: %t; intake was back after %s", role, what, leader != nil, took.Round(100*time.Millisecond))
+		if victim != primary && n%4 == 3 {
+			// Otherwise settle counts the lost standby. With the next fault that would be two at once, which need an operator.
+			s.await("the primary misses its standby", func() bool { return hasStandbys(s.copies[primary], 1) })
+		}
 		mend()
 		if leader != nil {
 			leader.start(t)
