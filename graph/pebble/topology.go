@@ -79,6 +79,9 @@ func (s *Store) loadCheckpoint(ctx context.Context) (*topology.Topology, error) 
 	if err != nil {
 		return nil, err
 	}
+	if limit := s.opts.TopologyBytes; limit > 0 && info.Size() > limit { // building stops at the limit, and loading does not
+		return nil, fmt.Errorf("it has %d bytes, and flows may take %d", info.Size(), limit)
+	}
 	t, mark, err := topology.Load(io.NewSectionReader(f, 0, info.Size()), s.opts.Region)
 	if err != nil {
 		return nil, err
