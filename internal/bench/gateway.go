@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -141,22 +142,30 @@ func (g *gatewayRun) table(task int) (ref string, t synthetic.Table) {
 // firstUse measures the first reports, the first search and the first policy.
 func (g *gatewayRun) firstUse(ctx context.Context) error {
 	ref, t := g.table(g.Tasks / 2)
-	if err := errors.Join(g.mutate(ctx, `defineTag(name: "pii")`),
-		g.mutate(ctx, `declare(changes: {kind: TAG, of: {%s, column: %q}, value: "pii"})`, ref, t.Columns[0]),
-		g.mutate(ctx, `setPolicy(tag: "pii", groups: ["privacy"])`)); err != nil {
-		return err
-	}
 	return errors.Join(
-		g.timed("the first answer to a restricted reader", func() error { return g.awaitReader(ctx) }),
+		g.timed("from the first tag and its policy until a restricted reader is answered", func() error {
+			return errors.Join(g.mutate(ctx, `defineTag(name: "pii")`),
+				g.mutate(ctx, `declare(changes: {kind: TAG, of: {%s, column: %q}, value: "pii"})`, ref, t.Columns[0]),
+				g.mutate(ctx, `setPolicy(tag: "pii", groups: ["privacy"])`), g.awaitReader(ctx))
+		}),
 		g.timed("all reports, for the first time", func() error { return g.awaitReports(ctx, g.admin) }),
 		g.timed("the first complete search", func() error { return awaitWords(ctx, g.admin) }))
 }
 
-// awaitReader asks as the restricted reader until it gets an answer.
+// awaitReader asks for the tagged table as the restricted reader until it gets an answer, which must lack the tagged column.
 func (g *gatewayRun) awaitReader(ctx context.Context) error {
-	_, t := g.table(0)
+	ref, t := g.table(g.Tasks / 2)
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		if err := g.reader.ask(ctx, minimalQuery, tableVariables(t.Namespace, t.Name), new(any)); !errors.Is(err, graph.ErrUnavailable) {
+		var answer struct {
+			Node struct {
+				Columns struct{ Nodes []struct{ Path string } }
+			}
+		}
+		switch err := g.reader.ask(ctx, "{ node(of: {"+ref+"}) { ... on DataStore { columns { nodes { path } } } } }", nil, &answer); {
+		case errors.Is(err, graph.ErrUnavailable):
+		case err == nil && slices.Contains(answer.Node.Columns.Nodes, struct{ Path string }{t.Columns[0]}):
+			return fmt.Errorf("the restricted reader sees %s#%s", t.Name, t.Columns[0])
+		default:
 			return err
 		}
 	}

@@ -31,8 +31,8 @@ var questions = []question{
 	{"lineage of a table, two hops", func(t synthetic.Table) string {
 		return "/api/v1/lineage?depth=2&nodeId=" + url.QueryEscape("dataset:"+t.Namespace+":"+t.Name)
 	}, func(t synthetic.Table) (string, any) {
-		return `query ($of: NodeRef!) { lineage(of: $of, depth: 2, limit: 10000) { edges { from to }
-			nodes { node { id namespace name description ... on DataStore { columns { path type } } } } } }`, tableVariables(t.Namespace, t.Name)
+		return `query ($of: NodeRef!) { lineage(of: $of, depth: 2) { edges { from to }
+			nodes { node { id namespace name description ... on DataStore { columns { nodes { path type } } } } } } }`, tableVariables(t.Namespace, t.Name)
 	}},
 	{"lineage of a column, three hops", func(t synthetic.Table) string {
 		return "/api/v1/column-lineage?depth=3&withDownstream=true&nodeId=" + url.QueryEscape("datasetField:"+t.Namespace+":"+t.Name+":"+t.Columns[0])
