@@ -6,6 +6,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"headwater/graph"
 )
 
 // A host is one graphd of a pool. pool.mu guards the fields that change.
@@ -39,14 +41,8 @@ const maxFreeze = 10 * time.Minute
 // ranked returns the hosts in the order of preference: those that are up first, and among them the least busy. The caller must
 // hold pool.mu.
 func (p *pool) ranked() []*host {
-	last := func(is bool) int {
-		if is {
-			return 1
-		}
-		return 0
-	}
 	return slices.SortedStableFunc(slices.Values(p.hosts), func(a, b *host) int {
-		return cmp.Or(last(a.down)-last(b.down), len(a.calls)-len(b.calls), last(len(a.idle) == 0)-last(len(b.idle) == 0))
+		return cmp.Or(graph.CompareBools(a.down, b.down), len(a.calls)-len(b.calls), graph.CompareBools(len(a.idle) == 0, len(b.idle) == 0))
 	})
 }
 

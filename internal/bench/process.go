@@ -5,11 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"strings"
 	"time"
+
+	"headwater/demo"
 )
 
 // buildCommand builds the command headwater as a file.
@@ -23,14 +24,11 @@ func buildCommand(ctx context.Context, binary string) error {
 // serving runs `headwater serve` while f uses it. It returns the process's peak memory in MiB, which is 0 on other systems than
 // Linux, and how long f took.
 func (r *suite) serving(ctx context.Context, binary string, flags []string, f func(*client) error) (peak float64, took time.Duration, err error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	free, err := demo.FreeAddresses(1)
 	if err != nil {
 		return 0, 0, err
 	}
-	address := free.Addr().String()
-	if err := free.Close(); err != nil {
-		return 0, 0, err
-	}
+	address := free[0]
 	cmd := exec.CommandContext(ctx, binary, append([]string{"serve", "--listen", address}, flags...)...)
 	cmd.Stderr = r.Log
 	if err := cmd.Start(); err != nil {
