@@ -33,7 +33,7 @@ func (m *Machine) Items(v Value) (items []Value, known bool) {
 		}
 	case *file:
 		if text, ok := x.text(m).(string); ok {
-			return m.Pieces(text, strings.SplitAfter(text, "\n")).Items, true
+			return m.Pieces(text, splitLines(text, true)).Items, true
 		}
 	case *Unknown:
 		item := m.Derived(x)

@@ -55,6 +55,7 @@ func (h *testHost) External(name string) (Value, bool) {
 func run(file, text string) (string, error) {
 	h := &testHost{files: map[string]string{
 		file: text, "other.py": "import os\nNAME = 'x'\ndef twice(s): return s * 2", "c.yml": "a: {b: [1, two]}", "c.ini": "[db]\nName = shop",
+		"lines.txt": "a\nb\n",
 	}}
 	_, err := New(h, h.Source(file)).Run()
 	return strings.Join(h.texts, "|"), err

@@ -112,6 +112,11 @@ func (f *file) Attribute(_ *Machine, name string) (Value, bool) {
 		return f.name, true
 	}
 	return Method(func(m *Machine, _ Args) Value {
+		if name == "getLines" { // Scala's lines have no line breaks
+			if text, ok := f.text(m).(string); ok {
+				return m.Pieces(text, splitLines(text, false))
+			}
+		}
 		if name == "readlines" || name == "getLines" {
 			return m.listFrom(f)
 		}

@@ -3,6 +3,7 @@ package eval
 import (
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"headwater/ingest/internal/program/syntax"
 )
@@ -27,30 +28,32 @@ func init() {
 		"title":                      mapping(capitalized(regexp.MustCompile(`\pL+`))),
 		"capitalize":                 mapping(capitalized(regexp.MustCompile(`(?s).+`))),
 		"stripIndent":                mapping(dedent),
-		"stripMargin":                mapping(func(s string) string { return margin.ReplaceAllString(s, "") }),
+		"stripMargin":                stripMargin,
 		"encode decode toString as_string bindparams": func(_ *Machine, s string, _ Args) Value { return s },
-		"strip trim":                     trimming(strings.Trim),
-		"lstrip stripLeading":            trimming(strings.TrimLeft),
-		"rstrip stripTrailing":           trimming(strings.TrimRight),
-		"removeprefix stripPrefix":       trimming(strings.TrimPrefix),
-		"removesuffix stripSuffix":       trimming(strings.TrimSuffix),
-		"startswith startsWith":          comparing(strings.HasPrefix),
-		"endswith endsWith":              comparing(strings.HasSuffix),
-		"contains":                       func(m *Machine, s string, a Args) Value { return m.contains(s, a.Get(0)) },
-		"equals equalsIgnoreCase":        func(m *Machine, s string, a Args) Value { return m.compare(s, a.Get(0)) },
-		"isEmpty isBlank":                func(_ *Machine, s string, _ Args) Value { return strings.TrimSpace(s) == "" },
-		"nonEmpty":                       func(_ *Machine, s string, _ Args) Value { return s != "" },
-		"length":                         func(m *Machine, s string, _ Args) Value { return m.length(s) },
-		"concat":                         func(m *Machine, s string, a Args) Value { return m.Concat(s, m.Text(a.Get(0))) },
-		"substring":                      func(m *Machine, s string, a Args) Value { return m.Item(s, slice{from: a.Get(0), to: a.Get(1)}) },
-		"join":                           func(m *Machine, s string, a Args) Value { return m.Join(a.Get(0), s) },
-		"replace replaceAllLiterally":    replace,
-		"replaceAll":                     func(m *Machine, s string, a Args) Value { return m.replaceMatches(a.Get(0), a.Get(1), s) },
-		"split rsplit":                   split,
-		"splitlines lines linesIterator": func(m *Machine, s string, _ Args) Value { return m.Pieces(s, strings.Split(s, "\n")) },
-		"zfill": func(_ *Machine, s string, a Args) Value {
-			n, _ := a.Get(0).(int)
-			return strings.Repeat("0", max(0, min(n, maxRounds)-len(s))) + s
+		"strip trim":                  trimming(strings.Trim),
+		"lstrip stripLeading":         trimming(strings.TrimLeft),
+		"rstrip stripTrailing":        trimming(strings.TrimRight),
+		"removeprefix stripPrefix":    trimming(strings.TrimPrefix),
+		"removesuffix stripSuffix":    trimming(strings.TrimSuffix),
+		"startswith startsWith":       comparing(strings.HasPrefix),
+		"endswith endsWith":           comparing(strings.HasSuffix),
+		"contains":                    func(m *Machine, s string, a Args) Value { return m.contains(s, a.Get(0)) },
+		"equals":                      func(m *Machine, s string, a Args) Value { return m.compare(s, a.Get(0)) },
+		"equalsIgnoreCase":            equalsIgnoreCase,
+		"isEmpty":                     consistsOf("", true),
+		"isBlank":                     consistsOf(blanks, true),
+		"nonEmpty":                    consistsOf("", false),
+		"length":                      func(m *Machine, s string, _ Args) Value { return m.length(s) },
+		"concat":                      func(m *Machine, s string, a Args) Value { return m.Concat(s, m.Text(a.Get(0))) },
+		"substring":                   func(m *Machine, s string, a Args) Value { return m.Item(s, slice{from: a.Get(0), to: a.Get(1)}) },
+		"join":                        func(m *Machine, s string, a Args) Value { return m.Join(a.Get(0), s) },
+		"replace replaceAllLiterally": replace,
+		"replaceAll":                  func(m *Machine, s string, a Args) Value { return m.replaceMatches(a.Get(0), a.Get(1), s) },
+		"split rsplit":                split,
+		"zfill":                       zfill,
+		"splitlines lines linesIterator": func(m *Machine, s string, a Args) Value {
+			keepEnds, _ := Truth(a.Get(0, "keepends"))
+			return m.Pieces(s, splitLines(s, keepEnds))
 		},
 	}.Split()
 	numberMethods = Methods[int]{
@@ -59,10 +62,59 @@ func init() {
 	}
 }
 
-var (
-	margin      = regexp.MustCompile(`(?m)^[ \t]*\|`)
-	indentation = regexp.MustCompile(`(?m)^[ \t]*[^ \t\n]`)
-)
+const blanks = " \t\r\n\v\f"
+
+// equalsIgnoreCase compares a setting by the spelling that it has, so that what is assumed about it stays the same.
+func equalsIgnoreCase(m *Machine, s string, a Args) Value {
+	if other, ok := Known(a.Get(0)).(string); ok && strings.EqualFold(s, other) {
+		s = other
+	}
+	return m.compare(s, a.Get(0))
+}
+
+// consistsOf returns a method that tests whether a text has only some characters, and gives result if so. Its answer is unknown if it
+// depends on placeholders.
+func consistsOf(characters string, result bool) func(*Machine, string, Args) Value {
+	return func(m *Machine, s string, _ Args) Value {
+		if strings.Trim(placeholder.ReplaceAllString(s, ""), characters) != "" {
+			return !result
+		} else if IsVague(s) {
+			return m.Derived(s)
+		}
+		return result
+	}
+}
+
+// zfill pads a number with zeros, which go after its sign.
+func zfill(_ *Machine, s string, a Args) Value {
+	if IsVague(s) {
+		return s
+	}
+	width, _ := a.Get(0).(int)
+	zeros := strings.Repeat("0", max(0, min(width, maxRounds)-utf8.RuneCountInString(s)))
+	if strings.HasPrefix(s, "-") || strings.HasPrefix(s, "+") {
+		return s[:1] + zeros + s[1:]
+	}
+	return zeros + s
+}
+
+// stripMargin removes the blanks and the mark with which lines begin. The mark is a bar, unless it is given.
+func stripMargin(m *Machine, s string, a Args) Value {
+	mark, isGiven := a.Get(0).(string)
+	if !isGiven {
+		mark = "|"
+	}
+	var b strings.Builder
+	for line := range strings.Lines(s) {
+		if rest, ok := strings.CutPrefix(strings.TrimLeft(line, " \t"), mark); ok {
+			line = rest
+		}
+		b.WriteString(line)
+	}
+	return m.Rewritten(b.String(), s)
+}
+
+var indentation = regexp.MustCompile(`(?m)^[ \t]*[^ \t\n]`)
 
 // dedent removes the blanks with which all lines begin.
 func dedent(s string) string {
@@ -97,7 +149,7 @@ func mapping(f func(string) string) func(*Machine, string, Args) Value {
 
 func trimming(f func(s, part string) string) func(*Machine, string, Args) Value {
 	return func(m *Machine, s string, a Args) Value {
-		part := " \t\r\n"
+		part := blanks
 		if a.Get(0) != nil {
 			part = m.Text(a.Get(0))
 		}
@@ -108,6 +160,13 @@ func trimming(f func(s, part string) string) func(*Machine, string, Args) Value 
 // comparing returns a method that compares one end of a text with a string, or with each of a tuple.
 func comparing(f func(s, part string) bool) func(*Machine, string, Args) Value {
 	return func(m *Machine, s string, a Args) Value {
+		if a.Get(1) != nil { // only a part of the text is compared
+			part, ok := m.Item(s, slice{from: a.Get(1), to: a.Get(2)}).(string)
+			if !ok {
+				return m.Derived(s)
+			}
+			s = part
+		}
 		parts := []Value{a.Get(0)}
 		if list, ok := a.Get(0).(*List); ok {
 			parts = list.Items
@@ -150,14 +209,19 @@ func replace(m *Machine, s string, a Args) Value {
 		count = -1
 	}
 	m.Budget.Limits.Value.Enforce(len(s) + strings.Count(s, old)*len(with))
-	return m.Rewritten(outsidePlaceholders(s, func(known string) string { return strings.Replace(known, old, with, count) }), s, with)
+	return m.Rewritten(outsidePlaceholders(s, func(known string) string {
+		replaced := strings.Replace(known, old, with, count)
+		if count > 0 {
+			count = max(0, count-strings.Count(known, old))
+		}
+		return replaced
+	}), s, with)
 }
 
 var groupReference = regexp.MustCompile(`[\\$](\d)`)
 
 // replaceMatches is re.sub, and replaceAll of Java.
 func (m *Machine) replaceMatches(pattern, replacement, text Value) Value {
-	const stepsToCompile = 200
 	m.step(stepsToCompile)
 	s, isText := Known(text).(string)
 	expression := m.Text(pattern)
@@ -171,26 +235,6 @@ func (m *Machine) replaceMatches(pattern, replacement, text Value) Value {
 	template := groupReference.ReplaceAllString(with, "\x03{$1}")
 	template = strings.NewReplacer("$", "$$", "\x03", "$").Replace(template)
 	return m.Rewritten(outsidePlaceholders(s, func(known string) string { return re.ReplaceAllString(known, template) }), s, with)
-}
-
-func split(m *Machine, s string, a Args) Value {
-	if a.Get(0, "sep") == nil {
-		return m.Pieces(s, strings.Fields(s))
-	}
-	separator := m.Text(a.Get(0, "sep"))
-	if m.Language() != syntax.Python {
-		separator = strings.TrimPrefix(separator, `\`)
-	}
-	parts := strings.Split(s, separator)
-	most, isLimited := a.Get(1, "maxsplit").(int)
-	switch surplus := len(parts) - most; {
-	case !isLimited || most < 0 || surplus <= 1 || m.Language() != syntax.Python:
-	case a.Name == "rsplit":
-		parts = append([]string{strings.Join(parts[:surplus], separator)}, parts[surplus:]...)
-	default:
-		parts = append(parts[:most:most], strings.Join(parts[most:], separator))
-	}
-	return m.Pieces(s, parts)
 }
 
 // Pieces returns the parts of a text as a list. Each has the origin that it has there.
