@@ -15,6 +15,7 @@ import (
 
 	"headwater/impact"
 	"headwater/ingest/dbt"
+	"headwater/internal/dbttarget"
 )
 
 // addProjects adds the projects of dbt in a revision. other are the files of the revision that it is compared with.
@@ -213,7 +214,7 @@ func (p *project) lostMacro(problem string) string {
 // name records the names of the table of a node: in reports, in the SQL of the project, and in SQL that dbt has compiled.
 func (p *project) name(id string, n *dbt.Node, name string) {
 	p.names[id], p.built[name], p.Stored[name] = name, n.Table(), n.Table()
-	if n.ResourceType != "source" && !strings.HasPrefix(p.Target.Name, "prod") && p.Target.Name != "prd" { // production has another schema
+	if n.ResourceType != "source" && !dbttarget.IsProduction(p.Target.Name) { // production has another schema
 		p.Stored[name] = n.Alias
 	}
 	for _, other := range []string{name, n.Table()} {

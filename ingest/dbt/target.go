@@ -12,6 +12,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/dbttarget"
 )
 
 // A Target is the database that a project is built in. All fields are empty if the project has no profile.
@@ -44,9 +45,6 @@ const fallbackOnDbt = "default__generate_schema_name("
 
 var hasHost = regexp.MustCompile(`://\w`)
 
-// production matches the name of a target for production, and not that of one which only resembles it: prd, but not pre_prod.
-var production = regexp.MustCompile(`(?i)^((snowflake|bigquery|bq|redshift|postgres|databricks)[-_])?(prod|production|prd|live)([-_]\w+)?$`)
-
 // readProfile returns the target of the project, with all of its settings. Profiles are often kept beside the deployment, so that
 // file counts which is nearest to the project and has its profile.
 func (p *project) readProfile() (t Target, settings map[string]string) {
@@ -67,7 +65,7 @@ func (p *project) readProfile() (t Target, settings map[string]string) {
 		targets := 0
 		for name := range outputs.All() {
 			targets++
-			if production.MatchString(textOf(name)) {
+			if dbttarget.IsProduction(textOf(name)) {
 				likeProduction = append(likeProduction, textOf(name))
 			}
 		}
