@@ -1,13 +1,9 @@
 package dbt
 
 import (
-	"regexp"
-
 	"headwater/ingest/internal/models"
+	"headwater/internal/sqlshape"
 )
-
-// beginsWithQuery matches SQL whose first word after any comments is that of a query.
-var beginsWithQuery = regexp.MustCompile(`(?is)^(\s|\(|--[^\n]*\n|/\*.*?\*/)*(select|with)\b`)
 
 // addAnalyses adds the analyses of the project itself, as scripts that read its tables. dbt never runs one, so one that is no plain
 // query only reads the tables that it refers to, and leaves no doubt.
@@ -25,7 +21,7 @@ func (p *project) addAnalyses() {
 		p.render(n)
 
 		script := models.Model{ID: n.id, File: n.path, Job: n.OriginalFilePath, Kind: models.Script}
-		if n.Problem == "" && beginsWithQuery.MatchString(n.CompiledCode) {
+		if n.Problem == "" && sqlshape.IsQuery(n.CompiledCode) {
 			script.SQL, script.Lines = n.CompiledCode, n.Lines
 		} else {
 			for _, parent := range n.parents {

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task/parser"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/sqlshape"
 )
 
 // A grafana has the documents of a Grafana.
@@ -243,7 +244,7 @@ func (b *board) listTargets(chart dashboard.Item, panel *config.Value) {
 
 // listQuery lists a variable or an annotation as a chart, if it queries a database.
 func (b *board) listQuery(chart dashboard.Item, ref *config.Value, sql string) {
-	if source := b.dataSource(ref); sql != "" && (source.isSQL() || source.kind == "" && startsQuery.MatchString(sql)) {
+	if source := b.dataSource(ref); sql != "" && (source.isSQL() || source.kind == "" && sqlshape.IsQuery(sql)) {
 		chart.URL = b.item.URL
 		b.addSQL(&chart, source, sql)
 		b.listChart(&chart)

@@ -13,7 +13,6 @@ var (
 	// beforeValue matches the end of SQL after which a value follows, and not a name.
 	beforeValue = regexp.MustCompile(`(?i)(\bin\s*\(?|\b(any|all)\s*\(|array\s*\[|[=<>]|\b(i?like|limit|offset|interval|between))\s*\z`)
 	identifier  = regexp.MustCompile(`^[\pL_][\pL\d_.]*$`)
-	startsQuery = regexp.MustCompile(`(?i)^\s*(select|with)\s`)
 	// typedLiteral matches the end of a text that a string must follow.
 	typedLiteral = regexp.MustCompile(`(?i)\b(timestamp(tz)?|time zone|date)\s+$`)
 	macro        = regexp.MustCompile(`\$(__\w+|timeFilter\w*|timeSeries\w*)(\s*\()?`)
