@@ -242,6 +242,8 @@ var layout = map[string][]string{
 	"internal/servertest": {"*"},
 	"internal/testreport": {},
 	"internal/synthetic":  {"graph"},
+	// Jobs with SQL for tests of analyses.
+	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/graphtest"},
 	// Snapshots for tests of reports.
 	"internal/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	// It runs the broker of the tests by hand.
@@ -252,7 +254,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
