@@ -187,7 +187,10 @@ var layout = map[string][]string{
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention"},
+	"gateway/internal/api": {"gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention"},
+	// GraphQL without a knowledge of the schema.
+	"gateway/internal/executor":  {},
+	"gateway/internal/transport": {},
 	// It generates a part of gateway/internal/api.
 	"gateway/internal/writergen": {},
 
@@ -263,7 +266,7 @@ var homes = map[string][]string{
 	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/nebulatest"},
 	"github.com/vesoft-inc/fbthrift":         {"graph/nebula", "internal/nebulatest"},
-	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/writergen"},
+	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen"},
 	"github.com/hashicorp/raft":              {"gateway/catalog"},
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
@@ -273,7 +276,7 @@ var homes = map[string][]string{
 	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
-	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
+	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
 	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},

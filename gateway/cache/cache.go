@@ -94,8 +94,9 @@ func (c *Cache) Get(request []byte, mediaType string, current Validator) *Respon
 }
 
 // Coalesce deduplicates identical concurrent requests. If an equal request is in flight it blocks until that one is
-// done or ctx is, and returns true: the caller should then try Get again, and compute the response itself if there
-// still is none. The caller must call done when it has the response, before it sends it; calling it again has no effect.
+// done and its Put has taken effect, or until ctx is done, and returns true: the caller should then try Get again, and
+// compute the response itself if there still is none. The caller must call done after Put, before it sends the response,
+// or as soon as it knows that there will be no Put; calling it again has no effect.
 func (c *Cache) Coalesce(ctx context.Context, request []byte, mediaType string) (waited bool, done func()) {
 	key, own := c.key(request, mediaType), make(chan struct{})
 	other, found := c.inFlight.LoadOrStore(key, own)
@@ -107,6 +108,7 @@ func (c *Cache) Coalesce(ctx context.Context, request []byte, mediaType string) 
 	}
 	select {
 	case <-other.(chan struct{}):
+		c.Wait() // for its Put; here and not in done, so that a request without waiters pays nothing
 	case <-ctx.Done():
 	}
 	return true, func() {}
@@ -120,5 +122,5 @@ func (c *Cache) Put(r *Response) {
 	c.responses.Set(c.key(r.Request, r.MediaType), r, int64(size))
 }
 
-// Wait blocks until all previous calls of Put have taken effect. It is meant for tests.
+// Wait blocks until all previous calls of Put have taken effect.
 func (c *Cache) Wait() { c.responses.Wait() }

@@ -6,7 +6,8 @@
 //
 // A request passes through these parts:
 //
-//	api.go, transport.go, errors.go                 the handler: HTTP, and what clients see of errors
+//	api.go, exchange.go, errors.go                  the handler, behind ../transport, and what clients see of errors
+//	schema.go                                       the schema, which ../executor executes
 //	fieldrules.go                                   what the directives of the schema say about each field
 //	querylimits.go, complexity.go                   limits of a query, and its estimated cost
 //	emptystrings.go                                 variables of clients that send empty strings for null
@@ -14,7 +15,7 @@
 //	session.go, memory.go                           the state of one request: deadline, views, reused memory
 //	query.go, lineage.go, sqlchain.go               the fields of Query
 //	doubts.go, walkbasis.go                         why an answer may be short or wrong
-//	subscription.go, events.go                      the field of Subscription, and Server-Sent Events
+//	subscription.go                                 the field of Subscription
 //	mutation.go, catalog*.go, authorize.go          changes, the catalog that gateways share, and who may do what
 //	restricted*.go, policies.go                     what readers get from whom a policy keeps a tag
 //	declare.go, sources.go                          what people declare; the state of regions and their sources
@@ -32,9 +33,9 @@
 //	edgelist.go, contentdetails.go                  edges, and the contributions that report them
 //	objectwriter.go, fieldwriter.go, jsonwriter.go  write answers with nodes as JSON
 //
-// Run go generate after a change of schema.graphql. It writes generated.go and models.go with gqlgen, which gqlgen.yml
-// configures, and writers_generated.go with ../writergen. A new field needs no more than the method or struct
-// field that it is bound to, and its directives.
+// Run go generate after a change of schema.graphql. ../writergen, which gqlgen.yml configures, writes models.go,
+// bindings_generated.go and writers_generated.go. A new field needs no more than the method or struct field that it is
+// bound to, and its directives.
 //
 // A field may be @filtered if all that it says about nodes comes from the session's views, or from its options Reader, Runs
 // and Usage. IDs from elsewhere must pass policy.View.Conceal, and texts from elsewhere must not name nodes. TestNothingLeaks
@@ -54,11 +55,11 @@ import (
 	"github.com/99designs/gqlgen/graphql/handler"
 	"github.com/99designs/gqlgen/graphql/handler/extension"
 	"github.com/99designs/gqlgen/graphql/handler/lru"
-	"github.com/99designs/gqlgen/graphql/handler/transport"
 	"github.com/vektah/gqlparser/v2/ast"
 
 	"headwater/analysis/health"
 	"headwater/gateway/cache"
+	"headwater/gateway/internal/transport"
 	"headwater/gateway/notify"
 	"headwater/gateway/policy"
 	"headwater/gateway/reports"
@@ -244,10 +245,9 @@ func newAPI(o Options, walk walkFunc) *api {
 	a.memory.New = func() any { return &requestMemory{} }
 	schema := costedSchema{NewExecutableSchema(Config{Resolvers: a})}
 	srv := handler.New(schema)
-	srv.AddTransport(transport.Options{})
-	srv.AddTransport(eventTransport{transport.SSE{KeepAlivePingInterval: heartbeat}})
-	srv.AddTransport(getTransport{})
-	srv.AddTransport(postTransport{})
+	for _, t := range transport.All(func(ctx context.Context) transport.Session { return sessionOf(ctx) }) {
+		srv.AddTransport(t)
+	}
 	queries := smallKeyCache[*ast.QueryDocument]{lru.New[*ast.QueryDocument](maxCachedQueries)}
 	srv.SetQueryCache(queries)
 	srv.SetParserTokenLimit(maxTokens)

@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 )
 
-// A jsonWriter builds the JSON of the value of one field of Query, byte for byte as gqlgen's executor would write it.
+// A jsonWriter builds the JSON of the value of one field of Query, byte for byte as the executor would write it.
 //
 // It has a method for each Go type of a leaf in the schema. The writers in writers_generated.go call the one whose
 // parameter has the type of the field: to use another type, add a method here and list it in internal/writergen.

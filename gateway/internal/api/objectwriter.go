@@ -13,7 +13,7 @@ import (
 // order. It is compiled once from the selection, so that fragments, aliases, @skip and @include cost nothing for each
 // value.
 //
-// gqlgen's executor needs 1 to 8 µs and several allocations for a field of a node; an objectWriter about 20 ns. The
+// The executor needs 1 to 8 µs and several allocations for a field of a node; an objectWriter about 20 ns. The
 // writers of all types that can be part of an answer with nodes are generated: see ../writergen.
 type objectWriter[T any] []selectedField[T]
 

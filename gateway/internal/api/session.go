@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"headwater/gateway/internal/transport"
 	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -46,21 +47,17 @@ type session struct {
 	views map[string]*sharedView
 
 	// If splice is set, the values of fields are not copied into the data of the response. They are collected in parts,
-	// in order, and respond inserts them when it writes the response.
+	// in order, and the transport inserts them when it writes the response.
 	splice bool
-	parts  []splicedValue
+	parts  []transport.Part
 
 	// running are the subscriptions of the request.
 	running sync.WaitGroup
 
 	// reads records what is read from the graph. It is nil if the response will not be cached.
 	reads *view.ReadSet
-}
-
-// A splicedValue is the JSON of a field that belongs at an offset of the response's data.
-type splicedValue struct {
-	offset int
-	value  []byte
+	// releaseWaiters wakes the equal requests that wait for this one's response. It is nil if none can be waiting.
+	releaseWaiters func()
 }
 
 func (a *api) newSession(memory *requestMemory) *session {
@@ -81,7 +78,7 @@ func sessionOf(ctx context.Context) *session { return ctx.Value(sessionKey{}).(*
 // insert writes the value of a field to the response's data, or only records it (see splice).
 func (s *session) insert(out io.Writer, value []byte) {
 	if data, ok := out.(*bytes.Buffer); ok && s.splice {
-		s.parts = append(s.parts, splicedValue{data.Len(), value})
+		s.parts = append(s.parts, transport.Part{Offset: data.Len(), JSON: value})
 		return
 	}
 	_, _ = out.Write(value)
@@ -144,6 +141,10 @@ func (v *sharedView) Handles() view.HandleGraph {
 // open opens the view. It waits for the positions in at.AtLeast for half of the remaining time; then it opens the
 // newest state there is and lists the regions that are behind as gaps.
 func (v *sharedView) open(ctx context.Context, s *session, at view.At) error {
+	current := len(at.AtLeast) == 0 && at.AsOf.IsZero()
+	if !current {
+		s.preventCaching() // before waiting for positions, so that equal requests do not wait for that
+	}
 	readCtx, cancel := s.readContext(ctx)
 	if len(at.AtLeast) > 0 {
 		cancel()
@@ -163,12 +164,9 @@ func (v *sharedView) open(ctx context.Context, s *session, at view.At) error {
 		return errors.Join(fmt.Errorf("%w: the policies have just changed; try again", graph.ErrUnavailable), opened.Close())
 	}
 	v.restricted, _ = opened.(*policy.View)
-	if v.View = opened; s.reads != nil {
-		if len(at.AtLeast) > 0 || !at.AsOf.IsZero() {
-			s.preventCaching()
-		} else {
-			v.View = view.Track(opened, s.reads)
-		}
+	v.View = opened
+	if s.reads != nil && current {
+		v.View = view.Track(opened, s.reads)
 	}
 	marks := opened.Marks()
 	for _, region := range slices.Sorted(maps.Keys(at.AtLeast)) {

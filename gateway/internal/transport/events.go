@@ -1,4 +1,4 @@
-package api
+package transport
 
 import (
 	"bytes"
@@ -11,7 +11,7 @@ import (
 
 	"github.com/99designs/gqlgen/graphql"
 	"github.com/99designs/gqlgen/graphql/errcode"
-	"github.com/99designs/gqlgen/graphql/handler/transport"
+	standard "github.com/99designs/gqlgen/graphql/handler/transport"
 	"github.com/vektah/gqlparser/v2/ast"
 	"github.com/vektah/gqlparser/v2/gqlerror"
 )
@@ -22,7 +22,10 @@ const heartbeat = 10 * time.Second
 
 // eventTransport serves clients that prefer text/event-stream to JSON, in the distinct connections mode of GraphQL over
 // Server-Sent Events: the response to a request is a stream with its events. Browsers' EventSource sends GET requests.
-type eventTransport struct{ transport.SSE }
+type eventTransport struct {
+	standard.SSE
+	sessionOf SessionFunc
+}
 
 // Supports implements graphql.Transport. urql accepts events for all queries, but after JSON.
 func (t eventTransport) Supports(r *http.Request) bool {
@@ -40,11 +43,8 @@ func (t eventTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.
 	if r.Method == http.MethodGet {
 		exec = readOnlyExecutor{exec}
 	}
-	s := sessionOf(r.Context())
-	ctx, cancel := context.WithCancel(r.Context())
-	defer context.AfterFunc(s.options.Serving, cancel)()
-	defer s.running.Wait()
-	defer cancel()
+	ctx, stop := t.sessionOf(r.Context()).Stream(r.Context())
+	defer stop()
 	events := &eventWriter{ResponseWriter: w, ctx: ctx}
 	defer events.close()
 	w.Header().Set("X-Accel-Buffering", "no") // nginx would collect events
@@ -73,7 +73,8 @@ func eventRequest(r *http.Request) ([]byte, error) {
 // A readOnlyExecutor refuses mutations.
 type readOnlyExecutor struct{ graphql.GraphExecutor }
 
-func (e readOnlyExecutor) CreateOperationContext(ctx context.Context, params *graphql.RawParams) (*graphql.OperationContext, gqlerror.List) {
+func (e readOnlyExecutor) CreateOperationContext(ctx context.Context,
+	params *graphql.RawParams) (*graphql.OperationContext, gqlerror.List) {
 	op, errs := e.GraphExecutor.CreateOperationContext(ctx, params)
 	if errs == nil && op.Operation.Operation == ast.Mutation {
 		err := gqlerror.Errorf("GET requests only allow queries and subscriptions")

@@ -1,0 +1,152 @@
+package transport
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"mime"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/99designs/gqlgen/graphql"
+	"github.com/99designs/gqlgen/graphql/errcode"
+	standard "github.com/99designs/gqlgen/graphql/handler/transport"
+	"github.com/vektah/gqlparser/v2/ast"
+	"github.com/vektah/gqlparser/v2/gqlerror"
+)
+
+// The media types of responses. Clients get the newer one only if they ask for it.
+const (
+	plainJSON   = "application/json"
+	graphqlJSON = "application/graphql-response+json"
+	eventStream = "text/event-stream"
+)
+
+// postTransport serves POST requests as gqlgen's transport does and with the same responses, but from the response
+// cache where possible, and without encoding the data a second time (see NewResponse).
+type postTransport struct {
+	standard.POST
+	sessionOf SessionFunc
+}
+
+// Do implements graphql.Transport.
+func (t postTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor) {
+	params := &graphql.RawParams{Headers: r.Header, ReadTime: graphql.TraceTiming{Start: graphql.Now()}}
+	w.Header().Set("Content-Type", responseType(r))
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		respond(w, http.StatusOK, exec.DispatchError(r.Context(),
+			gqlerror.List{gqlerror.Errorf("could not read request body: %+v", err)}))
+		return
+	}
+	s, request := t.sessionOf(r.Context()), Request{Body: body, MediaType: w.Header().Get("Content-Type")}
+	if cached := s.Cached(r.Context(), request); cached != nil {
+		cached.write(w)
+		return
+	}
+	if err := decodeJSON(body, params); err != nil {
+		respond(w, http.StatusBadRequest, exec.DispatchError(r.Context(),
+			gqlerror.List{gqlerror.Errorf("json request body could not be decoded: %+v body:%s", err, body)}))
+		return
+	}
+	execute(w, r, exec, params, s, request)
+}
+
+// getTransport serves queries by GET.
+type getTransport struct {
+	standard.GET
+	sessionOf SessionFunc
+}
+
+// Do implements graphql.Transport.
+func (t getTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor) {
+	params := &graphql.RawParams{Headers: r.Header, ReadTime: graphql.TraceTiming{Start: graphql.Now()}}
+	w.Header().Set("Content-Type", responseType(r))
+	query, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
+		respondError(w, http.StatusBadRequest, err.Error())
+		return
+	}
+	params.Query, params.OperationName = query.Get("query"), query.Get("operationName")
+	for name, v := range map[string]*map[string]any{"variables": &params.Variables, "extensions": &params.Extensions} {
+		if text := query.Get(name); text != "" {
+			if err := decodeJSON([]byte(text), v); err != nil {
+				respondError(w, http.StatusBadRequest, name+" could not be decoded")
+				return
+			}
+		}
+	}
+	execute(w, r, exec, params, t.sessionOf(r.Context()), Request{MediaType: w.Header().Get("Content-Type")})
+}
+
+func decodeJSON(b []byte, v any) error {
+	d := json.NewDecoder(bytes.NewReader(b))
+	d.UseNumber()
+	return d.Decode(v)
+}
+
+// responseType returns the first media type in the Accept header that the server can send.
+func responseType(r *http.Request) string {
+	accept := r.Header.Get("Accept")
+	if accept == "" {
+		return plainJSON
+	}
+	for part := range strings.SplitSeq(accept, ",") {
+		switch mediaType, _, err := mime.ParseMediaType(strings.TrimSpace(part)); {
+		case err != nil:
+		case mediaType == "*/*" || mediaType == "application/*" || mediaType == plainJSON:
+			return plainJSON
+		case mediaType == graphqlJSON || mediaType == eventStream:
+			return mediaType
+		}
+	}
+	return graphqlJSON
+}
+
+// execute validates an operation, has the session execute it, and writes the response.
+func execute(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor, params *graphql.RawParams, s Session,
+	request Request) {
+	params.ReadTime.End = graphql.Now()
+	op, errs := exec.CreateOperationContext(r.Context(), params)
+	if errs != nil {
+		status := http.StatusOK
+		if errcode.GetErrorKind(errs) == errcode.KindProtocol {
+			status = http.StatusUnprocessableEntity
+			if w.Header().Get("Content-Type") == graphqlJSON {
+				status = http.StatusBadRequest
+			}
+		}
+		s.Rejected(errs)
+		if n := len(errs) - maxErrors; n > 0 {
+			errs = append(errs[:maxErrors:maxErrors], gqlerror.Errorf("%d more errors", n))
+		}
+		respond(w, status, exec.DispatchError(graphql.WithOperationContext(r.Context(), op), errs))
+		return
+	}
+	if op.Operation.Operation == ast.Subscription {
+		respondError(w, http.StatusNotAcceptable, "a subscription needs the header Accept: text/event-stream")
+		return
+	}
+	if r.Method == http.MethodGet && op.Operation.Operation != ast.Query {
+		respondError(w, http.StatusNotAcceptable, "GET requests only allow query operations")
+		return
+	}
+	s.Execute(r.Context(), request, op, func() *graphql.Response {
+		responses, ctx := exec.DispatchOperation(r.Context(), op)
+		return responses(ctx)
+	}).write(w)
+}
+
+// maxErrors is how many errors in a query are reported.
+const maxErrors = 100
+
+func respondError(w http.ResponseWriter, status int, message string) {
+	respond(w, status, &graphql.Response{Errors: gqlerror.List{{Message: message}}})
+}
+
+func respond(w http.ResponseWriter, status int, resp *graphql.Response) {
+	response := NewResponse(resp)
+	response.status = status
+	response.write(w)
+}
