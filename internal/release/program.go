@@ -59,6 +59,11 @@ func (p program) start(args ...string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
+	return p.startAt(address, args...)
+}
+
+// startAt is start for a server whose address others have to know beforehand.
+func (p program) startAt(address string, args ...string) (*server, error) {
 	var log bytes.Buffer
 	cmd := p.command(append(args, "--listen", address)...)
 	cmd.Stderr = &log

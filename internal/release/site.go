@@ -7,7 +7,9 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
 
 	"headwater/internal/nebulatest"
 )
@@ -19,17 +21,24 @@ const (
 	alone       siteKind = "serve"   // one server
 	withGateway siteKind = "gateway" // a region and a gateway, whose catalog is in raft
 	onNebula    siteKind = "nebula"  // one server with its graph in a space of the tests' NebulaGraph
+	// withFailover is withGateway with a second copy of the region, and a term that the gateway has granted.
+	withFailover siteKind = "failover"
 )
 
-var siteKinds = []siteKind{alone, withGateway, onNebula}
+var siteKinds = []siteKind{alone, withGateway, onNebula, withFailover}
+
+func (k siteKind) hasGateway() bool { return k == withGateway || k == withFailover }
+
+// hasArchives reports whether a recorded site has an archive of each data folder.
+func (k siteKind) hasArchives() bool { return k == alone || k == withGateway }
 
 // A site is an installation with access control and every kind of stored state. Its folder has the files of
 // testdata/inputs/site, and after setUp and save:
 //
 //	tokens.json, NAME.token   the tokens, and the secret of each
-//	region, gateway           the data folders
-//	region.backup, …          an archive of each, unless the graph is in NebulaGraph
-//	space.json                otherwise the statements that have filled the space
+//	region, standby, gateway  the data folders
+//	region.backup, …          an archive of each, if the kind has any
+//	space.json                the statements that have filled the space in NebulaGraph
 type site struct {
 	program
 	kind siteKind
@@ -37,6 +46,7 @@ type site struct {
 
 	// region takes events, and front answers queries. They are the same server unless the site has a gateway.
 	region, front *server
+	standby       *server
 	nebula        *nebulatest.Server
 }
 
@@ -44,6 +54,9 @@ func (s *site) path(name string) string { return filepath.Join(s.dir, name) }
 
 // servers returns the servers by the names of their data folders.
 func (s *site) servers() map[string]*server {
+	if s.kind == withFailover {
+		return map[string]*server{"region": s.region, "standby": s.standby, "gateway": s.front}
+	}
 	if s.kind == withGateway {
 		return map[string]*server{"region": s.region, "gateway": s.front}
 	}
@@ -81,16 +94,13 @@ func (s *site) open() (err error) {
 		}
 		region = append(region, "--init", "--store", "nebula://"+s.nebula.Addr()+"/site?partitions=2")
 	}
-	if s.kind != withGateway {
+	if !s.kind.hasGateway() {
 		s.region, err = s.start(append(append([]string{"serve"}, region...), receivers...)...)
 		s.front = s.region
 		return err
 	}
 
 	const member = "--cluster-token=a token of regions and gateways"
-	if s.region, err = s.start(append([]string{"region", member}, region...)...); err != nil {
-		return err
-	}
 	raft, err := freeAddress()
 	if err != nil {
 		return err
@@ -99,7 +109,35 @@ func (s *site) open() (err error) {
 	if s.front, err = s.start(append(gateway, receivers...)...); err != nil {
 		return err
 	}
+	region = append([]string{"region", member}, region...)
+	if s.kind == withFailover {
+		return s.openCopies(region)
+	}
+	if s.region, err = s.start(region...); err != nil {
+		return err
+	}
 	return s.connect(s.region.address)
+}
+
+// openCopies starts the primary and the standby of a region with failover, given the arguments for one region.
+func (s *site) openCopies(region []string) error {
+	primary, primaryErr := freeAddress()
+	standby, standbyErr := freeAddress()
+	if err := errors.Join(primaryErr, standbyErr); err != nil {
+		return err
+	}
+	copies := primary + "," + standby
+	if err := s.connect(copies); err != nil {
+		return err
+	}
+
+	// Neither is ready without the other.
+	region = slices.Concat(region, []string{"--failover", copies, "--failover-after", "1m"})
+	var starting sync.WaitGroup
+	starting.Go(func() { s.region, primaryErr = s.startAt(primary, region...) })
+	s.standby, standbyErr = s.startAt(standby, slices.Concat(region, []string{"--data", s.path("standby")})...)
+	starting.Wait()
+	return errors.Join(primaryErr, standbyErr)
 }
 
 // openNebula starts NebulaGraph, with the saved space if there is one.
@@ -134,12 +172,12 @@ func (s *site) must(line string) error {
 
 // save writes the archives, stops the servers, and saves the space.
 func (s *site) save() (err error) {
-	if s.kind == withGateway {
+	if s.kind.hasGateway() {
 		// The region's port may be anybody's when the gateway starts again. Nothing can listen on port 0.
 		err = s.connect("127.0.0.1:0")
 	}
 	for name, server := range s.servers() {
-		if s.kind != onNebula {
+		if s.kind.hasArchives() {
 			err = errors.Join(err, s.must("backup --server "+server.url()+" "+name+".backup"))
 		}
 		err = errors.Join(err, server.stop(os.Interrupt))
@@ -171,7 +209,7 @@ func (s *site) kill() {
 	if s.nebula != nil {
 		s.nebula.Close()
 	}
-	s.region, s.front, s.nebula = nil, nil, nil
+	s.region, s.front, s.standby, s.nebula = nil, nil, nil, nil
 }
 
 // A siteRecord is what a release returned.

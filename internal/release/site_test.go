@@ -36,6 +36,9 @@ func eachSite(t *testing.T, data writer, test func(t *testing.T, s *site, want s
 	for _, file := range files {
 		release := filepath.Dir(file)
 		for _, kind := range siteKinds {
+			if _, err := os.Stat(filepath.Join(release, string(kind)+".zip")); err != nil && kind == withFailover {
+				continue // the release has no failover
+			}
 			t.Run(filepath.Base(release)+"/"+string(kind), func(t *testing.T) {
 				t.Parallel()
 				p, err := current()
@@ -102,7 +105,7 @@ func TestSiteOpensWhole(t *testing.T) {
 
 func TestArchiveRestores(t *testing.T) {
 	eachSite(t, byRelease, func(t *testing.T, s *site, want siteRecord) {
-		if s.kind != onNebula { // it has no archive
+		if s.kind.hasArchives() {
 			check(t, s.restore())
 			check(t, s.open())
 			replay(t, s, want.Calls)
@@ -113,7 +116,7 @@ func TestArchiveRestores(t *testing.T) {
 // TestCallsReturnTheSame starts with no data, and makes all calls that the release was given.
 func TestCallsReturnTheSame(t *testing.T) {
 	eachSite(t, byCurrent, func(t *testing.T, s *site, want siteRecord) {
-		for _, stored := range []string{"region", "gateway", "space.json", "tokens.json"} {
+		for _, stored := range []string{"region", "standby", "gateway", "space.json", "tokens.json"} {
 			check(t, os.RemoveAll(s.path(stored)))
 		}
 		inputs := s.dir

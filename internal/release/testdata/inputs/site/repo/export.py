@@ -1,0 +1,3 @@
+import legacy
+
+legacy.export("select city, n from mart.cities where n > " + legacy.threshold())
