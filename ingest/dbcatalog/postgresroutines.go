@@ -4,8 +4,6 @@ import (
 	"context"
 	"strings"
 
-	"github.com/jackc/pgx/v5"
-
 	"headwater/ingest/task"
 )
 
@@ -32,7 +30,8 @@ func (d *postgresDatabase) readRoutines(ctx context.Context) error {
 			if !isSQL(language) {
 				d.functions.AddText(name, definition)
 			}
-			d.addRoutine(t, language, withCall(definition, pgx.Identifier{name}.Sanitize()), schema, path)
+			quoted := `"` + strings.ReplaceAll(name, `"`, `""`) + `"`
+			d.addRoutine(t, language, withCall(definition, quoted), schema, path)
 		})
 }
 
