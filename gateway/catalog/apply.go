@@ -66,7 +66,7 @@ func (s *State) ApplyEncoded(b []byte) (*State, Result, error) {
 		return &d.State, Result{Version: s.version, Seq: s.seq}, nil
 	}
 	content := fingerprint(c)
-	if r, ok := s.receipts.get(c.ID); ok {
+	if r, ok := getRow(s.receipts, c.ID); ok {
 		if r.Fingerprint != content {
 			return s, Result{}, refused("id %q was already used for a different command", c.ID)
 		}
@@ -116,10 +116,10 @@ func (d *draft) execute(c Command) (err error) {
 // addReceipt adds a receipt and drops the oldest one if there are too many.
 func (s *State) addReceipt(r *receipt) {
 	if len(s.receiptOrder) >= maxReceipts {
-		s.receipts = s.receipts.without(s.receiptOrder[0])
+		s.receipts = withoutRow(s.receipts, s.receiptOrder[0])
 		s.receiptOrder = s.receiptOrder[1:]
 	}
-	s.receipts = s.receipts.with(r.ID, r)
+	s.receipts = withRow(s.receipts, r.ID, r)
 	s.receiptOrder = append(slices.Clip(s.receiptOrder), r.ID)
 }
 
@@ -149,7 +149,7 @@ func fingerprint(c Command) uint64 {
 // Receipt returns the result of the command with the given id. known is false
 // if the command was not applied, or so long ago that its receipt was dropped.
 func (s *State) Receipt(id string) (res Result, known bool, err error) {
-	r, ok := s.receipts.get(id)
+	r, ok := getRow(s.receipts, id)
 	if !ok {
 		return Result{}, false, nil
 	}

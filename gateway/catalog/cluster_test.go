@@ -321,14 +321,14 @@ func (l *load) verify() {
 		}
 	}
 	for name, version := range l.acknowledged {
-		_, there := s.notices.get(name)
+		_, there := getRow(s.notices, name)
 		if !there || version+maxAuditEntries > s.version && !slices.Equal(times[name], []uint64{version}) {
 			l.c.t.Errorf("%s was acknowledged as version %d; the catalog has it: %v, at %v", name, version, there,
 				times[name])
 		}
 	}
 	for _, name := range l.notMade {
-		if _, ok := s.notices.get(name); ok {
+		if _, ok := getRow(s.notices, name); ok {
 			l.c.t.Errorf("%s was refused and is in the catalog", name)
 		}
 	}

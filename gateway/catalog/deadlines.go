@@ -101,7 +101,7 @@ func (SignDeadline) kind() string   { return "deadline.sign" }
 func (c SetDeadline) apply(d *draft) error {
 	err := cmp.Or(checkIdentifier("deadline", c.Name), c.Of.check(), checkOptionalText("the time", c.At, 200),
 		checkOptionalText("the time zone", c.TimeZone, 100), checkOptionalText("why", c.Why, 2000))
-	old, exists := d.deadlines.get(c.Name)
+	old, exists := getRow(d.deadlines, c.Name)
 	switch {
 	case err != nil:
 		return err
@@ -123,7 +123,7 @@ func (c RemoveDeadline) apply(d *draft) error {
 }
 
 func (c SignDeadline) apply(d *draft) error {
-	deadline, ok := d.deadlines.get(c.Name)
+	deadline, ok := getRow(d.deadlines, c.Name)
 	if !ok {
 		return refused("there is no deadline %q", c.Name)
 	}
@@ -148,7 +148,7 @@ func (c SignDeadline) apply(d *draft) error {
 		signatures = slices.Insert(signatures, i, s)
 	}
 	deadline.Signatures = signatures
-	d.deadlines = d.deadlines.with(c.Name, deadline)
+	d.deadlines = withRow(d.deadlines, c.Name, deadline)
 	d.recordSet(c.Name, old, signed, s)
 	return nil
 }
@@ -172,7 +172,7 @@ func (s Signature) check() error {
 }
 
 // Deadline returns the deadline with the given name.
-func (s *State) Deadline(name string) (Deadline, bool) { return s.deadlines.get(name) }
+func (s *State) Deadline(name string) (Deadline, bool) { return getRow(s.deadlines, name) }
 
 // Deadlines returns all deadlines, sorted by name.
-func (s *State) Deadlines() iter.Seq[Deadline] { return s.deadlines.all() }
+func (s *State) Deadlines() iter.Seq[Deadline] { return allRows(s.deadlines) }

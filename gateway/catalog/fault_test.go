@@ -118,7 +118,7 @@ func testMinority(t *testing.T, c *cluster, cut []string) {
 	c.split()
 	time.Sleep(2 * time.Second)
 	l.verify()
-	if s, _ := c.node(cut[0]).Now(); func() bool { _, ok := s.notices.get("in-the-minority"); return ok }() {
+	if s, _ := c.node(cut[0]).Now(); func() bool { _, ok := getRow(s.notices, "in-the-minority"); return ok }() {
 		t.Error("a change that was refused was made later")
 	}
 }

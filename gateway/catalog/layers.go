@@ -72,4 +72,4 @@ func (l Layering) check() error {
 }
 
 // Layering returns the layers of the warehouse, if they are set.
-func (s *State) Layering() (Layering, bool) { return s.layerings.get(layeringKey) }
+func (s *State) Layering() (Layering, bool) { return getRow(s.layerings, layeringKey) }

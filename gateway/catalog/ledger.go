@@ -37,7 +37,9 @@ func (s *State) Ledger() Ledger { return s.ledger }
 func (l Ledger) Revision() uint64 { return l.revision }
 
 // Entries returns the entries whose keys begin with prefix, sorted by key.
-func (l Ledger) Entries(prefix string) iter.Seq[LedgerEntry] { return l.entries.withPrefix(prefix) }
+func (l Ledger) Entries(prefix string) iter.Seq[LedgerEntry] {
+	return rowsWithPrefix(l.entries, prefix)
+}
 
 // A LedgerWrite changes a Ledger atomically. It is refused unless the ledger's
 // revision is Base. Of several entries with one key the last counts.

@@ -7,9 +7,13 @@ import (
 )
 
 // A list is an immutable map, stored as rows sorted by key, so that every
-// replica iterates over it in the same order. Methods that change it return a
-// copy. Copying 100,000 rows takes about 0.2 ms, which is fast enough for
+// replica iterates over it in the same order. Functions that change it return
+// a copy. Copying 100,000 rows takes about 0.2 ms, which is fast enough for
 // changes by people.
+//
+// It has no methods, because the compiler would instantiate each of them for
+// all lists of a State in every package that mentions one: 650 functions in
+// each of 16 packages.
 type list[T any] []row[T]
 
 type row[T any] struct {
@@ -17,23 +21,23 @@ type row[T any] struct {
 	value T
 }
 
-// find returns the index of a key, or where it would be inserted.
-func (l list[T]) find(key string) (int, bool) {
+// findRow returns the index of a key, or where it would be inserted.
+func findRow[T any](l list[T], key string) (int, bool) {
 	return slices.BinarySearchFunc(l, key, func(r row[T], key string) int { return strings.Compare(r.key, key) })
 }
 
-// get returns the value of a key.
-func (l list[T]) get(key string) (T, bool) {
-	if i, ok := l.find(key); ok {
+// getRow returns the value of a key.
+func getRow[T any](l list[T], key string) (T, bool) {
+	if i, ok := findRow(l, key); ok {
 		return l[i].value, true
 	}
 	var none T
 	return none, false
 }
 
-// with returns a copy in which key has the given value.
-func (l list[T]) with(key string, value T) list[T] {
-	i, ok := l.find(key)
+// withRow returns a copy in which key has the given value.
+func withRow[T any](l list[T], key string, value T) list[T] {
+	i, ok := findRow(l, key)
 	if ok {
 		l = slices.Clone(l)
 		l[i].value = value
@@ -46,19 +50,19 @@ func (l list[T]) with(key string, value T) list[T] {
 	return more
 }
 
-// without returns a copy without the key.
-func (l list[T]) without(key string) list[T] {
-	i, ok := l.find(key)
+// withoutRow returns a copy without the key.
+func withoutRow[T any](l list[T], key string) list[T] {
+	i, ok := findRow(l, key)
 	if !ok {
 		return l
 	}
 	return slices.Concat(l[:i], l[i+1:])
 }
 
-// withPrefix iterates over the values whose keys begin with prefix.
-func (l list[T]) withPrefix(prefix string) iter.Seq[T] {
+// rowsWithPrefix iterates over the values whose keys begin with prefix.
+func rowsWithPrefix[T any](l list[T], prefix string) iter.Seq[T] {
 	return func(yield func(T) bool) {
-		for i, _ := l.find(prefix); i < len(l) && strings.HasPrefix(l[i].key, prefix); i++ {
+		for i, _ := findRow(l, prefix); i < len(l) && strings.HasPrefix(l[i].key, prefix); i++ {
 			if !yield(l[i].value) {
 				return
 			}
@@ -66,8 +70,8 @@ func (l list[T]) withPrefix(prefix string) iter.Seq[T] {
 	}
 }
 
-// all iterates over the values in the order of their keys.
-func (l list[T]) all() iter.Seq[T] { return l.withPrefix("") }
+// allRows iterates over the values in the order of their keys.
+func allRows[T any](l list[T]) iter.Seq[T] { return rowsWithPrefix(l, "") }
 
 // sortRows sorts rows by key and keeps the order of rows with equal keys.
 func sortRows[T any](rows list[T]) {
@@ -87,5 +91,5 @@ func mergeRows[T any](a, b list[T]) list[T] {
 	return append(append(out, a...), b...)
 }
 
-// is reports whether two lists are the same one. A change copies a list, so they then have the same rows.
-func (l list[T]) is(o list[T]) bool { return len(l) == len(o) && (len(l) == 0 || &l[0] == &o[0]) }
+// sameList reports whether two lists are the same one. A change copies a list, so they then have the same rows.
+func sameList[T any](l, o list[T]) bool { return len(l) == len(o) && (len(l) == 0 || &l[0] == &o[0]) }

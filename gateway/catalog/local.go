@@ -78,7 +78,7 @@ func (l *Local) Change(ctx context.Context, c Command) (Result, error) {
 	c.At = cmp.Or(c.At, time.Now().UnixNano())
 	// Aliases must name a region that exists, but this catalog lists none.
 	withRegion := *state
-	withRegion.regions = state.regions.with(l.name, Region{Name: l.name})
+	withRegion.regions = withRow(state.regions, l.name, Region{Name: l.name})
 	next, result, refusal := withRegion.Apply(c)
 	if next == &withRegion {
 		return result, refusal

@@ -124,7 +124,7 @@ func (c SetNotificationRule) apply(d *draft) error {
 	if err := c.Check(); err != nil {
 		return err
 	}
-	old, exists := d.notifications.get(c.Name)
+	old, exists := getRow(d.notifications, c.Name)
 	if !exists && len(d.notifications) >= maxNotificationRules {
 		return refused("there are already %d rules, which is the maximum", maxNotificationRules)
 	}
@@ -151,18 +151,18 @@ func (c Announce) apply(d *draft) error {
 	}
 	a := c.Announcement
 	a.Version, a.Who, a.At = d.version+1, d.who, d.at
-	d.announcements = lastN(d.announcements.with(a.key(), a), maxAnnouncements)
+	d.announcements = lastN(withRow(d.announcements, a.key(), a), maxAnnouncements)
 	d.record(a.Of.Graph().String(), nil, a)
 	return nil
 }
 
 // NotificationRule returns the rule with the given name.
 func (s *State) NotificationRule(name string) (NotificationRule, bool) {
-	return s.notifications.get(name)
+	return getRow(s.notifications, name)
 }
 
 // NotificationRules returns all rules for notifications, sorted by name.
-func (s *State) NotificationRules() iter.Seq[NotificationRule] { return s.notifications.all() }
+func (s *State) NotificationRules() iter.Seq[NotificationRule] { return allRows(s.notifications) }
 
 // Announcements returns the last 1000 announcements, oldest first.
-func (s *State) Announcements() iter.Seq[Announcement] { return s.announcements.all() }
+func (s *State) Announcements() iter.Seq[Announcement] { return allRows(s.announcements) }

@@ -74,7 +74,7 @@ func (c RemovePolicy) apply(d *draft) error {
 }
 
 // Policies returns all policies, sorted by tag.
-func (s *State) Policies() iter.Seq[Policy] { return s.policies.all() }
+func (s *State) Policies() iter.Seq[Policy] { return allRows(s.policies) }
 
 // HasPolicies reports whether any tag is restricted.
 func (s *State) HasPolicies() bool { return len(s.policies) > 0 }

@@ -152,7 +152,7 @@ func (c ResolveFlag) apply(d *draft) error {
 	}
 	resolved := slices.DeleteFunc(slices.Collect(d.Flags()), Flag.IsOpen)
 	if len(resolved) >= maxResolvedFlags {
-		d.flags = d.flags.without(flagKey(resolved[0].ID))
+		d.flags = withoutRow(d.flags, flagKey(resolved[0].ID))
 	}
 	f.Resolution = Resolution{c.Accepted, c.Note, d.who, d.at}
 	setEntry(d, &d.flags, flagKey(f.ID), f)
@@ -174,23 +174,23 @@ func (c RecordQuality) apply(d *draft) error {
 		return refused("a record needs a day like 2026-03-01, and at most %d scores", MaxQualityScores)
 	}
 	if _, ok := d.QualityRecord(c.Day); !ok {
-		d.qualityRecords = lastN(d.qualityRecords.with(c.Day, c.QualityRecord), maxQualityRecords)
+		d.qualityRecords = lastN(withRow(d.qualityRecords, c.Day, c.QualityRecord), maxQualityRecords)
 		d.record(c.Day, nil, len(c.Scores))
 	}
 	return nil
 }
 
 // Flag returns the flag with an ID.
-func (s *State) Flag(id uint64) (Flag, bool) { return s.flags.get(flagKey(id)) }
+func (s *State) Flag(id uint64) (Flag, bool) { return getRow(s.flags, flagKey(id)) }
 
 // Flags returns the open flags and the last 1000 resolved ones, oldest first.
-func (s *State) Flags() iter.Seq[Flag] { return s.flags.all() }
+func (s *State) Flags() iter.Seq[Flag] { return allRows(s.flags) }
 
 // TracksQuality reports whether the quality of the lineage is recorded daily.
 func (s *State) TracksQuality() bool { return len(s.tracking) > 0 }
 
 // QualityRecord returns the record of a day.
-func (s *State) QualityRecord(day string) (QualityRecord, bool) { return s.qualityRecords.get(day) }
+func (s *State) QualityRecord(day string) (QualityRecord, bool) { return getRow(s.qualityRecords, day) }
 
 // QualityRecords returns the last 180 records, oldest first.
-func (s *State) QualityRecords() iter.Seq[QualityRecord] { return s.qualityRecords.all() }
+func (s *State) QualityRecords() iter.Seq[QualityRecord] { return allRows(s.qualityRecords) }

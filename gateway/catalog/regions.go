@@ -74,11 +74,11 @@ func (c SetRegion) apply(d *draft) error {
 		}
 	}
 	updated := Region{c.Name, slices.Clone(c.Addresses), c.Note}
-	old, ok := d.regions.get(c.Name)
+	old, ok := getRow(d.regions, c.Name)
 	if ok && slices.Equal(old.Addresses, updated.Addresses) && old.Note == updated.Note {
 		return nil
 	}
-	d.regions = d.regions.with(c.Name, updated)
+	d.regions = withRow(d.regions, c.Name, updated)
 	d.recordSet(c.Name, old, ok, updated)
 	return nil
 }
@@ -94,18 +94,18 @@ func (d *draft) recordSet(of string, old any, existed bool, updated any) {
 // setEntry sets an entry of a list, and records it unless the list had the same
 // value.
 func setEntry[T comparable](d *draft, in *list[T], name string, v T) {
-	old, ok := in.get(name)
+	old, ok := getRow(*in, name)
 	if ok && old == v {
 		return
 	}
-	*in = in.with(name, v)
+	*in = withRow(*in, name, v)
 	d.recordSet(name, old, ok, v)
 }
 
 // setDeepEntry is setEntry for values that contain slices or maps.
 func setDeepEntry[T any](d *draft, in *list[T], name string, v T) {
-	if old, ok := in.get(name); !ok || !reflect.DeepEqual(old, v) {
-		*in = in.with(name, v)
+	if old, ok := getRow(*in, name); !ok || !reflect.DeepEqual(old, v) {
+		*in = withRow(*in, name, v)
 		d.recordSet(name, old, ok, v)
 	}
 }
@@ -113,23 +113,23 @@ func setDeepEntry[T any](d *draft, in *list[T], name string, v T) {
 // removeEntry removes an entry from a list and records it, or returns false if
 // there is none.
 func removeEntry[T any](d *draft, from *list[T], name string) bool {
-	old, ok := from.get(name)
+	old, ok := getRow(*from, name)
 	if ok {
-		*from = from.without(name)
+		*from = withoutRow(*from, name)
 		d.record(name, old, nil)
 	}
 	return ok
 }
 
 func (c RemoveRegion) apply(d *draft) error {
-	old, ok := d.regions.get(c.Name)
+	old, ok := getRow(d.regions, c.Name)
 	if !ok {
 		return errNoRegion(c.Name)
 	}
 	if names := d.references(c.Name); len(names) > 0 {
 		return refused("region %q is still used by %s", c.Name, joinReasons(names))
 	}
-	d.regions, d.generations, d.grants = d.regions.without(c.Name), d.generations.without(c.Name), d.grants.without(c.Name)
+	d.regions, d.generations, d.grants = withoutRow(d.regions, c.Name), withoutRow(d.generations, c.Name), withoutRow(d.grants, c.Name)
 	d.record(c.Name, old, nil)
 	return nil
 }
@@ -183,7 +183,7 @@ func (c RemoveGateway) apply(d *draft) error {
 }
 
 func (c BeginGeneration) apply(d *draft) error {
-	if _, ok := d.regions.get(c.Region); !ok {
+	if _, ok := getRow(d.regions, c.Region); !ok {
 		return errNoRegion(c.Region)
 	}
 	if err := checkText("epoch", c.Epoch, 200); err != nil {
@@ -192,7 +192,7 @@ func (c BeginGeneration) apply(d *draft) error {
 	if err := checkText("why", c.Why, 2000); err != nil {
 		return err
 	}
-	old, ok := d.generations.get(c.Region)
+	old, ok := getRow(d.generations, c.Region)
 	switch {
 	case old.Number > c.Was: // another gateway was first
 		d.generation = old.Number
@@ -202,7 +202,7 @@ func (c BeginGeneration) apply(d *draft) error {
 	}
 	d.lastGeneration++
 	updated := Generation{c.Region, d.lastGeneration, c.Epoch, c.Why}
-	d.generations, d.generation = d.generations.with(c.Region, updated), updated.Number
+	d.generations, d.generation = withRow(d.generations, c.Region, updated), updated.Number
 	d.recordSet(c.Region, old, ok, updated)
 	return nil
 }
@@ -214,7 +214,7 @@ func errNoRegion(name string) error {
 
 // checkRegion refuses the name of a region that does not exist.
 func (s *State) checkRegion(name string) error {
-	if _, ok := s.regions.get(name); !ok {
+	if _, ok := getRow(s.regions, name); !ok {
 		return errNoRegion(name)
 	}
 	return nil
@@ -264,5 +264,5 @@ func checkText(what, s string, max int) error {
 // not descend from each other.
 func (s *State) SameNaming(o *State) bool {
 	sameNames := slices.EqualFunc(s.regions, o.regions, func(a, b row[Region]) bool { return a.key == b.key })
-	return sameNames && s.namespaces.is(o.namespaces) && s.aliases.is(o.aliases) && s.naming.is(o.naming) && s.tables.is(o.tables)
+	return sameNames && sameList(s.namespaces, o.namespaces) && sameList(s.aliases, o.aliases) && sameList(s.naming, o.naming) && sameList(s.tables, o.tables)
 }

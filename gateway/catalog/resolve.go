@@ -57,7 +57,7 @@ func (s *State) MovesNamesTo(region string) bool {
 
 // resolveOnce applies one rule to a name, or returns false if none matches.
 func (s *State) resolveOnce(n Name) (Name, bool) {
-	if a, ok := s.aliases.get(n.key()); ok {
+	if a, ok := getRow(s.aliases, n.key()); ok {
 		return a.To, true
 	}
 	ns, name := n.Graph().Folded()
@@ -70,7 +70,7 @@ func (s *State) resolveOnce(n Name) (Name, bool) {
 			return to, true
 		}
 	}
-	if r, ok := s.namespaces.get(ns); ok && !r.Apart && r.Region != n.Region {
+	if r, ok := getRow(s.namespaces, ns); ok && !r.Apart && r.Region != n.Region {
 		n.Region = r.Region
 		return n, true
 	}
@@ -86,7 +86,7 @@ func (s *State) namingRuleFor(region, namespace, name string) (NamingRule, bool)
 	if len(s.naming) == 0 {
 		return best, false
 	}
-	for r := range s.naming.withPrefix(join(region, namespace, "")) {
+	for r := range rowsWithPrefix(s.naming, join(region, namespace, "")) {
 		_, r.Prefix = r.folded()
 		if len(name) > len(r.Prefix) && strings.HasPrefix(name, r.Prefix) &&
 			(!found || len(r.Prefix) > len(best.Prefix)) {
@@ -182,7 +182,7 @@ type membership struct {
 // TableOf returns the global table that a data store belongs to. n may be any
 // name that resolves to the data store.
 func (s *State) TableOf(n graph.Name) (Table, bool) {
-	if o, ok := s.memberships.get(nameOf(s.Resolve(n)).key()); ok && n.Kind == graph.DataStoreKind {
+	if o, ok := getRow(s.memberships, nameOf(s.Resolve(n)).key()); ok && n.Kind == graph.DataStoreKind {
 		return s.Table(o.table)
 	}
 	return Table{}, false

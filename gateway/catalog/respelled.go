@@ -25,7 +25,7 @@ func (s *State) Resolver() *Resolver {
 	for r := range s.NamespaceRules() {
 		namespace, database := naming.Prefix(r.Namespace, "")
 		if database == "" {
-			rules.namespaces = rules.namespaces.with(foldNamespace(namespace), r)
+			rules.namespaces = withRow(rules.namespaces, foldNamespace(namespace), r)
 		} else if !r.Apart {
 			namingRules = append(namingRules, NamingRule{Namespace: r.Namespace, ToNamespace: r.Namespace, ToRegion: r.Region})
 		}
@@ -34,7 +34,7 @@ func (s *State) Resolver() *Resolver {
 		to := r.spelling().Respelled()
 		r.Namespace, r.Prefix, r.ToNamespace, r.ToPrefix = to.Namespace, to.Prefix, to.ToNamespace, to.ToPrefix
 		if r.Namespace != r.ToNamespace || r.Prefix != r.ToPrefix || r.ToRegion != "" {
-			rules.naming = rules.naming.with(r.key(), r)
+			rules.naming = withRow(rules.naming, r.key(), r)
 		}
 	}
 	return &Resolver{rules}

@@ -4,10 +4,10 @@ import "testing"
 
 func TestRulesInOtherSpellings(t *testing.T) {
 	s := New()
-	s.namespaces = s.namespaces.with("a", NamespaceRule{Namespace: "postgresql://u:pw@db/lib", Region: "us"})
-	s.aliases = s.aliases.with("a", Alias{From: Name{"eu", "s3a://b", "/t"}, To: Name{"us", "mariadb://m", "d.t"}})
-	s.naming = s.naming.with("a", NamingRule{Namespace: "snowflake://o-a", Prefix: "lib.", ToNamespace: "sqlserver://s", ToPrefix: "L."}).
-		with("b", NamingRule{Namespace: "mariadb://m", ToNamespace: "mysql://m:3306", ToPrefix: "d."})
+	s.namespaces = withRow(s.namespaces, "a", NamespaceRule{Namespace: "postgresql://u:pw@db/lib", Region: "us"})
+	s.aliases = withRow(s.aliases, "a", Alias{From: Name{"eu", "s3a://b", "/t"}, To: Name{"us", "mariadb://m", "d.t"}})
+	s.naming = withRow(withRow(s.naming, "a", NamingRule{Namespace: "snowflake://o-a", Prefix: "lib.", ToNamespace: "sqlserver://s", ToPrefix: "L."}),
+		"b", NamingRule{Namespace: "mariadb://m", ToNamespace: "mysql://m:3306", ToPrefix: "d."})
 	for from, want := range map[Name]Name{
 		{"eu", "postgres://db:5432", "lib.s.t"}: {"us", "postgres://db:5432", "lib.s.t"},
 		{"eu", "postgres://db:5432", "hr.s.t"}:  {"eu", "postgres://db:5432", "hr.s.t"},

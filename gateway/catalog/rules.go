@@ -64,7 +64,7 @@ func (c SetNamespaceRule) apply(d *draft) error {
 		}
 	}
 	key := foldNamespace(c.Namespace)
-	old, ok := d.namespaces.get(key)
+	old, ok := getRow(d.namespaces, key)
 	updated := c.NamespaceRule
 	switch {
 	case ok && old == updated:
@@ -75,18 +75,18 @@ func (c SetNamespaceRule) apply(d *draft) error {
 		return refused("namespace %q belongs to region %q; to reassign it, give that as its previous region (was)",
 			c.Namespace, old.Region)
 	}
-	d.namespaces = d.namespaces.with(key, updated)
+	d.namespaces = withRow(d.namespaces, key, updated)
 	d.recordSet(c.Namespace, old, ok, updated)
 	return d.recheckRules()
 }
 
 func (c RemoveNamespaceRule) apply(d *draft) error {
 	key := foldNamespace(c.Namespace)
-	old, ok := d.namespaces.get(key)
+	old, ok := getRow(d.namespaces, key)
 	if !ok {
 		return refused("namespace %q has no rule", c.Namespace)
 	}
-	d.namespaces = d.namespaces.without(key)
+	d.namespaces = withoutRow(d.namespaces, key)
 	d.record(c.Namespace, old, nil)
 	return d.recheckRules()
 }
@@ -109,11 +109,11 @@ func (c SetNamingRule) apply(d *draft) error {
 			}
 		}
 	}
-	old, ok := d.naming.get(c.key())
+	old, ok := getRow(d.naming, c.key())
 	if ok && old == c.NamingRule {
 		return nil
 	}
-	d.naming = d.naming.with(c.key(), c.NamingRule)
+	d.naming = withRow(d.naming, c.key(), c.NamingRule)
 	d.recordSet(c.NamingRule.String(), old, ok, c.NamingRule)
 	if err := d.checkNamingCycles(); err != nil {
 		return err
@@ -123,11 +123,11 @@ func (c SetNamingRule) apply(d *draft) error {
 
 func (c RemoveNamingRule) apply(d *draft) error {
 	r := NamingRule{Region: c.Region, Namespace: c.Namespace, Prefix: c.Prefix}
-	old, ok := d.naming.get(r.key())
+	old, ok := getRow(d.naming, r.key())
 	if !ok {
 		return refused("there is no naming rule %s", r)
 	}
-	d.naming = d.naming.without(r.key())
+	d.naming = withoutRow(d.naming, r.key())
 	d.record(r.String(), old, nil)
 	return d.recheckRules()
 }
@@ -152,23 +152,23 @@ func (c SetAlias) apply(d *draft) error {
 	if c.From.key() == c.To.key() {
 		return refused("%s cannot be an alias of itself", c.From)
 	}
-	old, ok := d.aliases.get(c.From.key())
+	old, ok := getRow(d.aliases, c.From.key())
 	if ok && old == c.Alias {
 		return nil
 	}
 	before := d.resolvedKey(c.From)
-	d.aliases = d.aliases.with(c.From.key(), c.Alias)
+	d.aliases = withRow(d.aliases, c.From.key(), c.Alias)
 	d.recordSet(c.From.String(), old, ok, c.Alias)
 	return d.recheckAlias(c.From, before)
 }
 
 func (c RemoveAlias) apply(d *draft) error {
-	old, ok := d.aliases.get(c.From.key())
+	old, ok := getRow(d.aliases, c.From.key())
 	if !ok {
 		return refused("%s is not an alias", c.From)
 	}
 	before := d.resolvedKey(c.From)
-	d.aliases = d.aliases.without(c.From.key())
+	d.aliases = withoutRow(d.aliases, c.From.key())
 	d.record(c.From.String(), old, nil)
 	return d.recheckAlias(c.From, before)
 }
@@ -184,7 +184,7 @@ func (d *draft) recheckAlias(from Name, before string) error {
 	if err := d.checkAliases(); err != nil {
 		return err
 	}
-	o, ok := d.memberships.get(before)
+	o, ok := getRow(d.memberships, before)
 	if !ok {
 		return nil
 	}
@@ -192,10 +192,10 @@ func (d *draft) recheckAlias(from Name, before string) error {
 	if updated == before {
 		return nil
 	}
-	if other, taken := d.memberships.get(updated); taken {
+	if other, taken := getRow(d.memberships, updated); taken {
 		return refused("%s", collision(other, o))
 	}
-	d.memberships = d.memberships.without(before).with(updated, o)
+	d.memberships = withRow(withoutRow(d.memberships, before), updated, o)
 	return nil
 }
 

@@ -72,7 +72,7 @@ func (s *State) Snapshot(w io.Writer) error {
 		out.writeRow("audit", e)
 	}
 	for _, id := range s.receiptOrder {
-		r, _ := s.receipts.get(id)
+		r, _ := getRow(s.receipts, id)
 		out.writeRow("receipt", r)
 	}
 	out.writeLine(snapshotTrailer{out.rows, hex.EncodeToString(out.sum.Sum(nil))})

@@ -119,48 +119,48 @@ func (s *State) Version() uint64 { return s.version }
 func (s *State) Seq() uint64 { return s.seq }
 
 // Region returns the region with the given name.
-func (s *State) Region(name string) (Region, bool) { return s.regions.get(name) }
+func (s *State) Region(name string) (Region, bool) { return getRow(s.regions, name) }
 
 // Table returns the global table with the given name.
-func (s *State) Table(name string) (Table, bool) { return s.tables.get(name) }
+func (s *State) Table(name string) (Table, bool) { return getRow(s.tables, name) }
 
 // Gateway returns the gateway with the given name.
-func (s *State) Gateway(name string) (Gateway, bool) { return s.gateways.get(name) }
+func (s *State) Gateway(name string) (Gateway, bool) { return getRow(s.gateways, name) }
 
 // Generation returns the current generation of a region's border index, or the
 // zero Generation if none has begun.
 func (s *State) Generation(region string) Generation {
-	g, _ := s.generations.get(region)
+	g, _ := getRow(s.generations, region)
 	return g
 }
 
 // Regions returns all regions, sorted by name.
-func (s *State) Regions() iter.Seq[Region] { return s.regions.all() }
+func (s *State) Regions() iter.Seq[Region] { return allRows(s.regions) }
 
 // Gateways returns all gateways, sorted by name.
-func (s *State) Gateways() iter.Seq[Gateway] { return s.gateways.all() }
+func (s *State) Gateways() iter.Seq[Gateway] { return allRows(s.gateways) }
 
 // NamespaceRules returns all namespace rules, sorted by namespace.
-func (s *State) NamespaceRules() iter.Seq[NamespaceRule] { return s.namespaces.all() }
+func (s *State) NamespaceRules() iter.Seq[NamespaceRule] { return allRows(s.namespaces) }
 
 // Aliases returns all aliases, sorted by the name that they replace.
-func (s *State) Aliases() iter.Seq[Alias] { return s.aliases.all() }
+func (s *State) Aliases() iter.Seq[Alias] { return allRows(s.aliases) }
 
 // NamingRules returns all naming rules, sorted by region, namespace and prefix.
-func (s *State) NamingRules() iter.Seq[NamingRule] { return s.naming.all() }
+func (s *State) NamingRules() iter.Seq[NamingRule] { return allRows(s.naming) }
 
 // Tables returns all global tables, sorted by name.
-func (s *State) Tables() iter.Seq[Table] { return s.tables.all() }
+func (s *State) Tables() iter.Seq[Table] { return allRows(s.tables) }
 
 // Filters returns all filters, sorted by name.
-func (s *State) Filters() iter.Seq[Filter] { return s.filters.all() }
+func (s *State) Filters() iter.Seq[Filter] { return allRows(s.filters) }
 
 // Notices returns all notices, sorted by name, including those that have
 // expired.
-func (s *State) Notices() iter.Seq[Notice] { return s.notices.all() }
+func (s *State) Notices() iter.Seq[Notice] { return allRows(s.notices) }
 
 // Generations returns the current generation of each region, sorted by region.
-func (s *State) Generations() iter.Seq[Generation] { return s.generations.all() }
+func (s *State) Generations() iter.Seq[Generation] { return allRows(s.generations) }
 
 // Audit returns the last 1000 changes, newest first.
 func (s *State) Audit() iter.Seq[AuditEntry] {

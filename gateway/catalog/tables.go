@@ -56,7 +56,7 @@ func (c DeclareTable) apply(d *draft) error {
 	if err := d.checkMembers(c.Name, c.Members); err != nil {
 		return err
 	}
-	old, ok := d.tables.get(c.Name)
+	old, ok := getRow(d.tables, c.Name)
 	updated := old
 	updated.Name, updated.Kind, updated.Declared = c.Name, c.Kind, true
 	updated.Members = withSource(old.Members, Declared, c.Members)
@@ -68,7 +68,7 @@ func (c DeclareTable) apply(d *draft) error {
 }
 
 func (c DeclareMembers) apply(d *draft) error {
-	old, ok := d.tables.get(c.Table)
+	old, ok := getRow(d.tables, c.Table)
 	if !ok {
 		return errNoTable(c.Table)
 	}
@@ -105,7 +105,7 @@ func (c DeclareMembers) apply(d *draft) error {
 }
 
 func (c RemoveTable) apply(d *draft) error {
-	old, ok := d.tables.get(c.Name)
+	old, ok := getRow(d.tables, c.Name)
 	if !ok {
 		return errNoTable(c.Name)
 	}
@@ -154,7 +154,7 @@ func (c FeedMembers) apply(d *draft) error {
 			wrong = append(wrong, refusalReason(err))
 			continue
 		}
-		old, ok := d.tables.get(name)
+		old, ok := getRow(d.tables, name)
 		updated := old
 		updated.Name, updated.Members = name, withSource(old.Members, source, lists[name])
 		if !ok {
@@ -181,7 +181,7 @@ func (c FeedMembers) apply(d *draft) error {
 // has the tables that the feed creates; the function adds to it.
 func (s *State) checkFeedMember(m FeedMember, kinds map[string]TableKind) error {
 	kind, ok := kinds[m.Table]
-	if t, there := s.tables.get(m.Table); there {
+	if t, there := getRow(s.tables, m.Table); there {
 		kind, ok = t.Kind, true
 	}
 	if !ok {
@@ -219,7 +219,7 @@ func (d *draft) replaceTables(changed ...Table) error {
 	}
 	var collisions []string
 	for _, r := range rows {
-		if o, ok := left.get(r.key); ok {
+		if o, ok := getRow(left, r.key); ok {
 			collisions = append(collisions, collision(o, r.value))
 		}
 	}

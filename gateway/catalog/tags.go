@@ -125,8 +125,8 @@ func (c SetTagDefinition) apply(d *draft) error {
 	t := c.TagDefinition
 	t.Name, t.Level = strings.ToLower(t.Name), strings.ToLower(t.Level)
 	levels := d.SecurityLevels()
-	_, hasPolicy := d.policies.get(t.Name)
-	switch old, exists := d.tagDefinitions.get(t.Name); {
+	_, hasPolicy := getRow(d.policies, t.Name)
+	switch old, exists := getRow(d.tagDefinitions, t.Name); {
 	case exists && c.IfNew:
 		return nil
 	case hasPolicy && t.Stays && !old.Stays:
@@ -149,7 +149,7 @@ func (c RemoveTagDefinition) apply(d *draft) error {
 			return refused("rule %q sets the tag %q; remove it first", r.Name, name)
 		}
 	}
-	if _, ok := d.policies.get(name); ok {
+	if _, ok := getRow(d.policies, name); ok {
 		return refused("the tag %q has a policy; remove that first", name)
 	}
 	if !removeEntry(d, &d.tagDefinitions, name) {
@@ -201,11 +201,11 @@ func (c SetTagRules) apply(d *draft) error {
 		if err := (SetTagDefinition{TagDefinition{Name: r.Tag}, true}).apply(d); err != nil {
 			return err
 		}
-		old, exists := d.tagRules.get(r.Name)
+		old, exists := getRow(d.tagRules, r.Name)
 		if exists {
 			before = append(before, old)
 		}
-		d.tagRules, after = d.tagRules.with(r.Name, r), append(after, r)
+		d.tagRules, after = withRow(d.tagRules, r.Name, r), append(after, r)
 	}
 	if len(d.tagRules) > maxTagRules {
 		return refused("there would be %d rules, more than the maximum of %d", len(d.tagRules), maxTagRules)
@@ -225,7 +225,7 @@ func (c RemoveTagRule) apply(d *draft) error {
 
 // SecurityLevels returns the scale of security levels, the lowest first.
 func (s *State) SecurityLevels() []string {
-	if levels, ok := s.securityLevels.get(levelsKey); ok {
+	if levels, ok := getRow(s.securityLevels, levelsKey); ok {
 		return levels
 	}
 	return []string{"public", "internal", "confidential", "restricted"}
@@ -237,11 +237,11 @@ func (s *State) GovernsTags() bool { return len(s.tagDefinitions)+len(s.security
 
 // TagDefinition returns the definition of a tag. Case is ignored.
 func (s *State) TagDefinition(name string) (TagDefinition, bool) {
-	return s.tagDefinitions.get(strings.ToLower(name))
+	return getRow(s.tagDefinitions, strings.ToLower(name))
 }
 
 // TagDefinitions returns all definitions, sorted by name.
-func (s *State) TagDefinitions() iter.Seq[TagDefinition] { return s.tagDefinitions.all() }
+func (s *State) TagDefinitions() iter.Seq[TagDefinition] { return allRows(s.tagDefinitions) }
 
 // TagRules returns all rules for tags, sorted by name.
-func (s *State) TagRules() iter.Seq[TagRule] { return s.tagRules.all() }
+func (s *State) TagRules() iter.Seq[TagRule] { return allRows(s.tagRules) }

@@ -22,7 +22,7 @@ func (c GrantTerm) apply(d *draft) error {
 	if err := checkText("address", c.Address, 300); err != nil {
 		return err
 	}
-	switch old, ok := d.grants.get(c.Region); {
+	switch old, ok := getRow(d.grants, c.Region); {
 	case !ok || c.Term > old.Term:
 		setEntry(d, &d.grants, c.Region, c)
 	case c.Term < old.Term || c.To != old.To:
@@ -32,4 +32,4 @@ func (c GrantTerm) apply(d *draft) error {
 }
 
 // Grant returns the newest term that has been granted in a region, if there is one.
-func (s *State) Grant(region string) (GrantTerm, bool) { return s.grants.get(region) }
+func (s *State) Grant(region string) (GrantTerm, bool) { return getRow(s.grants, region) }

@@ -85,7 +85,7 @@ func (r Region) scan(ctx context.Context, layers []graph.Layer, columnEnds bool,
 	var columns []ColumnEnd
 	flush := func() error {
 		b := &Batch{Cursor: cursor, Head: cursor, Revision: snapshot.Mark().Revision, Entries: []Entry{{Edits: edits}}, Columns: columns}
-		if err := b.addPaths(snapshot, edits.Flows); err != nil {
+		if err := addPaths(b, snapshot, edits.Flows); err != nil {
 			return err
 		}
 		edits, columns = plan.Edits{}, nil
@@ -200,7 +200,7 @@ func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err er
 		if e.Schemas, err = schemaChanges(ctx, r.Node.Background(), e.Edits.Schemas); err != nil {
 			return err
 		}
-		if err := b.addPaths(snapshot, e.Edits.Flows); err != nil {
+		if err := addPaths(b, snapshot, e.Edits.Flows); err != nil {
 			return err
 		}
 		b.Entries, b.Cursor = append(b.Entries, e), entries[i].Cursor()
@@ -249,8 +249,9 @@ func withSources(aliases view.AliasReader, edited []plan.EditedAlias) ([]plan.Ed
 	return edited, nil
 }
 
-// addPaths adds the paths of the columns in flows.
-func (b *Batch) addPaths(snapshot *pebble.Snapshot, flows []plan.EditedFlow) error {
+// addPaths adds the paths of the columns in flows to b. As a method, it would make the types of Pebble reachable from
+// Batch, and nine packages of gateways would each compile their 700 generic methods again.
+func addPaths(b *Batch, snapshot *pebble.Snapshot, flows []plan.EditedFlow) error {
 	if b.Paths == nil {
 		b.Paths = map[uint64]string{}
 	}
