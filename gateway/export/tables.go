@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"time"
 
-	"github.com/parquet-go/parquet-go"
-
 	"headwater/gateway/feed"
+	"headwater/gateway/internal/parquetfile"
 	"headwater/graph"
 )
 
 // The rows of the tables. Sequence is the position of the row's event in the export: of several rows for one ID, which an
 // export of changes may have, the last counts.
 //
-// Optional fields are pointers. parquet-go 0.32 would write NULL for other fields that are zero, but not in every row.
+// Optional fields are pointers.
 type (
 	nodeRow struct {
 		ID          string     `parquet:"id"`
@@ -177,19 +177,15 @@ func orNull[T comparable](v T) *T {
 	return &v
 }
 
-const (
-	// rowsPerGroup is the size of a row group, which the writer has in memory.
-	rowsPerGroup = 128 << 10
-	rowsPerWrite = 1024
-)
+// rowsPerGroup is the size of a row group, which the writer has in memory.
+const rowsPerGroup = 128 << 10
 
 // A table is one Parquet file.
 type table[Row any] struct {
-	name    string
-	file    *os.File
-	writer  *parquet.GenericWriter[Row]
-	pending []Row
-	rows    int64
+	name   string
+	file   *os.File
+	writer *parquetfile.Writer
+	rows   int64
 }
 
 func (t *table[Row]) create(in *tables, name string) (err error) {
@@ -197,28 +193,20 @@ func (t *table[Row]) create(in *tables, name string) (err error) {
 		return err
 	}
 	t.name = name
-	t.writer = parquet.NewGenericWriter[Row](t.file, parquet.Compression(&parquet.Zstd), parquet.MaxRowsPerRowGroup(rowsPerGroup))
-	return nil
+	t.writer, err = parquetfile.NewWriter(t.file, reflect.TypeFor[Row](), rowsPerGroup)
+	return err
 }
 
 func (t *table[Row]) add(row Row) error {
 	t.rows++
-	if t.pending = append(t.pending, row); len(t.pending) < rowsPerWrite {
-		return nil
-	}
-	return t.flush()
-}
-
-func (t *table[Row]) flush() error {
-	if _, err := t.writer.Write(t.pending); err != nil {
+	if err := t.writer.Write(row); err != nil {
 		return fmt.Errorf("write the table %s: %w", t.name, err)
 	}
-	t.pending = t.pending[:0]
 	return nil
 }
 
 // close finishes the file, makes it durable, and adds its number of rows to rows.
 func (t *table[Row]) close(rows map[string]int64) error {
 	rows[t.name] = t.rows
-	return errors.Join(t.flush(), t.writer.Close(), t.file.Sync(), t.file.Close())
+	return errors.Join(t.writer.Close(), t.file.Sync(), t.file.Close())
 }
