@@ -60,7 +60,9 @@ func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
 			all[i] = &doubt.Knowledge{Always: []doubt.Doubt{doubt.OfGap(view.Gap{Region: name, Reason: federation.GapReason(err)})}}
 		}
 	}
-	return doubt.Join(all...)
+	k := doubt.Join(all...)
+	k.Unshared = g.unshared
+	return k
 }
 
 // refreshDoubts asks the region unless the copy is current, or was asked for after a time. It returns what to wait for, or nil. f
@@ -89,6 +91,12 @@ func (f *follower) askDoubts(last *doubt.Knowledge) {
 	ctx, cancel := context.WithTimeout(context.Background(), f.g.o.RegionTimeout)
 	defer cancel()
 	known, err := f.link.Doubts(ctx, last)
+	if err == nil {
+		known = doubt.Join(known) // a copy, whose backlogs can be changed
+		for i := range known.Backlogs {
+			known.Backlogs[i].Find = f.findPending
+		}
+	}
 	d := &f.doubts
 	d.mu.Lock()
 	defer d.mu.Unlock()

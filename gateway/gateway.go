@@ -12,6 +12,7 @@
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
 //	sharer         lets regions learn from each other            sharer.go
+//	WaitSettled    waits for regions, and for the sharer         settle.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
 //	Restriction    tells regions that policies exist           restrict.go
@@ -34,6 +35,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"headwater/broker"
@@ -81,6 +83,8 @@ type Gateway struct {
 	Catalog    *catalog.Replica
 	federation *federation.Federation
 	sharer     sharer
+	// shared is the last state for which the leader has had nothing left to share.
+	shared atomic.Pointer[sharingQuery]
 	// accepting counts the followers that record the data of a region in the catalog.
 	accepting sync.WaitGroup
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.
@@ -127,7 +131,7 @@ func Open(o Options) (*Gateway, error) {
 		o.Catalog.Dir = filepath.Join(o.Dir, "catalog")
 	}
 	g := &Gateway{o: o, followers: map[string]*follower{}, locators: map[string]*locator{}, dials: dials, relocated: make(chan struct{}, 1)}
-	g.sharer.g = g
+	g.sharer.g, g.sharer.next = g, &pass{done: make(chan struct{})}
 	var err error
 	if g.Catalog, err = catalog.Open(o.Catalog); err != nil {
 		return nil, err

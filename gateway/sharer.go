@@ -41,6 +41,18 @@ type sharer struct {
 	nodes map[uint64]graph.ID
 	// pending has names whose nodes must be shared.
 	pending map[graph.ID]bool
+	// sharing has those that have been taken from it, until they are shared. basis is what both are complete for.
+	sharing map[graph.ID]bool
+	basis   basis
+	// next is the pass that begins next.
+	next *pass
+}
+
+// A pass is one round of the sharer. complete is set before done is closed.
+type pass struct {
+	done chan struct{}
+	// complete is set if it has shared all that was pending when it began, except what needs a missing region.
+	complete bool
 }
 
 // note takes the names that an entry of a region's stream adds or changes.
@@ -76,25 +88,36 @@ func (g *Gateway) sharingBasis() basis {
 	return b
 }
 
+// continues reports whether the changes since an earlier basis have all been seen, under the same naming.
+func (b basis) continues(earlier basis) bool {
+	return earlier.index != nil && b.index.Catalog().SameNaming(earlier.index.Catalog()) && maps.Equal(b.generations, earlier.generations)
+}
+
 // run shares until ctx ends.
 func (s *sharer) run(ctx context.Context) {
-	var last basis
 	var unchecked []string // the regions that may have learned names which have left the border
 	failing := false
 	for retry.Sleep(ctx, shareInterval) {
+		s.mu.Lock()
+		p, last := s.next, s.basis
+		s.next = &pass{done: make(chan struct{})}
+		s.mu.Unlock()
+
 		now := s.g.sharingBasis()
 		switch {
 		case !s.g.Catalog.Leads():
-			last = basis{}
-			s.reset(nil)
+			s.reset(basis{})
+			close(p.done)
 			continue
-		case last.index == nil || !now.index.Catalog().SameNaming(last.index.Catalog()) || !maps.Equal(now.generations, last.generations):
-			last, unchecked = now, s.g.regionNames()
-			s.reset(now.index)
+		case !now.continues(last):
+			unchecked = s.g.regionNames()
+			s.reset(now)
 		}
-		var err error
+		var err, failed error
 		unchecked, err = s.forget(ctx, now.index, unchecked)
-		if err = errors.Join(err, s.sharePending(ctx, now.index)); err != nil {
+		p.complete, failed = s.sharePending(ctx, now.index)
+		close(p.done)
+		if err = errors.Join(err, failed); err != nil {
 			if !failing && ctx.Err() == nil {
 				s.g.o.Log.Info("regions can't learn all schemas from each other for now; trying again", "why", err)
 			}
@@ -104,16 +127,19 @@ func (s *sharer) run(ctx context.Context) {
 	}
 }
 
-// reset makes all names of an index pending, or ends the work if it is nil.
-func (s *sharer) reset(index *border.Index) {
+// reset makes all names of a basis pending, or ends the work if it is zero.
+func (s *sharer) reset(b basis) {
 	s.mu.Lock()
-	s.nodes, s.pending = nil, nil
-	if index != nil {
+	s.nodes, s.pending, s.basis = nil, nil, basis{}
+	if b.index != nil {
 		s.nodes, s.pending = map[uint64]graph.ID{}, map[graph.ID]bool{}
 	}
 	s.mu.Unlock()
-	if index != nil {
-		s.postpone(index.IDs())
+	if b.index != nil {
+		s.postpone(b.index.IDs())
+		s.mu.Lock()
+		s.basis = b
+		s.mu.Unlock()
 	}
 }
 
@@ -158,25 +184,36 @@ func (s *sharer) forget(ctx context.Context, index *border.Index, regions []stri
 	return rest, gapError(gaps)
 }
 
-// sharePending shares the nodes of the names that are pending. Those that it fails for stay so.
-func (s *sharer) sharePending(ctx context.Context, index *border.Index) (err error) {
+// appendBorderNodes appends the nodes that must be shared when a name changes: none unless it is on the border. The members of a
+// global table and the table itself have each other's columns.
+func appendBorderNodes(nodes []graph.ID, index *border.Index, name graph.ID) []graph.ID {
+	id := index.Node(name)
+	if table := cmp.Or(index.Table(id), index.TableOf(id)); table != nil {
+		nodes = append(nodes, table.ID)
+		for _, m := range table.Members {
+			nodes = append(nodes, m.ID)
+		}
+	} else if len(index.Sources(id)) > 0 {
+		nodes = append(nodes, id)
+	}
+	return nodes
+}
+
+// sharePending shares the nodes of the names that are pending. Those that it fails for stay so. It returns pass.complete.
+func (s *sharer) sharePending(ctx context.Context, index *border.Index) (complete bool, err error) {
 	s.mu.Lock()
 	pending := s.pending
-	s.pending = map[graph.ID]bool{}
+	s.pending, s.sharing = map[graph.ID]bool{}, pending
 	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.sharing = nil
+	}()
 
-	// The members of a global table and the table itself have each other's columns.
 	var nodes []graph.ID
 	for id := range pending {
-		id = index.Node(id)
-		if table := cmp.Or(index.Table(id), index.TableOf(id)); table != nil {
-			nodes = append(nodes, table.ID)
-			for _, m := range table.Members {
-				nodes = append(nodes, m.ID)
-			}
-		} else if len(index.Sources(id)) > 0 {
-			nodes = append(nodes, id)
-		}
+		nodes = appendBorderNodes(nodes, index, id)
 	}
 
 	// What needs a region that is missing waits, so that it costs no reads and holds up nothing else.
@@ -200,15 +237,18 @@ func (s *sharer) sharePending(ctx context.Context, index *border.Index) (err err
 	})
 	s.postpone(waiting)
 	if len(waiting) > 0 && len(nodes) == 0 {
-		return fmt.Errorf("regions are missing: %v", missing)
+		return true, fmt.Errorf("regions are missing: %v", missing)
 	}
+	complete = true
 	for chunk := range slices.Chunk(nodes, shareChunk) {
-		if failed := s.share(ctx, index, chunk); failed != nil {
-			s.postpone(chunk)
-			err = failed
+		again, failed := s.share(ctx, index, chunk)
+		if failed != nil {
+			again, err = chunk, failed
 		}
+		s.postpone(again)
+		complete = complete && len(again) == 0
 	}
-	return err
+	return complete, err
 }
 
 // regionalNames yields the names that regions have for a node on the border, each with its region.
@@ -222,8 +262,8 @@ func regionalNames(index *border.Index, node graph.ID) iter.Seq2[string, graph.I
 	}
 }
 
-// share tells regions the schemas of some nodes, and whether they exist.
-func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+// share tells regions the schemas of some nodes, and whether they exist. It returns those that must be shared once more.
+func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
 	for _, node := range nodes {
 		for _, name := range regionalNames(index, node) {
 			s.watch(name, node)
@@ -231,7 +271,7 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 	}
 	merged, err := s.read(ctx, nodes)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	schemas := map[string][]shared.Schema{}
 	for node, n := range merged {
@@ -247,7 +287,7 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 		// A region's own aliases of the node are known only now, and may have changed since they were read.
 		for _, alias := range n.Aliases {
 			if s.watch(alias.ID(), node) {
-				s.postpone([]graph.ID{node})
+				again = append(again, node)
 			}
 		}
 	}
@@ -258,7 +298,7 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 			dropped = append(dropped, index.Node(name))
 		}
 	}
-	return errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
+	return again, errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
 }
 
 // read returns those of some nodes that exist, as all regions together know them.

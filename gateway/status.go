@@ -88,7 +88,7 @@ func (g *Gateway) Status(ctx context.Context) []api.RegionStatus {
 // regionStatus combines what the primary of a term has answered with how it is followed.
 func regionStatus(r FollowStatus, st *rpc.Status, term uint64) api.RegionStatus {
 	status := api.RegionStatus{
-		Name: r.Name, Position: r.Mark.Position, Revision: r.Mark.Revision, Lag: st.Lag,
+		Name: r.Name, Position: r.Mark.Position, Revision: r.Mark.Revision, Settled: st.Settled, Lag: st.Lag,
 		Problem: st.Problem, Epoch: dataID{st.Epoch, term}.String(), Sources: &st.Sources,
 	}
 	if r.Err != nil { // it answers, but is not followed

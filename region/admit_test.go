@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"headwater/graph"
+	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -30,7 +31,7 @@ func TestStalledLogRefusesEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer l.Close()
-		n := &Node{log: l, options: Options{MinFree: -1}}
+		n := &Node{log: l, reconciler: new(reconcile.Reconciler), options: Options{MinFree: -1}}
 		n.options.defaults()
 		full.Store(true)
 		go n.Append(t.Context(), [][]graph.Delta{{{Origin: "test"}}})

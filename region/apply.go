@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"runtime/debug"
 	"sync"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/internal/retry"
 	"headwater/region/bus"
+	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -34,31 +34,22 @@ func (n *Node) Run(ctx context.Context) error {
 	stop := make(chan struct{})
 	background.Go(func() { n.trimPeriodically(stop) })
 	background.Go(func() { n.prepareOverview(ctx) })
-	examining, stopExamining := context.WithCancel(ctx)
-	background.Go(func() { n.maintainRemovals(examining) })
-	background.Go(func() { n.keepRulesApplied(examining) })
-	background.Go(func() { n.leads.jobs.run(examining, n.options.Log) })
-	background.Go(func() { n.leads.twins.run(examining, n.options.Log) })
-	if n.options.Lifetimes {
-		background.Go(func() { n.keepExamining(examining, n.suspects.suspects, "examining reused names", n.examine) })
-	}
-	if n.options.Jobs {
-		background.Go(func() { n.joinJobs(examining) })
-	}
+	reconciling, stopReconciling := context.WithCancel(ctx)
+	background.Go(func() { n.reconciler.Run(reconciling) })
+	background.Go(func() { n.leads.jobs.run(reconciling, n.options.Log) })
+	background.Go(func() { n.leads.twins.run(reconciling, n.options.Log) })
 	err := n.apply(ctx)
-	stopExamining()
+	stopReconciling()
 	close(stop)
 	background.Wait()
-	if err == nil && n.options.Jobs {
-		err = n.saveExamined()
-	}
+	n.reconciler.Stop()
 	if err == nil {
 		err = n.saveLeads()
 	}
 	if err != nil {
 		return err
 	}
-	return n.trim(true)
+	return n.trim(syncAndStop)
 }
 
 // apply is Run without trimming the log. It plans one batch while the one before is being written.
@@ -95,7 +86,7 @@ func (n *Node) apply(ctx context.Context) error {
 			wait = always // there are entries, so this does not block
 		}
 		most := batchEntries
-		if w.throttled = n.throttled(runtime.NumCPU()); w.throttled {
+		if w.throttled = n.throttled(); w.throttled {
 			most = throttledEntries
 		}
 		entries, err := n.log.Read(wait, from, most, n.options.BatchBytes)
@@ -161,7 +152,7 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 		}
 		w.state, w.batches = plan.NewState(), 0
 	}
-	b, cursor, refreshes, err := n.planBatch(ctx, w, entries)
+	b, err := n.planBatch(ctx, w, entries)
 	if err == nil {
 		err = n.appendScheduled(ctx)
 	}
@@ -173,9 +164,9 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 	}
 	w.batches++
 	before := w.mark
-	w.mark, w.cursor, w.done = b.Mark, cursor, make(chan error, 1)
+	w.mark, w.cursor, w.done = b.Mark, b.cursor, make(chan error, 1)
 	go func(done chan<- error) {
-		done <- n.write(ctx, before, b, cursor, refreshes)
+		done <- n.write(ctx, before, &b)
 	}(w.done)
 	if flowsIn(b.Changes) >= batchFlows { // no other batch is held beside it
 		w.state = nil
@@ -189,28 +180,34 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 	return err
 }
 
+// A plannedBatch is a batch that is ready to be written.
+type plannedBatch struct {
+	plan.Batch
+	// cursor is the position in the change stream after it.
+	cursor bus.Cursor
+	// unchanged counts the deltas that changed nothing readers can see.
+	unchanged int
+	// spans say what its parts follow from.
+	spans []reconcile.Span
+}
+
 // write applies a batch and wakes those that wait for it.
-func (n *Node) write(ctx context.Context, before graph.Mark, b plan.Batch, cursor bus.Cursor, refreshes int) error {
-	if err := n.store.Apply(ctx, b); err != nil {
+func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) error {
+	n.listings.note(before.Position, &b.Batch)
+	if err := n.store.Apply(ctx, b.Batch); err != nil {
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}
-	if n.options.Lifetimes {
-		n.suspects.note(&b)
-	}
-	if n.options.Jobs {
-		n.noteJobs(&b)
-	}
-	n.removals.note(&b)
-	n.noteLeads(&b)
+	n.noteLeads(&b.Batch)
+	n.reconciler.Applied(&b.Batch, b.spans)
 	n.Stats.Batches.Add(1)
 	n.Stats.Changes.Add(b.Mark.Revision - before.Revision)
-	n.Stats.Refreshes.Add(uint64(refreshes))
+	n.Stats.Refreshes.Add(uint64(b.unchanged))
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.applyErr != nil {
 		n.options.Log.Info("applying the log works again", "region", n.options.Region)
 	}
-	n.applied, n.cursor, n.applyErr = b.Mark, cursor, nil
+	n.applied, n.cursor, n.applyErr = b.Mark, b.cursor, nil
 	close(n.moved)
 	n.moved = make(chan struct{})
 	return nil
@@ -258,10 +255,9 @@ func flowsIn(changes []plan.Change) (n int) {
 	return n
 }
 
-// planBatch plans entries as one batch, or the first of them if they have many flows. It returns the position in the change stream
-// after the batch, and the number of deltas that changed nothing readers can see.
-func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Entry) (b plan.Batch, cursor bus.Cursor, refreshes int, err error) {
-	b, cursor = plan.Batch{Region: n.options.Region, Mark: w.mark}, w.cursor
+// planBatch plans entries as one batch, or the first of them if they have many flows.
+func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Entry) (b plannedBatch, err error) {
+	b.Batch, b.cursor = plan.Batch{Region: n.options.Region, Mark: w.mark}, w.cursor
 	var all []*graph.Delta
 	for i := range entries {
 		for j := range entries[i].Deltas {
@@ -273,16 +269,18 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		}
 	}
 	// Damaged rows are reported again below, for each delta.
-	if err := plan.LoadFor(ctx, n.store, w.state, all...); err != nil && !isDamaged(err) {
-		return b, cursor, 0, err
+	if err := plan.LoadFor(ctx, n.store, w.state, all...); err != nil && !reconcile.IsDamaged(err) {
+		return b, err
 	}
 	planned := 0
 	add := func(p plan.Planned) {
 		b.Add(p)
 		planned++
 	}
+	causes := n.reconciler.Causes(entries[0].Offset, len(entries))
 	for i, flows := 0, 0; i < len(entries) && flows < batchFlows; i++ {
 		e := &entries[i]
+		n.derivations.cause = causes[i]
 		before, changes := b.Mark.Revision, len(b.Changes)
 		for j := range e.Deltas {
 			err := n.planOne(ctx, w.state, &e.Deltas[j], add)
@@ -290,20 +288,25 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 				err = n.setAside(e, j, err)
 			}
 			if err != nil {
-				return b, cursor, 0, err
+				return b, err
 			}
 		}
 		b.Mark.Position = e.Offset
+		if i > 0 && causes[i] == causes[i-1] {
+			b.spans = b.spans[:len(b.spans)-1]
+		}
+		b.spans = append(b.spans, reconcile.Span{Cause: causes[i], Changes: len(b.Changes), Refreshes: len(b.Refreshes)})
 		flows += flowsIn(b.Changes[changes:])
 		if b.Mark.Revision != before && n.streamStore != nil {
-			entry, kept := bus.NewEntry(cursor, b.Mark, e.Appended.UnixNano(), b.Changes[changes:])
+			entry, kept := bus.NewEntry(b.cursor, b.Mark, e.Appended.UnixNano(), b.Changes[changes:])
 			kept.Edits = plan.EncodeEdits(b.Changes[changes:])
 			b.Stream = append(b.Stream, kept)
-			cursor = entry.Cursor()
+			b.cursor = entry.Cursor()
 		}
 	}
 	b.LogEdits, err = n.log.Edits(w.mark.Position+1, b.Mark.Position)
-	return b, cursor, planned - len(b.Changes), err
+	b.unchanged = planned - len(b.Changes)
+	return b, err
 }
 
 // planOne plans a delta and the lineage derived from it, and calls planned with the results.
@@ -315,7 +318,7 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 		return n.scheduleUsers(ctx, d.Node, d.Time)
 	}
 	if d.Content.Declaration.RemovesFlow() {
-		if err := n.activateRemovals(); err != nil {
+		if err := n.reconciler.Removals.Activate(); err != nil {
 			return err
 		}
 	}
@@ -348,12 +351,6 @@ func isDeltaError(err error) bool {
 	return errors.As(err, &f)
 }
 
-// isDamaged reports whether an error is due to damaged data rather than a failing store.
-func isDamaged(err error) bool {
-	var missing *plan.MissingPartError
-	return errors.Is(err, graph.ErrFormat) || errors.As(err, &missing)
-}
-
 // plan plans one delta. Errors and panics that are due to the delta are deltaErrors.
 func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.Planned, err error) {
 	defer func() {
@@ -363,7 +360,7 @@ func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.
 		}
 	}()
 	if err := plan.LoadFor(ctx, n.store, s, d); err != nil {
-		if isDamaged(err) {
+		if reconcile.IsDamaged(err) {
 			return p, deltaError{err}
 		}
 		return p, err

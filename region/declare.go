@@ -30,8 +30,19 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 			targets = append(targets, d.Of.ID().Base())
 		}
 	}
-	n.removals.changing.Lock()
-	defer n.removals.changing.Unlock()
+	receipt, err := n.declare(ctx, list, targets)
+	if err == nil && slices.ContainsFunc(list, func(d graph.Declaration) bool { return d.Kind == graph.JobDeclaration }) {
+		n.WaitExamined(ctx)
+		receipt = n.Receipt()
+	}
+	return receipt, err
+}
+
+// declare applies valid declarations, and then updates the removals of the flows into some data stores.
+func (n *Node) declare(ctx context.Context, list []graph.Declaration, targets []graph.ID) (ingest.Receipt, error) {
+	removals := n.reconciler.Removals
+	removals.Changing.Lock()
+	defer removals.Changing.Unlock()
 	if err := n.WaitApplied(ctx, n.Receipt()); err != nil {
 		return ingest.Receipt{}, err
 	}
@@ -44,14 +55,14 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 	if err == nil {
 		err = n.WaitApplied(ctx, receipt)
 	}
-	if err == nil && len(targets) > 0 {
-		receipt, err = n.updateRemovals(ctx, targets, now)
+	if err != nil || len(targets) == 0 {
+		return receipt, err
 	}
-	if err == nil && slices.ContainsFunc(list, func(d graph.Declaration) bool { return d.Kind == graph.JobDeclaration }) {
-		n.WaitExamined(ctx)
-		receipt = n.Receipt()
+	if err := removals.Update(ctx, targets, now); err != nil {
+		return receipt, err
 	}
-	return receipt, err
+	receipt = n.Receipt()
+	return receipt, n.WaitApplied(ctx, receipt)
 }
 
 // declarationDeltas returns the deltas of declarations. They also delete the earlier ones about the same things that were made

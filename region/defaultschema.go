@@ -38,7 +38,7 @@ func (n *Node) joinDefaultSchemas(ctx context.Context, c *plan.Change) error {
 			}
 		}
 		if known {
-			x.scheduled = append(x.scheduled, aliasDelta(short, full, ruleTime))
+			x.schedule(aliasDelta(short, full, ruleTime))
 		}
 	}
 	return nil

@@ -41,8 +41,10 @@ type derivations struct {
 	// newTables are the tables that such a batch adds and that may have two names (see joinDefaultSchemas).
 	newTables map[graph.ID]bool
 	// scheduled are tasks to be appended to the log before the batch is written.
-	scheduled []graph.Delta
-	view      view.View // view shows what has been written; it is opened when needed.
+	scheduled []scheduledTask
+	// cause is that of the entry which is being planned; see package reconcile.
+	cause uint64
+	view  view.View // view shows what has been written; it is opened when needed.
 	// columns caches schemas read from view.
 	columns map[graph.ID][]string
 	// histories caches past schemas, written the contributions that they were read from, and ids the IDs of the names in these.
@@ -50,6 +52,16 @@ type derivations struct {
 	written   *plan.State
 	ids       graph.IDCache
 	clock     schemaClock
+}
+
+// A scheduledTask is a delta that an entry makes necessary, with the cause of that entry.
+type scheduledTask struct {
+	graph.Delta
+	cause uint64
+}
+
+func (d *derivations) schedule(task graph.Delta) {
+	d.scheduled = append(d.scheduled, scheduledTask{task, d.cause})
 }
 
 func (d *derivations) init() {
@@ -111,7 +123,7 @@ func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan
 		return err
 	}
 	for _, b := range d.Bindings { // the name now has another schema for the users of this table
-		n.derivations.scheduled = append(n.derivations.scheduled, graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
+		n.derivations.schedule(graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
 	}
 	if _, is := graph.SourceOrigin(d.Origin); is || !p.Change.History {
 		return nil
@@ -246,7 +258,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 	derived = redact.Content(confine(derived, content.Writable)) // the SQL may be that of an earlier version
 	for _, table := range unresolved {
 		if x.newNames[lastPart(table[len(table)-1])] {
-			x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
+			x.schedule(graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
 			break
 		}
 	}
@@ -263,7 +275,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		}
 	}
 	if fresh && derived != nil {
-		x.scheduled = append(x.scheduled, graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
+		x.schedule(graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
 	}
 	return derived, unresolved, nil
 }

@@ -38,24 +38,6 @@ func deriving() Options {
 	return Options{Derive: &derive.Deriver{Naming: derive.Naming{{Dialect: "spark", Tables: []derive.TableRule{{Namespace: "postgres://db:5432"}}}}}}
 }
 
-// settle waits until nothing that was asked waits.
-func (r *testNode) settle() {
-	r.t.Helper()
-	for range 100 {
-		ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
-		last := r.node.Receipt()
-		err := r.node.WaitApplied(ctx, last)
-		cancel()
-		if err != nil {
-			r.t.Fatal(err)
-		}
-		if r.node.Receipt() == last {
-			return
-		}
-	}
-	r.t.Fatal("what is derived asks for more without end")
-}
-
 // columnFlows tells the flows between columns, sorted.
 func columnFlows(t testing.TB, reader view.Reader, tables ...string) string {
 	t.Helper()

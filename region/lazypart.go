@@ -3,10 +3,14 @@ package region
 import (
 	"context"
 	"log/slog"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
+	"headwater/graph"
 	"headwater/internal/doubt"
+	"headwater/internal/mention"
 	"headwater/internal/retry"
 )
 
@@ -16,9 +20,10 @@ const (
 	largePart   = 20_000
 	partRest    = 20
 	maxPartRest = 2 * time.Minute
-	// maxPartWait is how long a caller waits for a small part, and maxPartLag how old a large one may be without a doubt about that.
+	// maxPartWait is how long a caller waits for a small part.
 	maxPartWait = 2 * time.Second
-	maxPartLag  = 5 * time.Minute
+	// maxStaleNodes is how many changed nodes a part keeps. With more, every answer has a doubt until it is computed.
+	maxStaleNodes = 10_000
 )
 
 // A lazyPart is a list of leads that is recomputed when it is stale and somebody asks for it.
@@ -26,65 +31,144 @@ type lazyPart struct {
 	// what says what the leads are about.
 	what    string
 	compute func(context.Context) (leads []doubt.Lead, work int, err error)
-	wake    chan struct{}
+	// wake has a value if somebody has asked for the part, and hurry if somebody waits for it however large it is.
+	wake, hurry chan struct{}
 
 	mu   sync.Mutex // guards the fields below
 	part *doubt.Part
-	// wanted counts the invalidations, and computed those that part covers. staleSince is when the first of the others happened.
+	// wanted counts the invalidations, and computed those that part covers.
 	wanted, computed uint64
-	staleSince       time.Time
+	// changed has the nodes of the others, each with its last invalidation. Up to unlisted, they are not known.
+	changed  map[graph.ID]staleNode
+	unlisted uint64
+	// stale caches changed in the form that answers need.
+	stale *doubt.Stale
 	// large is set if the last computation was, or a caller has waited for this one in vain.
 	large bool
-	// done is closed and replaced after each computation.
+	// done is closed and replaced after each computation, and err is its result. done is nil once run has returned.
 	done chan struct{}
+	err  error
+}
+
+type staleNode struct {
+	invalidation uint64
+	// table is the last part of its name if it is a new data store.
+	table mention.Word
 }
 
 func newLazyPart(what string, compute func(context.Context) ([]doubt.Lead, int, error)) *lazyPart {
-	return &lazyPart{what: what, compute: compute, wake: make(chan struct{}, 1), wanted: 1, done: make(chan struct{})}
+	return &lazyPart{
+		what: what, compute: compute, wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1),
+		wanted: 1, unlisted: 1, changed: map[graph.ID]staleNode{}, done: make(chan struct{}),
+	}
 }
 
-func (p *lazyPart) invalidate() {
+// invalidate records that the leads of some nodes may have changed, and that there are new data stores.
+func (p *lazyPart) invalidate(nodes []graph.ID, added []graph.Name) {
+	if len(nodes)+len(added) == 0 {
+		return
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.wanted == p.computed {
-		p.staleSince = time.Now()
-	}
 	p.wanted++
+	p.stale = nil
+	if len(p.changed)+len(nodes)+len(added) > maxStaleNodes {
+		p.unlisted = p.wanted
+		clear(p.changed)
+		return
+	}
+	for _, id := range nodes {
+		p.changed[id] = staleNode{p.wanted, p.changed[id].table}
+	}
+	for _, name := range added {
+		p.changed[name.ID()] = staleNode{p.wanted, mention.Named(name.Name, 0).Name}
+	}
 }
 
-// get returns the newest part, which may be nil, and whether callers should be told that it is behind.
-func (p *lazyPart) get(ctx context.Context) (_ *doubt.Part, behind bool) {
+// addTo adds the newest part to the knowledge of a region, and what it does not cover yet. It waits for a small part.
+func (p *lazyPart) addTo(ctx context.Context, k *doubt.Knowledge, region string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	wanted := p.wanted
+	if p.computed < wanted {
+		ctx, cancel := context.WithTimeout(ctx, maxPartWait)
+		defer cancel()
+		request(p.wake)
+		for p.computed < wanted && !p.large {
+			p.large = p.waitForComputation(ctx) != nil || p.large
+		}
+	}
+	if p.part != nil {
+		k.Parts = append(k.Parts, p.part)
+	}
 	if p.computed >= wanted {
-		return p.part, false
+		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, maxPartWait)
-	defer cancel()
-	for p.computed < wanted {
-		select {
-		case p.wake <- struct{}{}:
-		default:
-		}
-		if p.large {
-			return p.part, time.Since(p.staleSince) > maxPartLag
-		}
-		done := p.done
-		p.mu.Unlock()
-		select {
-		case <-done:
-		case <-ctx.Done():
-		}
-		if p.mu.Lock(); ctx.Err() != nil && p.computed < wanted {
-			p.large, p.staleSince = true, time.Time{}
-		}
+
+	message := "region " + region + " is still looking for " + p.what
+	if p.computed < p.unlisted {
+		k.Always = append(k.Always, doubt.New(doubt.Pending, nil, "%s", message))
+		return
 	}
-	return p.part, false
+	if p.stale == nil {
+		p.stale = &doubt.Stale{Message: message, Nodes: slices.SortedFunc(maps.Keys(p.changed), graph.ID.Compare)}
+		for _, node := range p.changed {
+			if node.table != 0 {
+				p.stale.Tables = append(p.stale.Tables, node.table)
+			}
+		}
+		slices.Sort(p.stale.Tables)
+	}
+	k.Stale = append(k.Stale, *p.stale)
 }
 
-// run computes the part whenever get asks for it, until ctx ends.
+// await blocks until the part covers all invalidations before the call.
+func (p *lazyPart) await(ctx context.Context) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for wanted := p.wanted; p.computed < wanted; {
+		request(p.hurry)
+		if err := p.waitForComputation(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// waitForComputation asks for a computation, and returns the result of the next one that ends. It releases p.mu meanwhile.
+func (p *lazyPart) waitForComputation(ctx context.Context) error {
+	done := p.done
+	if done == nil {
+		return context.Canceled
+	}
+	request(p.wake)
+	p.mu.Unlock()
+	select {
+	case <-done:
+		p.mu.Lock()
+		return p.err
+	case <-ctx.Done():
+		p.mu.Lock()
+		return ctx.Err()
+	}
+}
+
+// request puts a value into a channel, unless that has one already.
+func request(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
+
+// run computes the part whenever it is asked for, until ctx ends.
 func (p *lazyPart) run(ctx context.Context, log *slog.Logger) {
+	defer func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		close(p.done)
+		p.done = nil
+	}()
 	for failed := false; ; {
 		select {
 		case <-p.wake:
@@ -93,6 +177,10 @@ func (p *lazyPart) run(ctx context.Context, log *slog.Logger) {
 		}
 		p.mu.Lock()
 		wanted, part, isStale := p.wanted, p.part, p.wanted > p.computed
+		select {
+		case <-p.hurry: // this computation is the one that it asks for
+		default:
+		}
 		p.mu.Unlock()
 		if !isStale {
 			continue
@@ -105,18 +193,26 @@ func (p *lazyPart) run(ctx context.Context, log *slog.Logger) {
 		} else if !failed && ctx.Err() == nil {
 			log.Warn("looking for "+p.what+" failed; answers say so", "err", err)
 		}
+		failed = err != nil
+
 		p.mu.Lock()
-		if failed = err != nil; failed {
-			p.large, p.staleSince = true, time.Time{}
-		} else {
-			p.part, p.computed, p.staleSince, p.large = part, wanted, began, work >= largePart
+		p.err, p.large = err, failed || work >= largePart
+		if !failed {
+			p.part, p.computed, p.stale = part, wanted, nil
+			maps.DeleteFunc(p.changed, func(_ graph.ID, node staleNode) bool { return node.invalidation <= wanted })
 		}
 		close(p.done)
 		p.done = make(chan struct{})
 		p.mu.Unlock()
 
-		if failed || work >= largePart {
-			retry.Sleep(ctx, min(max(time.Second, partRest*time.Since(began)), maxPartRest))
+		if failed {
+			retry.Sleep(ctx, time.Second)
+		} else if work >= largePart {
+			select {
+			case <-time.After(min(max(time.Second, partRest*time.Since(began)), maxPartRest)):
+			case <-p.hurry:
+			case <-ctx.Done():
+			}
 		}
 	}
 }

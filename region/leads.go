@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/region/internal/reconcile"
 )
 
 // doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
@@ -77,27 +78,40 @@ func (n *Node) noteLeads(b *plan.Batch) {
 	l := &n.leads
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	jobsChanged, namesChanged := false, false
+	var ofJobs, ofTwins []graph.ID
+	var added []graph.Name
 	for i := range b.Changes {
 		c := &b.Changes[i]
 		_, known := l.tagged[c.Key.Subject]
 		if known || c.Key.Subject.Kind() == graph.ProcessKind && (slices.ContainsFunc(c.Facts, addsDoubt) || n.waiting.tablesOf(c.Key.Subject) != nil) {
-			l.tagged[c.Key.Subject], jobsChanged = true, true
+			l.tagged[c.Key.Subject], ofJobs = true, append(append(ofJobs, c.Key.Subject), c.Nodes()...)
 		}
-		namesChanged = namesChanged || len(c.Aliases)+len(c.Deletions) > 0 || slices.ContainsFunc(c.Names, isDataStore) ||
-			slices.ContainsFunc(c.Facts, func(e plan.FactsEdit) bool { return (e.Facts == nil) != (e.OldFacts == nil) })
+
+		// Twins depend on which data stores there are, and on the namespaces of jobs.
+		for _, name := range c.Names {
+			if isDataStore(name) {
+				added = append(added, name)
+			}
+		}
+		for _, e := range c.Aliases {
+			ofTwins = append(ofTwins, e.From, e.To)
+		}
+		for _, e := range c.Deletions {
+			ofTwins = append(ofTwins, e.Node)
+		}
+		for _, e := range c.Facts {
+			if (e.Facts == nil) != (e.OldFacts == nil) {
+				ofTwins = append(ofTwins, e.Node)
+			}
+		}
 	}
 	for i := range b.Refreshes {
 		if r := &b.Refreshes[i]; r.Record != nil && r.Key.Subject.Kind() == graph.ProcessKind && r.Record.HasOnlyFailed() {
-			l.tagged[r.Key.Subject], jobsChanged = true, true
+			l.tagged[r.Key.Subject], ofJobs = true, append(ofJobs, r.Key.Subject)
 		}
 	}
-	if jobsChanged {
-		l.jobs.invalidate()
-	}
-	if namesChanged {
-		l.twins.invalidate()
-	}
+	l.jobs.invalidate(ofJobs, nil)
+	l.twins.invalidate(ofTwins, added)
 }
 
 func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Facts) }
@@ -129,15 +143,12 @@ func reasonToDoubt(f *graph.Facts) string {
 // unless the graph is large.
 func (n *Node) Doubts(ctx context.Context) *doubt.Knowledge {
 	k := &doubt.Knowledge{}
-	for _, lazy := range [...]*lazyPart{n.leads.jobs, n.leads.twins} {
-		part, behind := lazy.get(ctx)
-		if part != nil {
-			k.Parts = append(k.Parts, part)
-		}
-		if behind {
-			k.Always = append(k.Always, doubt.New(doubt.Pending, nil, "region %s is still looking for %s", n.options.Region, lazy.what))
-		}
+	if n.listings.isHalfStored(n.mark().Position) {
+		k.Always = append(k.Always, doubt.HalfStored())
 	}
+	n.leads.jobs.addTo(ctx, k, n.options.Region)
+	n.leads.twins.addTo(ctx, k, n.options.Region)
+	k.Backlogs = []doubt.Backlog{{Region: n.options.Region, Quiet: n.reconciler.Quiet(), Find: n.reconciler.Find}}
 	return k
 }
 
@@ -197,8 +208,9 @@ func (n *Node) findTagged(ctx context.Context) error {
 			ids = append(ids, name.ID())
 		}
 	}
+	const perView = 1000
 	pace := n.newPacer(scanRest)
-	for batch := range slices.Chunk(graph.SortedSet(ids), examineBatch) {
+	for batch := range slices.Chunk(graph.SortedSet(ids), perView) {
 		if err := n.inBackgroundView(ctx, func(v view.View) error {
 			_, err := v.Nodes(ctx, batch, view.WantUncached, func(job view.Node) error {
 				for _, name := range append([]graph.Name{job.Name}, job.Aliases...) {
@@ -228,7 +240,7 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 	pace := n.newPacer(scanRest)
 	for _, id := range ids {
 		lead, err := n.leadOf(ctx, v, id)
-		if err != nil && !isDamaged(err) {
+		if err != nil && !reconcile.IsDamaged(err) {
 			return err
 		}
 		if delete(n.leads.examined, id); lead.Reason != "" {

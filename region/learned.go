@@ -14,6 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/call"
 	"headwater/internal/shared"
+	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -23,6 +24,8 @@ type learning struct {
 	turn sync.Mutex
 	// any is set once the state of the log has a learned schema.
 	any atomic.Bool
+	// appends counts how often something that was learned has been appended.
+	appends atomic.Uint64
 }
 
 // The state of the log has a learnedSchemas in JSON under learnedPrefix and the ID of a node.
@@ -75,6 +78,12 @@ func (n *Node) Share(s *call.Server) {
 	shared.Learned.Handle(s, n.learnedNames)
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
+	shared.Pending.Handle(s, n.reconciler.Find)
+	shared.WaitSettled.Handle(s, func(ctx context.Context, _ bool) (shared.Progress, error) {
+		learned := n.learning.appends.Load()
+		err := n.WaitSettled(ctx, n.Receipt())
+		return shared.Progress{Revision: n.mark().Revision, Learned: learned}, err
+	})
 }
 
 // columnsAt returns the columns that a data store had at a time in all regions, as far as they are known, and until when. If none
@@ -143,7 +152,9 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		return nil, err
 	}
 	n.learning.any.Store(true)
-	_, err = n.log.AppendDelivery(ctx, d)
+	defer n.learning.appends.Add(1)
+	write := func() (uint64, error) { return n.log.AppendDelivery(ctx, d) }
+	_, err = n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
 	return dropped, err
 }
 

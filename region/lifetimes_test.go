@@ -46,18 +46,6 @@ func runOf(line string) graph.Delta {
 	return d
 }
 
-// examined waits until all conclusions about names have been applied.
-func (r *testNode) examined() {
-	r.t.Helper()
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
-		last := r.node.Receipt()
-		if r.wait(last); r.node.Unexamined() == 0 && r.node.Receipt() == last {
-			return
-		}
-	}
-	r.t.Fatal("names are examined without end")
-}
-
 // describe returns a table with its schema, if it has one, and the sources upstream of it, whose names begin with s.
 func (r *testNode) describe(name string, at view.At) string {
 	r.t.Helper()
@@ -154,15 +142,15 @@ func TestLifetimes(t *testing.T) {
 						if first := d; order == "with_starts" {
 							first.State, first.Time = graph.Started, d.Time-1e9
 							r.append(first)
-							r.examined()
+							r.settle()
 						}
 						r.append(d)
-						r.examined()
+						r.settle()
 					}
 				} else {
 					rand.New(rand.NewPCG(1, 2)).Shuffle(len(deltas), func(i, j int) { deltas[i], deltas[j] = deltas[j], deltas[i] })
 					r.append(deltas...)
-					r.examined()
+					r.settle()
 				}
 				r.stop()
 				r = start(t, fs, "data", examining())
@@ -181,7 +169,7 @@ func TestLifetimes(t *testing.T) {
 func TestEarlierTableHadTheName(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", examining())
 	r.append(runOf("1 old: s1 > t"), runOf("3 archive: > a=t"), runOf("5 new: s2 > +t"))
-	r.examined()
+	r.settle()
 	if got := r.describe("t", view.At{AsOf: time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC)}); got != "t < s1" {
 		t.Errorf("before the rename: %s", got)
 	}
@@ -196,7 +184,7 @@ func TestLifetimesOfRandomHistories(t *testing.T) {
 		for range 150 {
 			r.append(random.Delta())
 		}
-		r.examined()
+		r.settle()
 		if dead := r.node.Stats.Dead.Load(); dead > 0 {
 			t.Errorf("seed %d: %d dead letters", seed, dead)
 		}

@@ -107,5 +107,6 @@ func (n *Node) settle(ctx context.Context, lives []shared.Life) (_ bool, err err
 	if err != nil {
 		return false, err
 	}
+	n.learning.appends.Add(1)
 	return true, n.WaitApplied(ctx, receipt)
 }

@@ -13,14 +13,13 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/region/internal/reconcile"
 )
 
 // currentRules are the rules that apply now: those of the configuration, then those of editors, then those that join the loopback
 // addresses of a server.
 type currentRules struct {
 	all atomic.Pointer[Rules]
-	// stale has a suspect while the stored names wait for changed rules.
-	stale *suspects
 	// applying is held while rules are applied to the stored names.
 	applying sync.Mutex
 
@@ -49,7 +48,6 @@ func (n *Node) loadRules() error {
 	if err == nil && stored != nil {
 		err = json.Unmarshal(stored, &n.rules.loopback)
 	}
-	n.rules.stale = newSuspects()
 	n.combineRules()
 	return err
 }
@@ -104,7 +102,7 @@ func (n *Node) noteLoopback(names []graph.Name) error {
 		n.rules.mu.Lock()
 		var err error
 		if !n.rules.loopback[name.Namespace] && naming.PlatformOf(name.Namespace).Scheme != "" {
-			err = n.addLoopback(name.Namespace)
+			err = n.addLoopback(n.derivations.cause, name.Namespace)
 		}
 		n.rules.mu.Unlock()
 		if err != nil {
@@ -114,8 +112,8 @@ func (n *Node) noteLoopback(names []graph.Name) error {
 	return nil
 }
 
-// addLoopback adds namespaces to those that are stored. n.rules.mu is held.
-func (n *Node) addLoopback(namespaces ...string) error {
+// addLoopback adds namespaces to those that are stored. cause is that of the work which follows. n.rules.mu is held.
+func (n *Node) addLoopback(cause uint64, namespaces ...string) error {
 	next := map[string]bool{}
 	maps.Copy(next, n.rules.loopback)
 	for _, namespace := range namespaces {
@@ -126,7 +124,7 @@ func (n *Node) addLoopback(namespaces ...string) error {
 		return err
 	}
 	if n.rules.loopback = next; n.combineRules() {
-		n.rules.stale.addAll(map[graph.ID]suspicion{{}: 1})
+		n.reconciler.RulesChanged(cause)
 	}
 	return nil
 }
@@ -144,20 +142,7 @@ func (n *Node) readLoopback(ctx context.Context) error {
 	}
 	n.rules.mu.Lock()
 	defer n.rules.mu.Unlock()
-	return n.addLoopback(slices.Collect(maps.Keys(found))...)
-}
-
-// keepRulesApplied applies the rules whenever they have changed by themselves, until ctx ends.
-func (n *Node) keepRulesApplied(ctx context.Context) {
-	n.keepExamining(ctx, n.rules.stale, "joining the names of a server", func(ctx context.Context, _ map[graph.ID]suspicion) ([]graph.Delta, error) {
-		if err := n.WaitApplied(ctx, n.Receipt()); err != nil {
-			return nil, err
-		}
-		if err := n.ApplyRules(ctx); err != nil {
-			return nil, err
-		}
-		return nil, n.WaitApplied(ctx, n.Receipt())
-	})
+	return n.addLoopback(reconcile.Now, slices.Collect(maps.Keys(found))...)
 }
 
 // ruleNewNames schedules the aliases that the rules give to the names that a change adds. Most have theirs from withRules, but not those
@@ -168,7 +153,7 @@ func (n *Node) ruleNewNames(c *plan.Change) error {
 	}
 	for _, name := range c.Names {
 		if alias, ok := n.newAlias(name); ok {
-			n.derivations.scheduled = append(n.derivations.scheduled, alias)
+			n.derivations.schedule(alias)
 		}
 	}
 	return nil

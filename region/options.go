@@ -48,6 +48,8 @@ type Options struct {
 	Lifetimes bool
 	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken.
 	Jobs bool
+	// Renamings are carried out from the start on, as by Node.ReplaceRenamed.
+	Renamings []Renaming
 	// Derive derives lineage from reported SQL. If nil, none is derived.
 	Derive Deriver
 	// Standbys, unless nil, copy the log. If Replicated is set, Append waits until one of them has the events.

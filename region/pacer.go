@@ -2,7 +2,6 @@ package region
 
 import (
 	"context"
-	"runtime"
 	"time"
 
 	"headwater/internal/retry"
@@ -35,7 +34,7 @@ type pacer struct {
 }
 
 func (n *Node) newPacer(rest time.Duration) *pacer {
-	if runtime.GOMAXPROCS(0) > fewCores {
+	if !hasFewCores() {
 		rest = 0
 	}
 	return &pacer{node: n, rest: rest, resumed: time.Now()}

@@ -38,13 +38,20 @@ func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, 
 			x.newNames[lastPart(name.Name)] = true
 		}
 		for _, job := range n.waiting.waitingFor(name) {
-			x.scheduled = append(x.scheduled, graph.Delta{Subject: job.Subject, Origin: job.Origin, Task: graph.Rederive, Time: from})
+			x.schedule(graph.Delta{Subject: job.Subject, Origin: job.Origin, Task: graph.Rederive, Time: from})
 		}
 	}
 	for i := range c.Aliases {
 		changed = append(changed, c.Aliases[i].From, c.Aliases[i].To)
 	}
-	for _, id := range changed {
+	for _, e := range c.Deletions { // a renamed table's old name is an alias until it is used again
+		for _, deletion := range e.Deletions {
+			if !deletion.RenamedTo.IsZero() {
+				changed = append(changed, e.Node, deletion.RenamedTo.ID())
+			}
+		}
+	}
+	for _, id := range graph.SortedSet(changed) {
 		x.changedSchemas[id] = true
 		if !x.active {
 			x.clock.others = max(x.clock.others, from)
@@ -65,7 +72,7 @@ func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, 
 			used = len(users) > 0
 		}
 		if used {
-			x.scheduled = append(x.scheduled, graph.Delta{Task: graph.RederiveUsers, Node: id, Time: from})
+			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: from})
 		}
 	}
 	return nil
@@ -206,7 +213,7 @@ func (n *Node) scheduleRederive(ctx context.Context, v view.View, keys []graph.K
 	_, err := v.Contributions(ctx, subjects, func(content plan.Version) error {
 		r := &content.Record
 		if slices.Contains(origins[r.Subject.ID()], r.Origin) {
-			n.derivations.scheduled = append(n.derivations.scheduled, graph.Delta{Subject: r.Subject, Origin: r.Origin, Task: graph.Rederive, Time: from})
+			n.derivations.schedule(graph.Delta{Subject: r.Subject, Origin: r.Origin, Task: graph.Rederive, Time: from})
 		}
 		return nil
 	})
@@ -224,22 +231,29 @@ func (n *Node) appendScheduled(ctx context.Context) error {
 		report reportKey
 		node   graph.ID
 	}
-	seen := map[task]*graph.Delta{}
-	var events [][]graph.Delta
+	seen := map[task]*scheduledTask{}
+	var tasks []*scheduledTask
 	for i := len(n.derivations.scheduled) - 1; i >= 0; i-- {
 		d := &n.derivations.scheduled[i]
 		if d.Task == graph.Rederive || d.Task == graph.RederiveUsers {
 			key := task{reportKey{d.Subject, d.Origin}, d.Node}
 			if last := seen[key]; last != nil {
 				last.Time = min(cmp.Or(last.Time, d.Time), cmp.Or(d.Time, last.Time))
+				last.cause = min(last.cause, d.cause)
 				continue
 			}
 			seen[key] = d
 		}
-		events = append(events, n.derivations.scheduled[i:i+1:i+1])
+		tasks = append(tasks, d)
 	}
-	slices.Reverse(events)
-	if _, err := n.log.Append(ctx, events); err != nil {
+	slices.Reverse(tasks)
+
+	events := make([][]graph.Delta, len(tasks))
+	for i, t := range tasks {
+		events[i] = []graph.Delta{t.Delta}
+	}
+	write := func() (uint64, error) { return n.log.Append(ctx, events) }
+	if _, err := n.reconciler.Append(events, func(i int) uint64 { return tasks[i].cause }, write); err != nil {
 		return fmt.Errorf("ask to derive again: %w", err)
 	}
 	n.derivations.scheduled = nil

@@ -10,6 +10,8 @@
 //  4. The store applies the batch, and every change that readers can see becomes an entry of the region's change stream
 //     (region/bus).
 //  5. Views that ask for this offset become available.
+//  6. The reconciler (region/internal/reconcile) appends what follows from the batch, such as which processes are one job.
+//     Once that is applied too, the offset is settled.
 //
 // A delta that cannot be planned is set aside as a dead letter. Append refuses events while too many bytes are in
 // flight, too many entries wait to be applied, or the disk is nearly full.
@@ -40,6 +42,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/scrub"
 	"headwater/region/bus"
+	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -76,9 +79,8 @@ type Node struct {
 	rules       currentRules
 	derivations derivations
 	waiting     waitingJobs
-	suspects    nameSuspects
-	jobSuspects *suspects
-	removals    *removalTracker
+	reconciler  *reconcile.Reconciler
+	listings    listings
 	leads       leads
 	learning    learning
 	// stateTurn has a value while a transaction runs.
@@ -104,12 +106,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, errors.New("region: Options.Region is empty")
 	}
 	o.defaults()
-	n := &Node{options: o, store: store, log: l, moved: make(chan struct{}), removals: newRemovalTracker()}
-	n.suspects, n.jobSuspects = nameSuspects{newSuspects(), map[graph.ID]bool{}}, newSuspects()
-	n.suspects.after = n.jobSuspects
-	if o.Jobs {
-		n.jobSuspects.examining = 1 // until joinJobs knows whether it must begin with all
-	}
+	n := &Node{options: o, store: store, log: l, moved: make(chan struct{})}
 	n.stateTurn = make(chan struct{}, 1)
 	mark, err := store.Applied(context.Background())
 	if err != nil {
@@ -144,6 +141,9 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 		return nil, err
 	}
 	n.startOffset = last
+	if err := n.openReconciler(); err != nil {
+		return nil, fmt.Errorf("region %q: %w", o.Region, err)
+	}
 	return n, l.BeginTimeline()
 }
 
@@ -219,6 +219,8 @@ type Status struct {
 	// Mark is what has been applied; Last is the offset of the newest entry in the log.
 	Mark graph.Mark
 	Last uint64
+	// Settled is the offset up to which all consequences of the log have been applied; see Node.WaitSettled.
+	Settled uint64
 	// Lag is how long the oldest pending entry has waited.
 	Lag time.Duration
 	// ApplyError is why applying has stopped, AppendError why events are refused.
@@ -228,11 +230,11 @@ type Status struct {
 // Status returns the state of the node.
 func (n *Node) Status() Status {
 	_, last := n.log.Bounds()
-	appendErr := n.CanAppend()
+	appendErr, settled := n.CanAppend(), n.reconciler.Settled()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	s := Status{Region: n.options.Region, Mark: n.applied, Last: last, ApplyError: n.applyErr, AppendError: appendErr}
-	s.Lag = n.lag(last)
+	s.Lag, s.Settled = n.lag(last), min(settled, s.Mark.Position)
 	return s
 }
 

@@ -96,6 +96,16 @@ func (r *testNode) wait(receipt ingest.Receipt) {
 	}
 }
 
+// settle waits until all that follows from the log has been applied.
+func (r *testNode) settle() {
+	r.t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	if err := r.node.WaitSettled(ctx, r.node.Receipt()); err != nil {
+		r.t.Fatal(err)
+	}
+}
+
 func table(name string) graph.Name {
 	return graph.Name{Kind: graph.DataStoreKind, Region: "eu", Namespace: "postgres://db:5432", Name: name}
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/jobname"
+	"headwater/region/internal/reconcile"
 )
 
 // A renamingTest is a node whose jobs all read the table src, and are named by rules that change.
@@ -40,17 +41,21 @@ func (r *renamingTest) run(name string, minute int, state graph.RunState, writes
 	r.wait(r.append(decode(ingest.Message{}).Deltas...))
 }
 
+func successorBy(rules []jobname.Rule) func(graph.Name, *graph.Content, map[string][]byte) graph.Name {
+	return func(n graph.Name, c *graph.Content, facets map[string][]byte) graph.Name {
+		return jobname.Successor(rules, n, c, facets)
+	}
+}
+
 // want replaces jobs, and checks how many stay pending and which tables are written.
 func (r *renamingTest) want(pending int, tables ...string) {
 	r.t.Helper()
-	got, err := r.node.replaceRenamed(r.t.Context(), Renaming{Origin: "openlineage", Version: jobname.Version(r.rules),
-		Successor: func(n graph.Name, c *graph.Content, facets map[string][]byte) graph.Name {
-			return jobname.Successor(r.rules, n, c, facets)
-		}})
-	if err != nil || got != pending {
+	_, err := r.node.reconciler.Rename(reconcile.Renaming{Origin: "openlineage", Version: jobname.Version(r.rules),
+		Successor: successorBy(r.rules)})
+	r.settle()
+	if got := r.node.reconciler.Outdated(); err != nil || got != pending {
 		r.t.Fatalf("%d jobs are pending, want %d; error: %v", got, pending, err)
 	}
-	r.wait(r.node.Receipt())
 	written := strings.Fields(downstream(r.t, r.node, view.At{}, "src"))
 	if slices.Sort(written); !slices.Equal(written, tables) {
 		r.t.Fatalf("jobs write %s, want %s", written, tables)
@@ -98,4 +103,20 @@ func TestRenamedJobs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { story(&renamingTest{testNode: start(t, vfs.NewMem(), "data", Options{})}) })
 	}
+}
+
+func TestSuccessorReplacesARenamedJobAsSoonAsItRuns(t *testing.T) {
+	r := &renamingTest{testNode: start(t, vfs.NewMem(), "data", Options{})}
+	r.wait(r.append(job("load_20260227", 1, "src", "a")))
+	r.stop()
+
+	renaming := Renaming{Origin: "openlineage", Version: jobname.Version(nil), Successor: successorBy(nil)}
+	r.testNode = start(t, r.fs, r.dir, Options{Renamings: []Renaming{renaming}})
+	r.settle()
+	r.run("load_20260301", 9, graph.Completed, "c")
+	r.settle()
+	if got := downstream(t, r.node, view.At{}, "src"); got != "c" {
+		t.Errorf("jobs write %q, want c", got)
+	}
+	r.node.ReplaceRenamed(t.Context(), renaming) // it returns, since none is left
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -168,6 +169,14 @@ func (r *Rules) aliases(region string, names func(func(graph.Name, error) bool))
 // ApplyRules updates the aliases of all known names to the current rules. It does nothing if the rules
 // have not changed since the last call.
 func (n *Node) ApplyRules(ctx context.Context) error {
+	return n.applyRules(ctx, func(ctx context.Context, events [][]graph.Delta) error {
+		_, err := n.append(ctx, events)
+		return err
+	})
+}
+
+// applyRules is ApplyRules with a function that appends the aliases.
+func (n *Node) applyRules(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error {
 	n.rules.applying.Lock()
 	defer n.rules.applying.Unlock()
 	const kept, loopbackVersion = "rules", `"Loopback":1`
@@ -239,7 +248,8 @@ func (n *Node) ApplyRules(ctx context.Context) error {
 	if err = errors.Join(err, v.Close()); err != nil {
 		return err
 	}
-	for id, pair := range want {
+	for _, id := range slices.SortedFunc(maps.Keys(want), graph.ID.Compare) {
+		pair := want[id]
 		d := aliasDelta(pair[0], pair[1], now)
 		if w := &d.Content.Writes[0]; mutual[id] {
 			w.Aliases = append(w.Aliases, graph.Alias{From: pair[1], To: pair[0]})
@@ -247,7 +257,7 @@ func (n *Node) ApplyRules(ctx context.Context) error {
 		events = append(events, []graph.Delta{d})
 	}
 	for part := range slices.Chunk(events, 256) {
-		if _, err := n.append(ctx, part); err != nil {
+		if err := report(ctx, part); err != nil {
 			return err
 		}
 	}

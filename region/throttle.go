@@ -1,6 +1,9 @@
 package region
 
-import "time"
+import (
+	"runtime"
+	"time"
+)
 
 // While queries arrive on a machine with few cores, batches are small, planned and written in turn, and followed by a
 // rest of the same length, so that queries find a free core. This ends if entries have waited too long.
@@ -11,9 +14,12 @@ const (
 	maxThrottledLag  = 30 * time.Second
 )
 
+// hasFewCores reports whether the process has few cores. In a container that is its quota, whatever the host has.
+func hasFewCores() bool { return runtime.GOMAXPROCS(0) <= fewCores }
+
 // throttled reports whether applying should leave room for queries.
-func (n *Node) throttled(cores int) bool {
-	if cores > fewCores || time.Since(time.Unix(0, n.lastQuery.Load())) > recentQuery {
+func (n *Node) throttled() bool {
+	if !hasFewCores() || time.Since(time.Unix(0, n.lastQuery.Load())) > recentQuery {
 		return false
 	}
 	_, last := n.log.Bounds()

@@ -2,6 +2,7 @@ package region
 
 import (
 	"context"
+	"runtime"
 	"testing"
 	"time"
 
@@ -13,8 +14,9 @@ import (
 // On a machine with few cores, changes are applied more slowly while there are queries, unless the changes have been
 // pending for long.
 func TestThrottledWhileQueried(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2)) // the quota of the process counts, whatever the machine has
 	r := start(t, vfs.NewMem(), "data", Options{})
-	if r.node.throttled(2) {
+	if r.node.throttled() {
 		t.Error("throttled before the first query")
 	}
 	v, err := r.node.View(context.Background(), view.At{})
@@ -24,7 +26,7 @@ func TestThrottledWhileQueried(t *testing.T) {
 	if err := v.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if !r.node.throttled(2) {
+	if !r.node.throttled() {
 		t.Error("not throttled after a query")
 	}
 	// Changes are applied nevertheless.
@@ -37,7 +39,9 @@ func TestThrottledWhileQueried(t *testing.T) {
 	if r.node.lag(r.node.applied.Position+1) < maxThrottledLag {
 		t.Error("lag of old pending changes is below maxThrottledLag")
 	}
-	if r.node.throttled(fewCores + 1) {
+	runtime.GOMAXPROCS(fewCores + 1)
+	r.node.lastQuery.Store(time.Now().UnixNano())
+	if r.node.throttled() {
 		t.Error("throttled on a machine with enough cores")
 	}
 }

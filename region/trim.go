@@ -32,11 +32,11 @@ func (n *Node) trimPeriodically(stop <-chan struct{}) {
 		case <-stop:
 			return
 		}
-		all := time.Since(synced) > syncEvery
-		if all {
-			synced = time.Now()
+		mode := whatIsDurable
+		if time.Since(synced) > syncEvery {
+			mode, synced = syncFirst, time.Now()
 		}
-		if err := n.trim(all); all || err != nil { // only a sync can show that it works again
+		if err := n.trim(mode); mode == syncFirst || err != nil { // only a sync can show that it works again
 			cutLog = report("cutting the log", cutLog, err)
 		}
 		cutStream = report("cutting the change stream", cutStream, n.trimStream(time.Now()))
@@ -44,10 +44,20 @@ func (n *Node) trimPeriodically(stop <-chan struct{}) {
 	}
 }
 
-// trim removes entries from the log that the store has durably. If all is set, it syncs the store first.
-func (n *Node) trim(all bool) (err error) {
+// A trimMode says how much trim does to remove entries.
+type trimMode int
+
+const (
+	whatIsDurable trimMode = iota
+	syncFirst
+	// syncAndStop is for the last time before the node stops.
+	syncAndStop
+)
+
+// trim removes entries from the log that the store has durably, and that are settled.
+func (n *Node) trim(mode trimMode) (err error) {
 	m := n.mark()
-	if s, ok := n.store.(syncer); ok && all {
+	if s, ok := n.store.(syncer); ok && mode != whatIsDurable {
 		m, err = s.Sync()
 	} else if ok {
 		m, err = s.Durable()
@@ -59,8 +69,9 @@ func (n *Node) trim(all bool) (err error) {
 	if n.options.Standbys != nil {
 		through = n.options.Standbys.Trimmable(through)
 	}
-	if err := n.waiting.save(n.log); err != nil {
+	settled, err := n.reconciler.Checkpoint(mode == syncAndStop, func() error { return n.waiting.save(n.log) })
+	if err != nil {
 		return err
 	}
-	return n.log.Trim(through)
+	return n.log.Trim(min(through, settled))
 }

@@ -9,6 +9,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/doubt"
+	"headwater/region/internal/reconcile"
 )
 
 // findTwins returns the leads for the data stores that are probably there twice, and how many it has compared.
@@ -83,7 +84,7 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 // isInCatalog reports whether the catalog of a database lists a data store.
 func isInCatalog(ctx context.Context, v view.View, id graph.ID) (bool, error) {
 	contributions, err := view.StoredContributions(ctx, v, id)
-	if isDamaged(err) {
+	if reconcile.IsDamaged(err) {
 		return false, nil
 	}
 	for _, stored := range contributions {

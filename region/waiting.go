@@ -20,7 +20,8 @@ type reportKey struct {
 // waitingJobs are jobs whose SQL mentions tables that no data store is known to be. Their lineage is derived again when a
 // data store with such a name appears. The zero value is empty.
 //
-// The jobs are stored with the log: before entries are trimmed, so that after a crash the others lead to the same jobs.
+// The jobs are stored with the log, before each checkpoint of the reconciler. After a crash, that has the SQL of the later
+// entries derived again.
 type waitingJobs struct {
 	mu    sync.Mutex // guards the fields below
 	names map[reportKey][]string

@@ -26,6 +26,7 @@ import (
 	"headwater/gateway/search"
 	"headwater/gateway/tagging"
 	"headwater/ingest/derive"
+	"headwater/internal/call"
 	"headwater/member"
 	"headwater/region/rpc"
 	"headwater/web"
@@ -145,7 +146,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	guard := &policy.Guard{Catalog: s.Gateway.Catalog, Tags: s.tags.Await, Border: s.Gateway.BorderIndex}
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
-		Notifier: s.notifier, Reports: s.reports, Words: s.words, Tags: s.tags, Policy: guard, Doubts: s.Gateway.Doubts,
+		Notifier: s.notifier, Reports: s.reports, Words: s.words, Tags: s.tags, Policy: guard, Doubts: s.Gateway.Doubts, Settle: s.settle,
 		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
@@ -155,11 +156,12 @@ func (s *Gateway) routes() (http.Handler, error) {
 	if err := s.router.routeSignIn(&s.Config.AccessConfig, s.Config.PublicURL, false); err != nil {
 		return nil, err
 	}
-	s.router.handle("/graphql", access.Read, withUser(graphql))
+	s.router.handle("/graphql", access.Read, withSettling(s.settle, withUser(graphql)))
 	s.router.handle("/mcp", access.Read, mcp.Handler(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handleFunc("POST "+gateway.CatalogPath, access.Members, s.Gateway.ServeCatalog)
+	s.router.handle(call.Prefix, access.Members, s.Gateway.CallHandler())
 	members := s.Gateway.MembersHandler(authorOf)
 	s.router.handle("GET "+gateway.MembersPath, access.Read, members)
 	s.router.handle("POST "+gateway.MembersPath, access.Edit, members)

@@ -11,13 +11,18 @@ import (
 )
 
 // readiness says whether a server has caught up with its log, whether gateways know its term, and whether it is stopping.
-type readiness struct{ caughtUp, announced, stopping atomic.Bool }
+type readiness struct {
+	caughtUp, announced, stopping atomic.Bool
+	// ruled is closed once the aliases of the naming rules are in the log.
+	ruled chan struct{}
+}
 
 // applyRules applies the naming rules to the names that are stored. The region is ready once readers see the result.
 func (s *Region) applyRules(ctx context.Context, g *errgroup.Group) {
 	if err := s.Node.ApplyRules(ctx); err != nil {
 		s.logger.Error("apply naming rules", "err", err)
 	}
+	close(s.readiness.ruled)
 	end := s.Node.Receipt()
 	s.readiness.caughtUp.Store(s.Node.Status().Mark.Position >= end.Offset)
 	g.Go(func() error {

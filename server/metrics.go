@@ -155,7 +155,11 @@ func newMetrics(s *Region) *metrics {
 	})
 	gauge("headwater_disk_free_bytes", "Free disk space of the data folder.", func() float64 { return float64(s.Node.FreeSpace()) })
 	gauge("headwater_store_bytes", "Disk space used by the graph.", func() float64 { return float64(s.Store.DiskBytes()) })
-	gauge("headwater_names_unexamined", "Names that wait to be examined for whether several tables have had them.", func() float64 { return float64(s.Node.Unexamined()) })
+	gauge("headwater_names_unexamined", "Names that wait to be examined, such as for whether several are one job.", func() float64 { return float64(s.Node.Unexamined()) })
+	gauge("headwater_log_unsettled_entries", "Entries of the log that are not applied yet, or from which more may follow.", func() float64 {
+		st := s.Node.Status()
+		return float64(st.Last - min(st.Last, st.Settled))
+	})
 	if s.standbys != nil {
 		gauge("headwater_standbys", "Standbys that are connected and could take the region's place.", func() float64 {
 			n, _ := s.standbys.Connected()

@@ -36,6 +36,7 @@ paths:
         - {name: operationName, in: query, schema: {type: string}}
         - {name: variables, in: query, description: A JSON object., schema: {type: string}}
         - {name: extensions, in: query, description: "A JSON object, for persisted queries.", schema: {type: string}}
+        - $ref: "#/components/parameters/waitSettled"
       responses:
         "200": {$ref: "#/components/responses/GraphQL"}
         default: {$ref: "#/components/responses/GraphQL"}
@@ -47,6 +48,7 @@ paths:
       x-role: reader
       parameters:
         - {name: X-Headwater-User, in: header, description: "For whom a program acts, for the audit log.", schema: {type: string}}
+        - $ref: "#/components/parameters/waitSettled"
       requestBody:
         required: true
         content:
@@ -623,7 +625,16 @@ components:
     token: {type: http, scheme: bearer, description: "A token of `headwater token create`, the shared token, or one of the OpenID provider."}
     tokenAsPassword: {type: http, scheme: basic, description: "Such a token as the password, with any user."}
   parameters:
-    wait: {name: wait, in: query, description: Respond once queries see the change., schema: {type: string, enum: [applied]}}
+    wait:
+      name: wait
+      in: query
+      description: Respond once queries see the change (applied), or also all that follows from it, such as joined jobs (settled).
+      schema: {type: string, enum: [applied, settled]}
+    waitSettled:
+      name: wait
+      in: query
+      description: First wait until the graph has all that follows from the acknowledged events. After 30 seconds the status is 504.
+      schema: {type: string, enum: [settled]}
   responses:
     Error:
       description: |

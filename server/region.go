@@ -107,6 +107,7 @@ type Region struct {
 // Run is called, which also closes it.
 func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opened *Region, err error) {
 	s := &Region{config: c, logger: logger}
+	s.readiness.ruled = make(chan struct{})
 	s.serving, s.stopServing = context.WithCancel(context.Background())
 	defer func() {
 		if err != nil {
@@ -161,6 +162,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	o := region.Options{
 		Region: c.Region, Dir: c.Data, Retention: time.Duration(c.Retention), MinFree: int64(c.MinFree), Rules: c.NamingRules(), Log: logger,
 		Derive: s.deriver, Partitions: s.deriver.Partitions, Name: jobs.Name, Lifetimes: true, Jobs: true,
+		Renamings: []region.Renaming{renamedJobs(jobNames)},
 	}
 	if s.splicer, err = s.newSplicer(); err != nil {
 		return nil, err
@@ -186,7 +188,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	s.queries = s.newQueryDecoder()
 	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire, s.history.Expire)
 	sink := reportSink{s.Node, s.deriver, jobs}
-	s.intake = source.NewHTTP(source.HTTPOptions{Sink: sink, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
+	s.intake = source.NewHTTP(source.HTTPOptions{Sink: settlingSink{sink, s}, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
 	if err := s.trackSources(sink); err != nil {
 		return nil, err
 	}
@@ -314,7 +316,7 @@ func problem(s region.Status) string {
 func (s *Region) regions(context.Context) []api.RegionStatus {
 	st := s.Node.Status()
 	return []api.RegionStatus{{
-		Name: st.Region, Problem: problem(st), Position: st.Mark.Position, Revision: st.Mark.Revision, Lag: st.Lag,
+		Name: st.Region, Problem: problem(st), Position: st.Mark.Position, Revision: st.Mark.Revision, Settled: st.Settled, Lag: st.Lag,
 		Sources: new(s.sourceStatuses()),
 	}}
 }
@@ -331,7 +333,6 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error { return s.Node.Run(applying) })
 	g.Go(func() error { return s.Node.Sweep(gctx) })
 	g.Go(func() error { return s.stopWhenFenced(gctx) })
-	g.Go(func() error { return s.replaceRenamedJobs(gctx) })
 	g.Go(func() error {
 		s.Node.ExpireState(gctx, s.expiries...)
 		return nil

@@ -42,7 +42,7 @@ func (s *Region) routes() (http.Handler, error) {
 		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
 	}
 	graphql, err := api.New(api.Options{
-		Notifier: notifier, Reports: s.reports, Words: s.indexes.words, Tags: s.tags, Policy: guard, Doubts: s.doubts,
+		Notifier: notifier, Reports: s.reports, Words: s.indexes.words, Tags: s.tags, Policy: guard, Doubts: s.doubts, Settle: s.settle,
 		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
@@ -61,7 +61,7 @@ func (s *Region) routes() (http.Handler, error) {
 	if err := s.router.routeSignIn(&s.config.AccessConfig, s.config.PublicURL, s.config.ServeGateways); err != nil {
 		return nil, err
 	}
-	s.router.handle("/graphql", access.Read, withUser(graphql))
+	s.router.handle("/graphql", access.Read, withSettling(s.settle, withUser(graphql)))
 	s.router.handle("/mcp", access.Read, mcp.Handler(graphql))
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
@@ -99,7 +99,7 @@ func (s *Region) routeGateways() (err error) {
 		head, _ := s.Node.Head()
 		return rpc.Status{
 			Region: st.Region, Epoch: head.Cursor.Epoch, Marks: map[string]graph.Mark{st.Region: st.Mark}, Lag: st.Lag,
-			Problem: problem(st), Sources: s.sourceStatuses(),
+			Settled: st.Settled, Problem: problem(st), Sources: s.sourceStatuses(),
 		}, nil
 	}})
 	if err != nil {

@@ -11,13 +11,9 @@ import (
 	"headwater/region"
 )
 
-// replaceRenamedJobs lets jobs whose names have changed, by an upgrade or by the rules, replace their old selves.
-func (s *Region) replaceRenamedJobs(ctx context.Context) error {
-	rules, err := s.config.JobNameRules()
-	if err != nil {
-		return err
-	}
-	s.Node.ReplaceRenamed(ctx, region.Renaming{
+// renamedJobs returns the renaming by which jobs whose names have changed, by an upgrade or by the rules, replace their old selves.
+func renamedJobs(rules []jobname.Rule) region.Renaming {
+	return region.Renaming{
 		Origin: openlineage.Origin, Version: jobname.Version(rules) + " " + redact.Version,
 		Successor: func(stored graph.Name, content *graph.Content, facets map[string][]byte) graph.Name {
 			if parent, ok := openlineage.StepOf(content, facets); ok {
@@ -25,8 +21,7 @@ func (s *Region) replaceRenamedJobs(ctx context.Context) error {
 			}
 			return jobname.Successor(rules, redact.Name(stored), content, facets)
 		},
-	})
-	return nil
+	}
 }
 
 // A recoveredStore reads the graph of a region once that has all events which were acknowledged before it started.

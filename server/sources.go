@@ -104,7 +104,9 @@ func (c *RegionConfig) folderReader(s *SourceConfig) func(context.Context, strin
 
 // trackSources opens the state of the region's sources, and prepares the pulls of those in its configuration.
 func (s *Region) trackSources(sink reportSink) (err error) {
-	s.sources, err = pull.NewTracker(pull.Options{Sink: s.Node, Reader: s.Node, Store: sourceStore{s.Node}, Decode: s.intake.Decode, Admit: sink.admit})
+	s.sources, err = pull.NewTracker(pull.Options{
+		Sink: s.Node, Reader: s.Node, Store: sourceStore{s.Node}, Decode: s.intake.Decode, Admit: sink.admit, Begin: s.Node.BeginListing,
+	})
 	if err != nil {
 		return err
 	}
@@ -132,12 +134,13 @@ func (s *Region) sourceStatuses() []ingest.SourceStatus { return s.sources.Statu
 func (s *Region) doubts(ctx context.Context) *doubt.Knowledge {
 	k := doubt.Join(s.sources.Doubts(time.Now()), s.Node.Doubts(ctx))
 	if s.storing.Load() > 0 {
-		k.Always = append(k.Always, doubt.New(doubt.Pending, nil, "a scan is being stored, and only a part of it may be here yet"))
+		k.Always = append(k.Always, doubt.HalfStored())
 	}
 	return k
 }
 
-// whileStoring gives answers a doubt while a handler stores a scan, which becomes visible bit by bit.
+// whileStoring gives answers a doubt while a handler receives and stores a scan. The node does that for any listing, but only once
+// it has changed the graph.
 func (s *Region) whileStoring(store http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.storing.Add(1)

@@ -25,10 +25,13 @@ func serverFlag(f *flag.FlagSet) *string {
 	return f.String("server", env("HEADWATER_SERVER", server.DefaultURL), "`URL` of the server, which HEADWATER_SERVER sets for all commands")
 }
 
+const settledUsage = "wait until the server has also worked out all that follows, such as which jobs are the same"
+
 func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
 		wait := f.Bool("wait", true, "wait until the events can be queried")
+		settled := f.Bool("settled", false, settledUsage)
 		quiet := f.Bool("quiet", false, "do not print progress")
 		most := f.Int("faults", 20, "print at most this many `faults`")
 		project := f.String("dbt", "", "also load the artifacts of dbt in this `folder`, usually target")
@@ -63,7 +66,7 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 			if c.tokenErr != nil {
 				return c.tokenErr
 			}
-			o := source.LoadOptions{Server: c.server, Token: c.token, Wait: *wait, RetryTimeout: *patience, Stdin: in}
+			o := source.LoadOptions{Server: c.server, Token: c.token, Wait: *wait, Settled: *settled, RetryTimeout: *patience, Stdin: in}
 			o.Split = splitAtlasExports(ctx)
 			logs.apply(&o)
 			if o.RetryTimeout == 0 {

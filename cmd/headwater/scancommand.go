@@ -29,6 +29,7 @@ type scanOptions struct {
 	listen, data string
 	html         string
 	dryRun       bool
+	settled      bool
 	problems     int
 	out, log     io.Writer
 	progress     *progressLine
@@ -69,6 +70,7 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 		f.StringVar(&o.data, "data", "", "`folder` to keep the graph in, without --server; by default it is deleted at the end")
 		f.StringVar(&o.html, "html", "", "write the picture, the pages of tables and jobs, and the search to this `folder` as static files, and exit")
 		f.BoolVar(&o.dryRun, "dry-run", false, "only print what is understood")
+		f.BoolVar(&o.settled, "settled", false, "with --server, "+settledUsage)
 		f.IntVar(&o.problems, "problems", 3, "print at most this many `problems` of each file")
 		f.DurationVar(&o.Patience, "patience", time.Minute, "`duration` to wait for a server that is down or overloaded")
 		asJSON := f.Bool("json", false, "print what is understood as JSON, with all problems; the texts then go to standard error")
@@ -87,6 +89,8 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 				return errors.New("--listen and --data are for serving the result, which --server sends instead")
 			case isSet(f, "html") && (isSet(f, "server") || isSet(f, "listen") || isSet(f, "data") || o.dryRun):
 				return wrongFlags("--html writes files, so it does not go with --server, --listen, --data or --dry-run")
+			case isSet(f, "settled") && (!isSet(f, "server") || o.dryRun):
+				return wrongFlags("--settled waits for a server, so it needs --server and does not go with --dry-run")
 			case isSet(f, "html") && o.html == "":
 				return wrongFlags("--html needs a folder")
 			case o.html != "":
@@ -94,6 +98,7 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 					return err
 				}
 			}
+			o.settled = o.settled || !isSet(f, "server") // its own server has nothing else to do
 			if o.Dialect == "auto" {
 				o.Dialect = ""
 			}
@@ -212,6 +217,7 @@ func (o *scanOptions) send(ctx context.Context, c client, scans []scanned) (fail
 		return c.tokenErr
 	}
 	options := source.LoadOptions{Server: c.server, Token: c.token, Wait: true, RetryTimeout: cmp.Or(o.Patience, -1), OnRetry: o.progress.retrying}
+	options.Settled = o.settled
 	for i := range scans {
 		s := &scans[i]
 		stop := o.progress.waiting(fmt.Sprintf("storing %d tasks and data stores", len(s.listing.Items)))

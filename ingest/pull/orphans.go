@@ -109,6 +109,9 @@ func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind strin
 		maps.Copy(candidates, gone)
 		clear(gone)
 	}
+	if t.options.Begin != nil {
+		defer t.options.Begin(events)()
+	}
 	receipt, err := t.append(ctx, events)
 	if err != nil {
 		return receipt, err

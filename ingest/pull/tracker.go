@@ -30,7 +30,7 @@ type Store interface {
 	SetMeta(name string, value []byte) error
 }
 
-// Options configure a Tracker. All but Reader are required.
+// Options configure a Tracker. All but Reader and Begin are required.
 type Options struct {
 	Sink  ingest.Sink
 	Store Store
@@ -40,6 +40,8 @@ type Options struct {
 	Decode func(ctx context.Context, body []byte, at time.Time) ingest.Decoded
 	// Admit returns an error if the client in ctx may not report the events. It may remove parts of them.
 	Admit func(ctx context.Context, events [][]graph.Delta) error
+	// Begin is called with the events of a listing before the first is appended, and its result after the last.
+	Begin func(events [][]graph.Delta) (end func())
 }
 
 // A Tracker knows what each source has reported. It is safe for concurrent use, and these invariants hold:

@@ -12,7 +12,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -71,7 +70,8 @@ type HTTP struct {
 //	DELETE /api/v1/namespaces/{namespace}/datasets/{name}
 //	DELETE /api/v1/namespaces/{namespace}/jobs/{name}
 //
-// With ?wait=applied a POST is answered once queries see the events.
+// With ?wait=applied a POST is answered once queries see the events, and with ?wait=settled once they also see all that
+// follows from them.
 func NewHTTP(o HTTPOptions) *HTTP {
 	if o.MaxBody == 0 {
 		o.MaxBody = MaxEvent
@@ -242,50 +242,6 @@ func (h *HTTP) handleEvent(w http.ResponseWriter, r *http.Request) {
 		a.Warnings = append(a.Warnings, Warning{Path: x.Path, Reason: x.Reason})
 	}
 	writeJSON(w, http.StatusCreated, a)
-}
-
-var errWaitParameter = errors.New(`the only value of the parameter wait is "applied"`)
-
-// waitRequested reports whether the request has the parameter wait=applied.
-func waitRequested(r *http.Request) (bool, error) {
-	switch values := r.URL.Query()["wait"]; {
-	case len(values) == 0:
-		return false, nil
-	case len(values) == 1 && values[0] == "applied":
-		return true, nil
-	default:
-		return false, fmt.Errorf("wait=%s: %w", strings.Join(values, ","), errWaitParameter)
-	}
-}
-
-// A notAppliedError is returned if events were accepted, but not applied in time.
-type notAppliedError struct {
-	receipt ingest.Receipt
-	error
-}
-
-func (e *notAppliedError) Unwrap() error { return e.error }
-
-// append is Accept for a request. If wait is set, it waits until the events are applied.
-func (h *HTTP) append(r *http.Request, wait bool, decoded []ingest.Decoded) (ingest.Receipt, error) {
-	receipt, err := h.Accept(r.Context(), decoded)
-	if err != nil || !wait || receipt.Region == "" {
-		return receipt, err
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), 30*time.Second)
-	defer cancel()
-	if err := h.options.Sink.WaitApplied(ctx, receipt); err != nil {
-		return receipt, &notAppliedError{receipt, err}
-	}
-	h.waitExamined(ctx)
-	return receipt, nil
-}
-
-// waitExamined gives a sink that joins jobs in the background a moment to do so.
-func (h *HTTP) waitExamined(ctx context.Context) {
-	if sink, ok := h.options.Sink.(interface{ WaitExamined(context.Context) }); ok {
-		sink.WaitExamined(ctx)
-	}
 }
 
 // maxEvents is the maximum number of events in a batch; maxListed is how many failed events, and how many warnings, a

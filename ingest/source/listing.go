@@ -81,8 +81,8 @@ func (h *HTTP) Listings(sources Sources) http.Handler {
 		}
 		h.Stats.Accepted.Add(uint64(applied.Accepted))
 		h.Stats.Rejected.Add(uint64(len(applied.Rejected)))
-		if err == nil && wait {
-			err = h.settle(r.Context(), applied.Receipt)
+		if err == nil && wait != waitNothing {
+			err = h.waitForListing(r.Context(), wait, applied.Receipt)
 		}
 		if err != nil {
 			h.writeError(w, r, err)
@@ -91,26 +91,6 @@ func (h *HTTP) Listings(sources Sources) http.Handler {
 		writeJSON(w, http.StatusOK, ListingResponse{Accepted: applied.Accepted, Deleted: applied.Deleted, Rejected: applied.Rejected,
 			Incomplete: applied.Incomplete, Receipt: applied.Receipt.String()})
 	})
-}
-
-// maxRounds limits how often settle finds more in the log. Each round passes columns one table further down, but a busy region
-// always has more.
-const maxRounds = 200
-
-// settle waits until the events up to a receipt are applied, and the lineage that has to be derived again because of them.
-func (h *HTTP) settle(ctx context.Context, receipt ingest.Receipt) error {
-	for range maxRounds {
-		if err := h.options.Sink.WaitApplied(ctx, receipt); err != nil {
-			return err
-		}
-		h.waitExamined(ctx)
-		last, err := h.options.Sink.Append(ctx, nil)
-		if err != nil || last == receipt {
-			break
-		}
-		receipt = last
-	}
-	return nil
 }
 
 // ErrNoListings is returned by SendListing if the server is of a version that takes none.
@@ -136,10 +116,7 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 	if err := cmp.Or(out.Encode(q), zipped.Close()); err != nil {
 		return result, err
 	}
-	path := ListingPath + url.PathEscape(name)
-	if o.Wait {
-		path += "?wait=applied"
-	}
+	path := ListingPath + url.PathEscape(name) + o.waitQuery()
 	l.method, l.timeout, l.answer = http.MethodPut, listingTimeout, &result
 	a, status, err := l.post(ctx, path, body.Bytes())
 	switch {

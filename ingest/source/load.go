@@ -25,6 +25,8 @@ type LoadOptions struct {
 	BatchEvents, BatchBytes int
 	// Wait makes Load return only after all events are applied.
 	Wait bool
+	// Settled makes it also wait for all that follows from them, such as joined jobs. It implies Wait.
+	Settled bool
 	// RetryTimeout is how long Load keeps retrying while the server is down or overloaded. Default: one minute; a
 	// negative value disables retries.
 	RetryTimeout time.Duration
@@ -96,8 +98,8 @@ func Load(ctx context.Context, files []string, o LoadOptions) (Progress, error) 
 			return l.progress, err
 		}
 	}
-	if o.Wait && l.progress.Sent > 0 {
-		return l.progress, l.waitApplied(ctx)
+	if o.Settled || o.Wait && l.progress.Sent > 0 {
+		return l.progress, l.wait(ctx)
 	}
 	return l.progress, nil
 }

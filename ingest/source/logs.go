@@ -42,7 +42,7 @@ func (h *HTTP) Logs(decode RecordDecoder) http.Handler {
 		var lines []int
 		var decoded []ingest.Decoded
 		held := 0 // bytes of the decoded records
-		flush := func(wait bool) error {
+		flush := func(wait waitFor) error {
 			receipt, err := h.append(r, wait, decoded)
 			for i, d := range decoded {
 				a.add(lines[i], d, receipt)
@@ -54,7 +54,7 @@ func (h *HTTP) Logs(decode RecordDecoder) http.Handler {
 		now := time.Now()
 		err = querylog.Read(unpacked(body, budget.LogUnpacked), o, func(record querylog.Record) error {
 			if len(decoded) == LogBatch || held > maxHeld {
-				if err := flush(false); err != nil {
+				if err := flush(waitNothing); err != nil {
 					return err
 				}
 			}

@@ -105,14 +105,14 @@ func (l *loader) postOnce(ctx context.Context, path string, body []byte) (
 	return a, res.StatusCode, retryAfter, err
 }
 
-// waitApplied waits until all events are applied, by sending an empty batch with wait=applied.
-func (l *loader) waitApplied(ctx context.Context) error {
-	a, status, err := l.post(ctx, "/api/v1/lineage/batch?wait=applied", l.encodeBatch(nil))
+// wait waits until all events are applied or settled, by sending an empty batch with the parameter wait.
+func (l *loader) wait(ctx context.Context) error {
+	a, status, err := l.post(ctx, "/api/v1/lineage/batch"+l.options.waitQuery(), l.encodeBatch(nil))
 	if err == nil && status != http.StatusOK {
 		err = fmt.Errorf("the server answered %d: %s", status, a.Error)
 	}
 	if err != nil {
-		return fmt.Errorf("the events were accepted; waiting until they are applied: %w", err)
+		return fmt.Errorf("the events were accepted; waiting until they can be queried: %w", err)
 	}
 	return nil
 }

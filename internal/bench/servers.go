@@ -59,13 +59,7 @@ func start(c server.RegionConfig, dir string) (*benchServer, error) {
 		return &benchServer{
 			URL: url, Store: s.Store, Log: s.Log, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
 			Pending: func() uint64 { st := s.Node.Status(); return st.Last - min(st.Last, st.Mark.Position) },
-			Settle: func() {
-				for ; ; time.Sleep(time.Millisecond) {
-					if last := s.Node.Receipt(); s.Node.WaitApplied(ctx, last) != nil || s.Node.Unexamined() == 0 && s.Node.Receipt() == last {
-						return
-					}
-				}
-			},
+			Settle:  func() { _ = s.Node.WaitSettled(ctx, s.Node.Receipt()) }, // it fails only if the benchmark ends
 		}, nil
 	}
 }

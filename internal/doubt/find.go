@@ -43,7 +43,8 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 			f.parts = append(f.parts, p.indexed())
 		}
 	}
-	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources) > 0 {
+	f.busy, f.stale = k.busyBacklogs(v), map[string][]graph.ID{}
+	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources)+len(k.Stale)+len(f.busy) > 0 {
 		if err := f.examine(ctx); err != nil {
 			return nil, err
 		}
@@ -53,7 +54,7 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 	}
 	doubts, err := f.describeHits(ctx)
 	if f.Everything || len(s.Readers)+len(s.Writers) > 0 {
-		doubts = append(doubts, k.Always...)
+		doubts = slices.Concat(doubts, k.Always, f.describePending(ctx))
 	}
 	for _, g := range f.gaps {
 		doubts = append(doubts, OfGap(g))
@@ -79,6 +80,12 @@ type finder struct {
 	// platforms has what is needed of the data stores of each. It is only filled if a source fails.
 	platforms map[string]mention.Use
 	gaps      []view.Gap
+
+	// busy has the backlogs that must be asked, and names is only filled if there are any. stale has the nodes that each
+	// Stale concerns, by its message.
+	busy  []Backlog
+	names []scopeName
+	stale map[string][]graph.ID
 }
 
 // A need is a node of the scope, with the uses of it that would add to the answer.
@@ -177,6 +184,7 @@ func (f *finder) lookUp(n *view.Node) {
 		f.platforms[PlatformOf(n.Name.Namespace)] |= use
 	}
 	f.lookUpName(n, n.ID, n.Name.Name, use)
+	f.notePending(n.ID, n.ID, n.Name, use)
 	names := n.Aliases
 	if n.Global != nil {
 		names = slices.Concat(names, n.Global.ReadAs, n.Global.WrittenAs)
@@ -184,7 +192,9 @@ func (f *finder) lookUp(n *view.Node) {
 		names = slices.Compact(names)
 	}
 	for _, alias := range names {
-		f.lookUpName(n, alias.ID(), alias.Name, use)
+		id := alias.ID()
+		f.lookUpName(n, id, alias.Name, use)
+		f.notePending(n.ID, id, alias, use)
 	}
 	if f.Root.Base() == n.ID {
 		f.lookUpColumns(n, use)

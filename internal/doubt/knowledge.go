@@ -16,6 +16,14 @@ type Knowledge struct {
 	Sources []Source
 	// Always are the doubts that every answer about the graph has: leads that are missing themselves.
 	Always []Doubt
+
+	// The fields below are no part of the stamp, so an answer with a doubt from them must not be cached.
+
+	// Stale has what the parts do not cover yet.
+	Stale []Stale
+	// Backlogs has one for each region that reports it. Unshared is set at gateways, and is neither joined nor encoded.
+	Backlogs []Backlog
+	Unshared Unshared
 }
 
 // Join returns the knowledge of several regions.
@@ -24,7 +32,8 @@ func Join(all ...*Knowledge) *Knowledge {
 	for _, k := range all {
 		if k != nil {
 			joined.Parts, joined.Sources = append(joined.Parts, k.Parts...), append(joined.Sources, k.Sources...)
-			joined.Always = append(joined.Always, k.Always...)
+			joined.Always, joined.Stale = append(joined.Always, k.Always...), append(joined.Stale, k.Stale...)
+			joined.Backlogs = append(joined.Backlogs, k.Backlogs...)
 		}
 	}
 	return joined
@@ -57,7 +66,7 @@ func (k *Knowledge) Versions() (versions []uint64) {
 
 // Encode returns the knowledge for a gateway, without the leads of the parts that it has already.
 func (k *Knowledge) Encode(known []uint64) ([]byte, error) {
-	sent := Knowledge{Sources: k.Sources, Always: k.Always}
+	sent := Knowledge{Sources: k.Sources, Always: k.Always, Stale: k.Stale, Backlogs: k.Backlogs}
 	for _, p := range k.Parts {
 		if slices.Contains(known, p.Version) {
 			p = &Part{Version: p.Version}

@@ -8,6 +8,7 @@ package shared
 import (
 	"headwater/graph"
 	"headwater/internal/call"
+	"headwater/internal/doubt"
 )
 
 // The methods of a region.
@@ -20,7 +21,19 @@ const (
 	Lives call.Method[[]graph.ID, []Life] = "lives"
 	// Settle tells it what all regions together have seen of some names.
 	Settle call.Method[[]Life, bool] = "settle"
+	// WaitSettled waits until all that it has acknowledged is settled.
+	WaitSettled call.Method[bool, Progress] = "wait-settled"
+	// Pending returns the nodes of an answer about which it has yet to draw conclusions.
+	Pending call.Method[doubt.PendingQuery, doubt.PendingNodes] = "pending"
 )
+
+// Progress is how far a region is that has settled.
+type Progress struct {
+	// Revision has all consequences.
+	Revision uint64
+	// Learned counts how often it had appended what it learned from others, before it began to wait.
+	Learned uint64
+}
 
 // A Schema has the columns of a data store as all regions together know them.
 type Schema struct {

@@ -241,14 +241,14 @@ func parsePartialWalkRequest(m *pb.PartialWalkRequest) walk.PartialRequest {
 
 func statusMessage(s *Status) *pb.StatusResponse {
 	return &pb.StatusResponse{
-		Region: s.Region, Epoch: s.Epoch, Marks: marksMessage(s.Marks), Lag: int64(s.Lag),
+		Region: s.Region, Epoch: s.Epoch, Marks: marksMessage(s.Marks), Lag: int64(s.Lag), Settled: s.Settled,
 		Problem: s.Problem, Sources: convert(s.Sources, sourceMessage),
 	}
 }
 
 func parseStatus(m *pb.StatusResponse) Status {
 	return Status{
-		Region: m.Region, Epoch: m.Epoch, Marks: parseMarks(m.Marks), Lag: time.Duration(m.Lag),
+		Region: m.Region, Epoch: m.Epoch, Marks: parseMarks(m.Marks), Lag: time.Duration(m.Lag), Settled: m.Settled,
 		Problem: m.Problem, Sources: convert(m.Sources, parseSource),
 	}
 }

@@ -29,6 +29,8 @@ type Status struct {
 	Marks map[string]graph.Mark
 	// Lag is how long the oldest acknowledged log entry has been waiting to be applied.
 	Lag time.Duration
+	// Settled is the offset up to which all consequences of the log have been applied, or 0 if that is not known.
+	Settled uint64
 	// Problem is why the node does not accept or apply events. It is empty if it does.
 	Problem string
 	// Sources are those that the region pulls, or whose listings clients send.

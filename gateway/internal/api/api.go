@@ -99,6 +99,9 @@ type Options struct {
 	Runs health.Source
 	// Doubts returns what the regions know to lack. If it is nil, answers only have the doubts that follow from the graph.
 	Doubts func(ctx context.Context) *doubt.Knowledge
+	// Settle waits until the graph has all that follows from the events that have been acknowledged, and returns a gap for
+	// each region that has not got there. If it is nil, nothing follows from events.
+	Settle func(ctx context.Context) []view.Gap
 	// Reports computes the reports on the whole graph, and heat. If it is nil, there are none, and searches rank by name.
 	Reports *reports.Service
 	// Words has the index for searches by words. If it is nil, searches only find names that contain their text.
@@ -153,6 +156,8 @@ type RegionStatus struct {
 	Problem string
 	// Position and Revision are those of the region's graph.Mark.
 	Position, Revision uint64
+	// Settled is the position up to which all consequences of events have been applied, or 0 if that is unknown.
+	Settled uint64
 	// Lag is how far the region's graph is behind the events that it has accepted. It is negative if unknown.
 	Lag time.Duration
 	// Epoch identifies the region's data. It is empty if unknown.

@@ -72,7 +72,7 @@ type QueryResolver interface {
 	Browse(ctx context.Context, kind NodeKind, path []string, first *int, after *string) (*connection[*BrowseEntry], error)
 	Reports(ctx context.Context) ([]*ReportInfo, error)
 	Report(ctx context.Context, name string, options []*ReportOptionInput, kinds []string, namespace *string, owner *string, tag *string, sort *string, descending bool, first int, after *string) (*Report, error)
-	Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, limit int, after *string) (*lineage, error)
+	Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, settled bool, limit int, after *string) (*lineage, error)
 	Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error)
 	RecentChanges(ctx context.Context, first int, meaningful bool) (*RecentChanges, error)
 	Runs(ctx context.Context, of NodeRef, first int, at *string) (*RunHistory, error)
@@ -963,7 +963,7 @@ var objectBindings = []executor.Object{
 		{Name: "browse", Go: QueryResolver.Browse, Args: []string{"kind", "path", "first", "after"}},
 		{Name: "reports", Go: QueryResolver.Reports},
 		{Name: "report", Go: QueryResolver.Report, Args: []string{"name", "options", "kinds", "namespace", "owner", "tag", "sort", "descending", "first", "after"}},
-		{Name: "lineage", Go: QueryResolver.Lineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "limit", "after"}},
+		{Name: "lineage", Go: QueryResolver.Lineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "settled", "limit", "after"}},
 		{Name: "overview", Go: QueryResolver.Overview, Args: []string{"by", "open", "limit"}},
 		{Name: "recentChanges", Go: QueryResolver.RecentChanges, Args: []string{"first", "meaningful"}},
 		{Name: "runs", Go: QueryResolver.Runs, Args: []string{"of", "first", "at"}},
@@ -1044,6 +1044,7 @@ var objectBindings = []executor.Object{
 		{Name: "problem", Go: "Problem"},
 		{Name: "revision", Go: "Revision"},
 		{Name: "position", Go: "Position"},
+		{Name: "settled", Go: "Settled"},
 		{Name: "lagSeconds", Go: "LagSeconds"},
 		{Name: "sources", Go: (*Region).Sources},
 	}},
@@ -2320,7 +2321,7 @@ enum DoubtKind {
   NO_LOG
   "The question needs a tag that no node has."
   NO_TAGS
-  "The server has not finished looking for what the answer needs."
+  "The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs."
   PENDING
   "The lineage goes on beyond the depth that was asked for."
   DEPTH
@@ -3904,6 +3905,11 @@ type Query {
     half of the time limit are listed as gaps, and so are unknown regions.
     """
     atLeast: String
+    """
+    Wait until the graph includes all events that have been acknowledged, and all that follows from them, such as joined jobs.
+    Regions that do not get there in half of the time limit are listed as gaps.
+    """
+    settled: Boolean! = false
     "The maximum number of nodes, 1 to 100000 (the server can be configured to another maximum)."
     limit: Int! = 1000
     "The ` + "`" + `truncated.after` + "`" + ` of the previous answer, to continue it. All other arguments but ` + "`" + `limit` + "`" + ` must be the same."
@@ -5008,6 +5014,11 @@ type Region {
   revision: String! @filtered
   "The last position of the region's log that the graph includes, for example ` + "`" + `eu@1042` + "`" + `. It can be used as ` + "`" + `atLeast` + "`" + `."
   position: String! @filtered
+  """
+  The position up to which the graph also includes all that follows from the events, such as joined jobs. It is null if that is not
+  known: for a moment after a crash or an upgrade, and if the region does not respond.
+  """
+  settled: String @filtered
   "How many seconds the graph is behind the events that the region has accepted, if known."
   lagSeconds: Float @filtered
   "The sources that the region pulls, or whose scans clients send, sorted by name. It is null if the region does not respond."

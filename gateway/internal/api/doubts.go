@@ -58,7 +58,7 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	if err != nil {
 		return nil, false, fmt.Errorf("doubts: %w", err)
 	}
-	if slices.ContainsFunc(found, func(d doubt.Doubt) bool { return d.Kind == doubt.Gap || d.Kind == doubt.Cut }) {
+	if slices.ContainsFunc(found, func(d doubt.Doubt) bool { return d.Kind == doubt.Gap || d.Kind == doubt.Cut || d.Kind == doubt.Pending }) {
 		s.preventCaching()
 	}
 	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness()))
@@ -108,7 +108,11 @@ func (s *session) findDoubts(ctx context.Context, v *sharedView, b *basis) (foun
 		whole, root = v.restricted.Unrestricted(scope.Root)
 		scope.Root = root[0]
 	}
-	leads, err := s.knowledge(ctx).Find(ctx, whole, scope, len(s.denied) > 0)
+	known := v.knowledge
+	if known == nil {
+		known = s.knowledge(ctx)
+	}
+	leads, err := known.Find(ctx, whole, scope, len(s.denied) > 0)
 	for i := 0; i < len(leads) && err == nil; i++ {
 		leads[i].Nodes, err = v.restricted.Conceal(ctx, leads[i].Nodes...)
 	}
@@ -117,14 +121,17 @@ func (s *session) findDoubts(ctx context.Context, v *sharedView, b *basis) (foun
 
 // knowledge returns what the regions know to lack. All fields of a request get the same.
 func (s *session) knowledge(ctx context.Context) *doubt.Knowledge {
-	s.knowledgeOnce.Do(func() {
-		if s.options.Doubts != nil {
-			ctx, cancel := s.readContextFor(ctx, walkShare)
-			defer cancel()
-			s.knownDoubts = s.options.Doubts(ctx)
-		}
-	})
+	s.knowledgeOnce.Do(func() { s.knownDoubts = s.readKnowledge(ctx) })
 	return s.knownDoubts
+}
+
+func (s *session) readKnowledge(ctx context.Context) *doubt.Knowledge {
+	if s.options.Doubts == nil {
+		return nil
+	}
+	ctx, cancel := s.readContextFor(ctx, walkShare)
+	defer cancel()
+	return s.options.Doubts(ctx)
 }
 
 // cacheKey returns what the response to a request is cached under. Leads change without the nodes that they concern, so a request

@@ -125,7 +125,7 @@ func (q *query) newWalk(direction graph.Direction, granularity graph.Granularity
 
 // Lineage implements the GraphQL field Query.lineage.
 func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity,
-	depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf, atLeast *string, limit int,
+	depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf, atLeast *string, settled bool, limit int,
 	after *string) (*lineage, error) {
 	walkQuery, err := q.newWalk(direction, granularity, depth, dependencies, filter, limit)
 	if err != nil {
@@ -140,7 +140,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 		return nil, err
 	}
 	s := sessionOf(ctx)
-	v, err := s.view(ctx, at)
+	v, err := s.viewAfter(ctx, at, settled)
 	if err != nil {
 		return nil, err
 	}

@@ -1878,7 +1878,7 @@ const (
 	DoubtKindNoLog DoubtKind = "NO_LOG"
 	// The question needs a tag that no node has.
 	DoubtKindNoTags DoubtKind = "NO_TAGS"
-	// The server has not finished looking for what the answer needs.
+	// The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs.
 	DoubtKindPending DoubtKind = "PENDING"
 	// The lineage goes on beyond the depth that was asked for.
 	DoubtKindDepth DoubtKind = "DEPTH"

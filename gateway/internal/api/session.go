@@ -109,11 +109,22 @@ type sharedView struct {
 	// gaps are the regions that have not reached the requested position.
 	gaps   []view.Gap
 	cancel context.CancelFunc
+	// knowledge, unless nil, replaces that of the session, which may be from before the view has waited.
+	knowledge *doubt.Knowledge
 }
 
 // view returns the view at a state, and opens it for the first field that needs it. The session closes it.
 func (s *session) view(ctx context.Context, at view.At) (*sharedView, error) {
+	return s.viewAfter(ctx, at, false)
+}
+
+// viewAfter is view. If settled is set, the view is opened once the graph has settled.
+func (s *session) viewAfter(ctx context.Context, at view.At, settled bool) (*sharedView, error) {
 	key := formatPositions(at.AtLeast)
+	settled = settled && s.options.Settle != nil
+	if settled {
+		key += " settled"
+	}
 	asOf := ""
 	if !at.AsOf.IsZero() {
 		asOf = at.AsOf.UTC().Format(time.RFC3339Nano)
@@ -126,8 +137,22 @@ func (s *session) view(ctx context.Context, at view.At) (*sharedView, error) {
 		s.views[key] = v
 	}
 	s.mu.Unlock()
-	v.once.Do(func() { v.err = v.open(ctx, s, at) })
+	v.once.Do(func() {
+		if settled {
+			v.settle(ctx, s)
+		}
+		v.err = v.open(ctx, s, at)
+	})
 	return v, v.err
+}
+
+// settle waits for half of the remaining time until the graph has settled, and lists the regions that have not as gaps.
+func (v *sharedView) settle(ctx context.Context, s *session) {
+	s.preventCaching()
+	waitCtx, cancel := s.readContextFor(ctx, 0.5)
+	defer cancel()
+	v.gaps = s.options.Settle(waitCtx)
+	v.knowledge = s.readKnowledge(ctx)
 }
 
 // Handles returns the handle graph of the underlying view, or nil if it has none.

@@ -14,6 +14,7 @@ type Region struct {
 	Healthy            bool
 	Problem            *string
 	Revision, Position string
+	Settled            *string
 	LagSeconds         *float64
 
 	sources *[]ingest.SourceStatus

@@ -88,8 +88,8 @@ func (x *Examination) writersOf(table graph.ID) []*process {
 	return writers
 }
 
-// Deltas returns what brings the graph in line with the conclusions about a process. now dates a changed alias.
-func (x *Examination) Deltas(id graph.ID, now int64) (deltas []graph.Delta) {
+// Deltas returns what brings the graph in line with the conclusions about a process.
+func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 	p := x.process(id)
 	if p.name.IsZero() {
 		return nil
@@ -99,7 +99,7 @@ func (x *Examination) Deltas(id graph.ID, now int64) (deltas []graph.Delta) {
 		alias = graph.JobAlias{Job: l.to.name, Evidence: l.evidence}
 	}
 	if alias != p.alias {
-		d := graph.Delta{Subject: p.name, Origin: graph.JoinOrigin, Time: max(now, p.aliasTime+1), State: graph.Deleting}
+		d := graph.Delta{Subject: p.name, Origin: graph.JoinOrigin, Time: max(p.last, p.aliasTime+1), State: graph.Deleting}
 		if !alias.Job.IsZero() {
 			d.State, d.Content.JobAlias = graph.Declared, &alias
 		}

@@ -109,13 +109,9 @@ func until(t *testing.T, lacks func() string) {
 func (s *site) settle() uint64 {
 	s.t.Helper()
 	node := s.region.Node
-	until(s.t, func() string {
-		last := node.Receipt()
-		if node.WaitApplied(s.t.Context(), last) != nil || node.Unexamined() > 0 || node.Receipt() != last {
-			return "the region does not come to rest"
-		}
-		return ""
-	})
+	if err := node.WaitSettled(s.t.Context(), node.Receipt()); err != nil {
+		s.t.Fatal(err)
+	}
 	return node.Status().Mark.Revision
 }
 

@@ -3036,6 +3036,7 @@ type StatusResponse struct {
 	Lag           int64                  `protobuf:"varint,4,opt,name=lag,proto3" json:"lag,omitempty"`
 	Problem       string                 `protobuf:"bytes,5,opt,name=problem,proto3" json:"problem,omitempty"`
 	Sources       []*Source              `protobuf:"bytes,6,rep,name=sources,proto3" json:"sources,omitempty"`
+	Settled       uint64                 `protobuf:"varint,7,opt,name=settled,proto3" json:"settled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3110,6 +3111,13 @@ func (x *StatusResponse) GetSources() []*Source {
 		return x.Sources
 	}
 	return nil
+}
+
+func (x *StatusResponse) GetSettled() uint64 {
+	if x != nil {
+		return x.Settled
+	}
+	return 0
 }
 
 // A Source is an ingest.SourceStatus. Times are in nanoseconds since 1970, and 0 is none.
@@ -4217,14 +4225,15 @@ const file_region_proto_rawDesc = "" +
 	"\x05names\x18\x02 \x01(\fR\x05names\x12\x18\n" +
 	"\adeleted\x18\x03 \x01(\bR\adeleted\"'\n" +
 	"\rStatusRequest\x12\x16\n" +
-	"\x06region\x18\x01 \x01(\tR\x06region\"\xbc\x02\n" +
+	"\x06region\x18\x01 \x01(\tR\x06region\"\xd6\x02\n" +
 	"\x0eStatusResponse\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\tR\x05epoch\x12D\n" +
 	"\x05marks\x18\x03 \x03(\v2..headwater.region.v1.StatusResponse.MarksEntryR\x05marks\x12\x10\n" +
 	"\x03lag\x18\x04 \x01(\x03R\x03lag\x12\x18\n" +
 	"\aproblem\x18\x05 \x01(\tR\aproblem\x125\n" +
-	"\asources\x18\x06 \x03(\v2\x1b.headwater.region.v1.SourceR\asources\x1aS\n" +
+	"\asources\x18\x06 \x03(\v2\x1b.headwater.region.v1.SourceR\asources\x12\x18\n" +
+	"\asettled\x18\a \x01(\x04R\asettled\x1aS\n" +
 	"\n" +
 	"MarksEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12/\n" +

@@ -1,0 +1,335 @@
+package reconcile
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/lifetime"
+)
+
+// The reasons to examine the lifetimes of a name.
+const (
+	// newWriter only matters if the name has another one, or has ever been dropped.
+	// For a process, it applies to the names that this uses.
+	newWriter reason = iota + 1
+	// reused is for a name that has been dropped or renamed, or that has bindings.
+	reused
+	// related is for a name that is among the lifetime.Conclusion.Related of another.
+	related
+)
+
+// maxNameUsers is how many contributions a name may have for its lifetimes to be told apart.
+const maxNameUsers = 2000
+
+// The state of the log has a key for each contested name: contestedPrefix, followed by its ID.
+const contestedPrefix, contestedEnd = "contested/", "contested0"
+
+// lifetimes is the stage that tells apart the tables that have had one name; see package lifetime.
+type lifetimes struct {
+	*Reconciler
+
+	mu sync.Mutex // guards contested
+	// contested are the names that have had bindings. A new reader of one may need a binding, too.
+	contested map[graph.ID]bool
+}
+
+func addLifetimes(r *Reconciler) (err error) {
+	l := &lifetimes{Reconciler: r, contested: map[graph.ID]bool{}}
+	r.addStage(&stage{doing: "examining reused names", dirty: l.dirty, examine: l.examine, matters: l.matters})
+	state := r.options.Log.BeginReading()
+	state.Scan(contestedPrefix, contestedEnd, func(key string, _ []byte) bool {
+		var name graph.ID
+		name, err = graph.ParseID(strings.TrimPrefix(key, contestedPrefix))
+		l.contested[name] = true
+		return err == nil
+	})
+	return errors.Join(err, state.Err())
+}
+
+func (l *lifetimes) isContested(name graph.ID) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.contested[name]
+}
+
+// dirty implements stage.dirty. It marks the names that may have got another meaning.
+func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for i := range refreshes {
+		if r := &refreshes[i]; r.Record != nil && r.Time != 0 { // a run, not a graph.Rebind
+			for _, binding := range r.Record.Bindings {
+				mark(binding.Name.ID(), reused)
+			}
+		}
+	}
+	for i := range changes {
+		c := &changes[i]
+		for _, e := range c.Deletions {
+			mark(e.Node, reused)
+			if n := len(e.Deletions); n > 0 && !e.Deletions[n-1].RenamedTo.IsZero() {
+				mark(e.Deletions[n-1].RenamedTo.ID(), reused)
+			}
+		}
+		if !c.History {
+			continue
+		}
+		for _, e := range c.Aliases {
+			if e.From.Kind() == graph.ProcessKind { // the names of one job write one table
+				mark(e.From, newWriter)
+			} else if c.Key.Origin == graph.RuleOrigin { // one of the two may have been dropped
+				mark(e.From, reused)
+				mark(e.To, reused)
+			}
+		}
+		if c.Key.Subject.Kind() == graph.ProcessKind { // the index has only the names that it mentions for the first time
+			mark(c.Key.Subject, newWriter)
+		}
+		for _, e := range c.Index {
+			if l.contested[e.Node] {
+				mark(e.Node, reused)
+			} else if e.Writes {
+				mark(e.Node, newWriter)
+			}
+		}
+		for _, e := range c.Facts {
+			if e.Rank == plan.RankWriter {
+				mark(e.Node, newWriter)
+			}
+		}
+	}
+}
+
+// matters implements stage.matters.
+func (l *lifetimes) matters(ctx context.Context, v view.View, it item) (bool, error) {
+	if it.id.Kind() != graph.ProcessKind {
+		if it.reason > newWriter {
+			return true, nil
+		}
+		if deletions, err := view.StoredDeletions(v, it.id); len(deletions) > 0 || err != nil {
+			return true, err
+		}
+		return hasSeveralWriters(ctx, v, it.id)
+	}
+	names, err := l.namesOf(ctx, v, it.id)
+	for _, name := range names {
+		if matters, err := l.matters(ctx, v, name); matters || err != nil {
+			return matters, err
+		}
+	}
+	return false, err
+}
+
+// An examination collects the conclusions about several names.
+type examination struct {
+	*lifetimes
+	view    view.View
+	reports []graph.Delta
+	// rebound has a graph.Rebind for each contribution whose bindings change.
+	rebound map[graph.Key]graph.Delta
+	done    map[graph.ID]reason
+	// bound has the names with bindings.
+	bound []graph.ID
+}
+
+// examine appends the next deltas that bring the graph in line with the lifetimes of names.
+func (l *lifetimes) examine(ctx context.Context, b *batch) error {
+	x := examination{lifetimes: l, rebound: map[graph.Key]graph.Delta{}, done: map[graph.ID]reason{}}
+	err := l.read(ctx, func(v view.View) error {
+		x.view = v
+		return x.names(ctx, b.items)
+	})
+	if err != nil {
+		return err
+	}
+
+	// Reports are a part of the history of other names, so the bindings wait for the next pass.
+	deltas := x.reports
+	if len(deltas) > 0 {
+		for _, it := range b.items {
+			b.again(it)
+		}
+	} else {
+		for _, key := range slices.SortedFunc(maps.Keys(x.rebound), graph.Key.Compare) {
+			deltas = append(deltas, x.rebound[key])
+		}
+	}
+
+	state := l.options.Log.BeginBeside()
+	contested := slices.DeleteFunc(x.bound, l.isContested)
+	for _, name := range contested {
+		state.Set(contestedPrefix+name.String(), []byte{1})
+	}
+	if err := b.conclude(ctx, deltas, state); err != nil {
+		return err
+	}
+
+	// A name may have got a reader since the view was opened, which nothing has marked.
+	for _, name := range contested {
+		l.mu.Lock()
+		l.contested[name] = true
+		l.mu.Unlock()
+		b.again(item{name, reused})
+	}
+	return nil
+}
+
+func (x *examination) names(ctx context.Context, names []item) error {
+	for _, it := range names {
+		if err := x.name(ctx, it.id, it.reason); err != nil && !errors.Is(err, view.ErrNoHistory) && !IsDamaged(err) {
+			return err
+		}
+	}
+	return nil
+}
+
+func (x *examination) name(ctx context.Context, name graph.ID, why reason) error {
+	if x.done[name] >= why {
+		return nil
+	}
+	x.done[name] = why
+	if name.Kind() == graph.ProcessKind {
+		names, err := x.namesOf(ctx, x.view, name)
+		if err != nil {
+			return err
+		}
+		return x.names(ctx, names)
+	}
+	if matters, err := x.matters(ctx, x.view, item{name, why}); err != nil || !matters {
+		return err
+	}
+
+	h, err := view.HistoryOf(ctx, x.view, name, maxNameUsers)
+	if err != nil {
+		return err
+	}
+	c, err := lifetime.Conclude(h, x.options.Replaces, why == related)
+	if err != nil {
+		return err
+	}
+
+	for _, d := range c.Reports {
+		if err := x.report(ctx, d); err != nil {
+			return err
+		}
+	}
+	for _, contribution := range h.Contributions {
+		x.rebind(&contribution.Record, h.IDs, c.Bindings[contribution.Record.Key()])
+	}
+	if len(c.Bindings) > 0 {
+		x.bound = append(x.bound, h.IDs...)
+	}
+	for _, id := range c.Related {
+		if err := x.name(ctx, id, related); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// namesOf returns the names that a pending process makes worth examining, sorted.
+func (l *lifetimes) namesOf(ctx context.Context, v view.View, process graph.ID) (names []item, _ error) {
+	reasons := map[graph.ID]reason{}
+
+	// What was concluded before it was joined with others may no longer hold.
+	hasChanged := false
+	if err := view.StoredRecords(ctx, v, process, func(r *plan.Record) error {
+		for _, binding := range r.Bindings {
+			reasons[binding.Name.ID()] = reused
+		}
+		hasChanged = hasChanged || hasSeveralContents(r)
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+	add := func(name graph.ID, isWritten bool) {
+		if l.isContested(name) {
+			reasons[name] = reused
+		} else if isWritten {
+			reasons[name] = max(reasons[name], newWriter)
+		}
+	}
+
+	// The names that it has stopped using, or only drops, have no flows. Most jobs have always done the same.
+	if hasChanged {
+		changes, _, err := asReported(ctx, v, process)
+		if err != nil && !IsDamaged(err) {
+			return nil, err
+		}
+		for i := range changes {
+			for _, e := range changes[i].Index {
+				add(e.Node, e.Writes)
+			}
+		}
+	}
+
+	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
+		query := view.FlowQuery{Layer: graph.UseLayer, Dir: dir}
+		if _, err := v.Flows(ctx, []graph.ID{process}, query, func(flows []view.Flow) error {
+			for _, f := range flows {
+				add(f.To, dir == graph.Downstream)
+			}
+			return nil
+		}); err != nil {
+			return nil, err
+		}
+	}
+	for _, name := range slices.SortedFunc(maps.Keys(reasons), graph.ID.Compare) {
+		names = append(names, item{name, reasons[name]})
+	}
+	return names, nil
+}
+
+// report adds a report, unless its contribution has one that is as new.
+func (x *examination) report(ctx context.Context, d graph.Delta) error {
+	known := false
+	_, err := x.view.Contributions(ctx, []graph.ID{d.Subject.ID()}, func(v plan.Version) error {
+		last, _ := v.Record.LastEvents()
+		known = known || v.Record.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
+		return nil
+	})
+	if !known {
+		x.reports = append(x.reports, d)
+	}
+	return err
+}
+
+// rebind replaces the bindings that a contribution has for some names.
+func (x *examination) rebind(r *plan.Record, names []graph.ID, bindings []graph.Binding) {
+	before := r.Bindings
+	if d, ok := x.rebound[r.Key()]; ok {
+		before = d.Bindings
+	}
+	for _, b := range before {
+		if !slices.Contains(names, b.Name.ID()) {
+			bindings = append(bindings, b)
+		}
+	}
+	slices.SortFunc(bindings, func(a, b graph.Binding) int { return a.Name.Compare(b.Name) })
+	if !slices.Equal(bindings, before) {
+		x.rebound[r.Key()] = graph.Delta{Task: graph.Rebind, Subject: r.Subject, Origin: r.Origin, Bindings: bindings}
+	}
+}
+
+// hasSeveralWriters reports whether several jobs write a name.
+func hasSeveralWriters(ctx context.Context, v view.View, name graph.ID) (several bool, err error) {
+	var first graph.ID
+	q := view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream, FromDeleted: true}
+	_, err = v.Flows(ctx, []graph.ID{name}, q, func(flows []view.Flow) error {
+		for _, f := range flows {
+			if first.IsZero() {
+				first = f.To
+			}
+			several = several || f.To != first
+		}
+		return nil
+	})
+	return several, err
+}

@@ -1,0 +1,370 @@
+// Package reconcile draws the conclusions that follow from a region's reports, and knows up to which offset of the log
+// all of them have been applied: the settled offset.
+//
+// A batch that has been applied makes some nodes pending in some stages. One loop examines them, and appends its
+// conclusions to the log, where they are applied like any other event. The stages, in their order:
+//
+//	recovery    finds the pending nodes again after a restart           recovery.go
+//	rules       gives stored names the aliases of changed naming rules  Options.ApplyRules
+//	renamed     deletes jobs that now report under another name         renamed.go
+//	jobs        joins the processes that are one job                    jobs.go
+//	lifetimes   tells apart the tables that have had one name           lifetimes.go
+//	removals    keeps the flows hidden that editors have removed        removals.go
+//
+// Every piece of pending work has a cause: the offset of the earliest event from outside that it may follow from. So
+// have the entries that the region appends itself, which are called follow-ups: conclusions, and requests to derive
+// lineage again (followups.go). These invariants hold:
+//
+//  1. The settled offset is below the cause of every pending node, and of every follow-up that has not been applied.
+//  2. Work passes its cause on before it ends: a follow-up is registered before its node stops being pending, and the
+//     nodes that a batch makes pending are registered together with its position.
+//  3. A round examines only the work with a cause up to its target. So it ends, and the settled offset advances, however
+//     many events keep arriving.
+//  4. A stage runs only when the stages before it have nothing to do in the round, and all follow-ups of the round have
+//     been applied. It takes its nodes in the order of their IDs.
+//  5. The log is not trimmed beyond the saved settled offset (checkpoint.go), so it has all entries from which pending
+//     work can follow. If it has not, everything is examined again.
+package reconcile
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/lifetime"
+	"headwater/region/log"
+)
+
+// Options configure a Reconciler. The stages of nil functions and false flags have nothing to do.
+type Options struct {
+	Store  view.Store
+	Log    *log.Log
+	Logger *slog.Logger
+	// Applied is the position of the store.
+	Applied uint64
+	// Report appends events with what they add to the history of runs, and returns the offset of the last.
+	Report func(ctx context.Context, events [][]graph.Delta) (uint64, error)
+	// Pace returns a function that long work calls between its steps, to leave the cores to queries.
+	Pace func() func(context.Context)
+
+	// ApplyRules passes the events that the current naming rules need to report.
+	ApplyRules func(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error
+	Renamings  []Renaming
+	Jobs       bool
+	// Replaces enables the stage of lifetimes.
+	Replaces lifetime.Replaces
+	// Derives is set if lineage is derived from SQL.
+	Derives bool
+	// Retention is how long removals that have ended are kept. A negative one is for ever.
+	Retention time.Duration
+}
+
+// A reason says why a node is pending in a stage. A higher one includes the lower.
+type reason uint8
+
+// everything is pending in a stage that does not know its nodes yet.
+var everything graph.ID
+
+// An item is a pending node.
+type item struct {
+	id     graph.ID
+	reason reason
+}
+
+// work is what a stage has to do for a node.
+type work struct {
+	reason reason
+	cause  uint64
+}
+
+// A stage is one kind of conclusion.
+type stage struct {
+	// doing describes its work for the log.
+	doing string
+	// dirty, unless nil, marks the nodes that applied changes make pending. It must not use the reconciler.
+	dirty func(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason))
+	// examine draws the conclusions about the nodes of a batch. If it returns an error, they stay pending.
+	examine func(ctx context.Context, b *batch) error
+	// matters, unless nil, returns false if a quick look shows that nothing will follow from a pending node.
+	matters func(ctx context.Context, v view.View, it item) (bool, error)
+
+	// Reconciler.mu guards these. examining has the nodes that have been taken out of pending, and are not done yet.
+	pending, examining map[graph.ID]work
+	// failing is set while the last examination has failed. Only the loop uses it.
+	failing bool
+}
+
+// A Reconciler is that of one region. It is safe for concurrent use.
+type Reconciler struct {
+	options Options
+	// Removals lets editors' changes take effect without waiting for a round.
+	Removals *Removals
+	renamer  *renamer
+
+	// stages has all that are enabled, in their order.
+	stages          []*stage
+	recovery, rules *stage
+
+	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
+	replayEnd uint64
+	// resumed is the checkpoint that was found then, or zero.
+	resumed checkpoint
+	// wake has a value if there may be new work, and hurry if somebody has begun to wait.
+	wake, hurry chan struct{}
+	waiters     atomic.Int32
+	// appending is held while follow-ups are appended and registered, so that none is planned before its cause is known.
+	appending sync.Mutex
+
+	mu               sync.Mutex // guards the fields below
+	applied, settled uint64
+	// moved is closed and replaced when applied or settled has changed, and when the reconciler has stopped.
+	moved     chan struct{}
+	stopped   bool
+	followUps followUps
+	saved     checkpoint
+	// lastEffect is the position of the last batch that has changed a row.
+	lastEffect uint64
+}
+
+// New returns a reconciler that continues where the last one on the log has stopped. Run does its work.
+func New(o Options) (*Reconciler, error) {
+	r := &Reconciler{
+		options: o, applied: o.Applied, settled: o.Applied,
+		wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), moved: make(chan struct{}),
+	}
+	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})
+	r.rules = r.addStage(&stage{doing: "joining the names of a server", examine: r.applyRules})
+	r.renamer = newRenamer(r)
+	if o.Jobs {
+		r.addStage(&stage{doing: "joining jobs", dirty: dirtyJobs, examine: r.examineJobs, matters: r.jobMatters})
+	}
+	if o.Replaces != nil {
+		if err := addLifetimes(r); err != nil {
+			return nil, fmt.Errorf("read the names that several tables have had: %w", err)
+		}
+	}
+	r.Removals = newRemovals(r)
+
+	if err := r.resume(); err != nil {
+		return nil, fmt.Errorf("read up to where the log is settled: %w", err)
+	}
+	if err := r.Removals.resume(); err != nil {
+		return nil, err
+	}
+	for _, renaming := range o.Renamings {
+		if _, err := r.Rename(renaming); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+func (r *Reconciler) addStage(s *stage) *stage {
+	s.pending = map[graph.ID]work{}
+	r.stages = append(r.stages, s)
+	return s
+}
+
+// Now is the cause of work that no entry of the log leads to, such as an editor's change or a schema from another
+// region. It is replaced by the position that has been applied.
+const Now = 0
+
+// causeLocked resolves Now, and lowers the settled offset below the cause.
+func (r *Reconciler) causeLocked(cause uint64) uint64 {
+	if cause == Now {
+		cause = max(r.applied, 1)
+	}
+	r.settled = min(r.settled, cause-1)
+	signal(r.wake)
+	return cause
+}
+
+// mark makes a node pending in a stage.
+func (r *Reconciler) mark(s *stage, it item, cause uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s.add(it, r.causeLocked(cause))
+}
+
+// add makes a node pending, with the higher reason and the earlier cause if it is already. Reconciler.mu is held.
+func (s *stage) add(it item, cause uint64) {
+	w, known := s.pending[it.id]
+	if known {
+		cause = min(cause, w.cause)
+	}
+	s.pending[it.id] = work{max(it.reason, w.reason), cause}
+}
+
+// RulesChanged schedules Options.ApplyRules.
+func (r *Reconciler) RulesChanged(cause uint64) { r.mark(r.rules, item{id: everything}, cause) }
+
+// applyRules implements stage.examine. The rules change while a batch is planned, and must see the names of that batch.
+func (r *Reconciler) applyRules(ctx context.Context, b *batch) error {
+	if err := r.waitApplied(ctx, r.logEnd()); err != nil {
+		return err
+	}
+	return r.options.ApplyRules(ctx, b.report)
+}
+
+// A Span is a part of a batch whose entries have one cause. Changes and Refreshes are where it ends in these lists.
+type Span struct {
+	Cause              uint64
+	Changes, Refreshes int
+}
+
+// Applied registers a batch that has been written, and the work that follows from it.
+func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
+	var marks []mark
+	var from Span
+	for _, to := range spans {
+		marks = r.dirty(marks, b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
+		from = to
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.addLocked(marks)
+	r.applied = b.Mark.Position
+	if len(b.Changes)+len(b.Refreshes) > 0 {
+		r.lastEffect = r.applied
+	}
+	r.followUps.forget(r.applied)
+	if r.pendingLocked() == 0 { // no round is needed
+		r.updateSettledLocked()
+	}
+	r.movedLocked()
+}
+
+// A mark is a node that is to become pending in a stage.
+type mark struct {
+	stage *stage
+	item
+	cause uint64
+}
+
+// dirty appends the marks that all stages make for some changes.
+func (r *Reconciler) dirty(marks []mark, changes []plan.Change, refreshes []plan.Refresh, cause uint64) []mark {
+	for _, s := range r.stages {
+		if s.dirty != nil {
+			s.dirty(changes, refreshes, func(id graph.ID, why reason) {
+				if !id.IsZero() {
+					marks = append(marks, mark{s, item{id, why}, cause})
+				}
+			})
+		}
+	}
+	return marks
+}
+
+func (r *Reconciler) addLocked(marks []mark) {
+	for _, m := range marks {
+		m.stage.add(m.item, m.cause)
+	}
+	if len(marks) > 0 {
+		signal(r.wake)
+	}
+}
+
+// updateSettledLocked computes the settled offset. It takes time in proportion to the pending work.
+func (r *Reconciler) updateSettledLocked() {
+	settled := r.applied
+	if settled < r.replayEnd {
+		settled = 0
+	}
+	for _, s := range r.stages {
+		for _, nodes := range [...]map[graph.ID]work{s.pending, s.examining} {
+			for _, w := range nodes {
+				settled = min(settled, w.cause-1)
+			}
+		}
+	}
+	r.settled = min(settled, r.followUps.firstCauseAfter(r.applied)-1)
+}
+
+func (r *Reconciler) movedLocked() {
+	close(r.moved)
+	r.moved = make(chan struct{})
+}
+
+func (r *Reconciler) pendingLocked() (n int) {
+	for _, s := range r.stages {
+		n += len(s.pending) + len(s.examining)
+	}
+	return n
+}
+
+// Pending returns how many nodes wait to be examined. A node counts once for each stage.
+func (r *Reconciler) Pending() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.pendingLocked()
+}
+
+// Settled returns the offset up to which all consequences of the log have been applied.
+func (r *Reconciler) Settled() uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.settled
+}
+
+// WaitSettled blocks until the settled offset has reached an offset. It returns the position that has all consequences.
+// While anybody waits, the reconciler does not pause for intake.
+func (r *Reconciler) WaitSettled(ctx context.Context, offset uint64) (applied uint64, err error) {
+	r.waiters.Add(1)
+	defer r.waiters.Add(-1)
+	signal(r.hurry)
+	return r.wait(ctx, func() bool { return r.settled >= offset })
+}
+
+// WaitFollowUps blocks until the log has been applied up to an offset, with the follow-ups that are due to it. It does
+// not wait for nodes to be examined. It returns the position that has been applied.
+func (r *Reconciler) WaitFollowUps(ctx context.Context, offset uint64) (applied uint64, err error) {
+	return r.wait(ctx, func() bool { return r.applied >= offset && r.followUps.firstCauseAfter(r.applied) > offset })
+}
+
+func (r *Reconciler) waitApplied(ctx context.Context, offset uint64) error {
+	_, err := r.wait(ctx, func() bool { return r.applied >= offset })
+	return err
+}
+
+// wait blocks until a condition holds, which is called with r.mu held. It returns the applied position of that moment.
+func (r *Reconciler) wait(ctx context.Context, holds func() bool) (applied uint64, err error) {
+	for {
+		r.mu.Lock()
+		done, applied, stopped, moved := holds(), r.applied, r.stopped, r.moved
+		r.mu.Unlock()
+		switch {
+		case done:
+			return applied, nil
+		case stopped:
+			return applied, log.ErrClosed
+		}
+		select {
+		case <-moved:
+		case <-ctx.Done():
+			return applied, ctx.Err()
+		}
+	}
+}
+
+// Stop ends all waiting. It is called once no more batches are applied, and Run has returned.
+func (r *Reconciler) Stop() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.stopped = true
+	r.movedLocked()
+}
+
+// signal puts a value into a channel, unless that has one already.
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

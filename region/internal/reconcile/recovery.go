@@ -1,0 +1,163 @@
+package reconcile
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// readBytes is how much of the log is read at a time.
+const readBytes = 2 << 20
+
+// recover makes the nodes pending that may have been so before the start. Those of the entries that the store lacked have
+// been marked when these were applied again. The others are found by treating what is stored about the subjects of the
+// unsettled entries as if it had just been reported.
+func (r *Reconciler) recover(ctx context.Context, b *batch) error {
+	subjects, scripts, err := r.unsettledSubjects(ctx)
+	if err != nil {
+		return err
+	}
+
+	yield := r.options.Pace()
+	for chunk := range slices.Chunk(subjects, batchSize) {
+		var marks []mark
+		err := r.read(ctx, func(v view.View) error {
+			for _, subject := range chunk {
+				changes, refreshes, err := asReported(ctx, v, subject)
+				if err != nil && !IsDamaged(err) {
+					return err
+				}
+				marks = r.dirty(marks, changes, refreshes, b.cause)
+				yield(ctx)
+			}
+			return ctx.Err()
+		})
+		if err != nil {
+			return err
+		}
+		r.mu.Lock()
+		r.addLocked(marks)
+		r.mu.Unlock()
+	}
+
+	// Which tables SQL waits for is saved with the checkpoint. Deriving the SQL after it again finds out the rest.
+	for chunk := range slices.Chunk(scripts, batchSize) {
+		if err := b.conclude(ctx, slices.Clone(chunk), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unsettledSubjects returns the subjects of the entries that the store had at the start and that were not settled, or all
+// subjects if the log no longer has these entries. scripts has a task graph.Rederive for the SQL after the checkpoint.
+func (r *Reconciler) unsettledSubjects(ctx context.Context) (subjects []graph.ID, scripts []graph.Delta, _ error) {
+	found := map[graph.ID]bool{}
+	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 {
+		r.options.Logger.Info("examining all stored jobs and tables once; until then, answers have the doubt PENDING")
+		yield := r.options.Pace()
+		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
+			if err != nil {
+				return nil, nil, err
+			}
+			found[record.Subject.ID()] = true
+			yield(ctx)
+		}
+		return slices.SortedFunc(maps.Keys(found), graph.ID.Compare), nil, nil
+	}
+
+	scheduled := map[graph.Key]bool{}
+	for next := r.resumed.Settled + 1; next <= r.options.Applied; {
+		entries, err := r.options.Log.Read(ctx, next, int(min(batchSize, r.options.Applied-next+1)), readBytes)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, e := range entries {
+			for i := range e.Deltas {
+				d := &e.Deltas[i]
+				if d.Task == graph.RederiveUsers {
+					continue
+				}
+				found[d.Subject.ID()] = true
+				derives := r.options.Derives && (d.Content.SQL != "" || d.Task == graph.Rederive)
+				if derives && e.Offset > r.resumed.Applied && !scheduled[d.Key()] {
+					scheduled[d.Key()] = true
+					scripts = append(scripts, graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin})
+				}
+			}
+		}
+		next += uint64(len(entries))
+	}
+	return slices.SortedFunc(maps.Keys(found), graph.ID.Compare), scripts, nil
+}
+
+// asReported returns the changes and refreshes that all of a subject's stored reports would make if they were new, as
+// far as stages look at them. If some are damaged, it returns the others with that error.
+func asReported(ctx context.Context, v view.View, subject graph.ID) ([]plan.Change, []plan.Refresh, error) {
+	var changes []plan.Change
+	var refreshes []plan.Refresh
+	contributions, failed := view.StoredContributions(ctx, v, subject)
+	for _, c := range contributions {
+		contents, err := c.Contents()
+		if err != nil {
+			failed = errors.Join(failed, err)
+			continue
+		}
+
+		change := plan.Change{Key: c.Record.Key(), History: true}
+		writes := map[graph.ID]bool{}
+		for _, content := range contents {
+			change.Aliases = appendAliases(change.Aliases, subject, content)
+			content.EachName(c.Record.Subject, func(name graph.Name, isWritten bool) {
+				if name.Kind == graph.DataStoreKind && name.Column == "" {
+					id := name.ID()
+					writes[id] = writes[id] || isWritten
+				}
+			})
+		}
+		for name, isWritten := range writes {
+			change.Index = append(change.Index, plan.IndexEdit{Node: name, Writes: isWritten, Put: true})
+			if !isWritten {
+				continue
+			}
+			deletions, err := view.StoredDeletions(v, name)
+			if err != nil {
+				return nil, nil, err
+			}
+			if len(deletions) > 0 {
+				change.Deletions = append(change.Deletions, plan.DeletionsEdit{Node: name, Deletions: deletions})
+			}
+		}
+
+		last, _ := c.Record.LastEvents()
+		changes = append(changes, change)
+		refreshes = append(refreshes, plan.Refresh{Key: change.Key, Record: &c.Record, Time: last})
+	}
+	return changes, refreshes, failed
+}
+
+// appendAliases appends the aliases that a content of a subject reports.
+func appendAliases(edits []plan.AliasEdit, subject graph.ID, c *graph.Content) []plan.AliasEdit {
+	if c.JobAlias != nil {
+		edits = append(edits, plan.AliasEdit{From: subject, To: c.JobAlias.Job.ID(), Put: true})
+	}
+	for _, datasets := range [...][]graph.Dataset{c.Reads, c.Writes} {
+		for i := range datasets {
+			for _, a := range datasets[i].Aliases {
+				edits = append(edits, plan.AliasEdit{From: a.From.ID(), To: a.To.ID(), Put: true})
+			}
+		}
+	}
+	return edits
+}
+
+// IsDamaged reports whether an error is due to damaged data rather than a failing store.
+func IsDamaged(err error) bool {
+	var missing *plan.MissingPartError
+	return errors.Is(err, graph.ErrFormat) || errors.As(err, &missing)
+}

@@ -1,0 +1,222 @@
+package reconcile
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/retry"
+	"headwater/region/log"
+)
+
+const (
+	// batchSize is how many nodes are examined in one view.
+	batchSize = 1000
+	// maxPasses ends a round whose conclusions keep leading to others, so that later work is not held up for ever.
+	maxPasses = 200
+	// retryPause follows a round in which a stage has failed.
+	retryPause = time.Second
+	// pauseFactor is how many times as long as a batch took the loop pauses while intake needs the cores.
+	pauseFactor = 9
+	// busyIntake is how many entries arrive during a batch if it does. Unchanged events are applied as fast as they are
+	// decoded, so no backlog shows it.
+	busyIntake = 100
+)
+
+// Run examines pending nodes until ctx ends.
+func (r *Reconciler) Run(ctx context.Context) {
+	for {
+		select {
+		case <-r.wake:
+		case <-ctx.Done():
+			return
+		}
+		failed := r.round(ctx)
+
+		r.mu.Lock()
+		r.updateSettledLocked()
+		r.movedLocked()
+		if r.pendingLocked() > 0 {
+			signal(r.wake)
+		}
+		r.mu.Unlock()
+
+		if failed {
+			retry.Sleep(ctx, retryPause)
+		}
+	}
+}
+
+// round does the work that follows from the log up to its present end. It reports whether a stage has failed, which
+// does not keep the others from running.
+func (r *Reconciler) round(ctx context.Context) (failed bool) {
+	// Events that were appended together are examined together, however the log is split into batches.
+	end := r.logEnd()
+	if r.waitApplied(ctx, end) != nil {
+		return true
+	}
+
+	// The work that prepares for the first event after a start has the offset of that event as its cause.
+	target := max(end, r.options.Applied+1)
+	var skipped []*stage
+	for range maxPasses {
+		_, err := r.wait(ctx, func() bool { return r.followUps.firstCauseAfter(r.applied) > target })
+		if err != nil {
+			return true
+		}
+		s, due := r.firstDue(target, skipped)
+		if s == nil {
+			break
+		}
+
+		err = r.pass(ctx, s, due)
+		if ctx.Err() != nil {
+			return true
+		}
+		if err != nil && !s.failing {
+			r.options.Logger.Warn(s.doing+" failed; trying again", "err", err)
+		}
+		s.failing = err != nil
+		if s.failing {
+			skipped = append(skipped, s)
+		}
+	}
+	return len(skipped) > 0
+}
+
+// firstDue returns the first stage with work whose cause is not after a target, and the sorted nodes of that work.
+func (r *Reconciler) firstDue(target uint64, skipped []*stage) (first *stage, due []graph.ID) {
+	r.mu.Lock()
+	for _, s := range r.stages {
+		if len(due) > 0 || slices.Contains(skipped, s) {
+			continue
+		}
+		for id, w := range s.pending {
+			if w.cause <= target {
+				first, due = s, append(due, id)
+			}
+		}
+	}
+	r.mu.Unlock()
+	slices.SortFunc(due, graph.ID.Compare)
+	return first, due
+}
+
+// pass examines nodes of one stage, a batch at a time.
+func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error {
+	for ids := range slices.Chunk(nodes, batchSize) {
+		began, before := time.Now(), r.logEnd()
+		b := r.take(s, ids)
+		err := s.examine(ctx, b)
+		applied := r.finish(s, err != nil)
+		if err != nil {
+			return err
+		}
+
+		// Only the pace depends on the clock. The time in which the batch waited for its conclusions does not count.
+		last := r.logEnd()
+		if applied < last || last >= before+busyIntake {
+			r.pause(ctx, pauseFactor*(time.Since(began)-b.waited))
+		}
+	}
+	return nil
+}
+
+// pause leaves the cores to intake for a while, unless somebody waits for the reconciler.
+func (r *Reconciler) pause(ctx context.Context, d time.Duration) {
+	over := time.After(d)
+	for r.waiters.Load() == 0 {
+		select {
+		case <-r.hurry:
+		case <-over:
+			return
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// take begins the examination of pending nodes.
+func (r *Reconciler) take(s *stage, ids []graph.ID) *batch {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	b := &batch{reconciler: r, stage: s, cause: math.MaxUint64}
+	s.examining = make(map[graph.ID]work, len(ids))
+	for _, id := range ids {
+		w := s.pending[id]
+		delete(s.pending, id)
+		s.examining[id] = w
+		b.items, b.cause = append(b.items, item{id, w.reason}), min(b.cause, w.cause)
+	}
+	return b
+}
+
+// finish ends the examination that take has begun, and returns the position that has been applied.
+func (r *Reconciler) finish(s *stage, failed bool) (applied uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if failed {
+		for id, w := range s.examining {
+			s.add(item{id, w.reason}, w.cause)
+		}
+	}
+	s.examining = nil
+	if len(s.pending) == 0 { // a map does not shrink, and iterating over it takes as long as when it was full
+		s.pending = map[graph.ID]work{}
+	}
+	return r.applied
+}
+
+// A batch has nodes that a stage examines together.
+type batch struct {
+	reconciler *Reconciler
+	stage      *stage
+	// items are sorted by ID. cause is the earliest of theirs.
+	items []item
+	cause uint64
+	// waited is how long it took to append and apply its conclusions.
+	waited time.Duration
+}
+
+// again makes a node pending in the batch's stage, for the next pass.
+func (b *batch) again(it item) { b.reconciler.mark(b.stage, it, b.cause) }
+
+// conclude appends deltas as one entry, with changes of the log's state unless that is nil. It returns once they are
+// applied, since the next conclusions build on them.
+func (b *batch) conclude(ctx context.Context, deltas []graph.Delta, state *log.Txn) error {
+	if len(deltas) == 0 && !state.Changed() {
+		return nil
+	}
+	events := [][]graph.Delta{deltas}
+	return b.append(ctx, events, func() (uint64, error) {
+		return b.reconciler.options.Log.AppendDelivery(ctx, log.Delivery{Events: events, State: state})
+	})
+}
+
+// report is conclude for events that also concern the history of runs.
+func (b *batch) report(ctx context.Context, events [][]graph.Delta) error {
+	return b.append(ctx, events, func() (uint64, error) { return b.reconciler.options.Report(ctx, events) })
+}
+
+func (b *batch) append(ctx context.Context, events [][]graph.Delta, write func() (uint64, error)) error {
+	began := time.Now()
+	last, err := b.reconciler.Append(events, func(int) uint64 { return b.cause }, write)
+	if err == nil {
+		err = b.reconciler.waitApplied(ctx, last)
+	}
+	b.waited += time.Since(began)
+	return err
+}
+
+// read calls a function with a view of the store.
+func (r *Reconciler) read(ctx context.Context, f func(view.View) error) error {
+	v, err := r.options.Store.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	return errors.Join(f(v), v.Close())
+}

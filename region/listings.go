@@ -1,0 +1,71 @@
+package region
+
+import (
+	"math"
+	"slices"
+	"sync"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+)
+
+// listings are the events of sources that are appended a part at a time, and have not all been applied.
+type listings struct {
+	mu   sync.Mutex // guards open, and its elements
+	open []*listing
+}
+
+type listing struct {
+	// subjects are those of its events. It is nil once one of them has changed the graph.
+	subjects map[graph.ID]bool
+	// end is the offset of its last entry, once that is known.
+	end uint64
+}
+
+// BeginListing announces events that belong together, and that the caller appends in parts before it calls end. From
+// the first change that they make until all are applied, answers have a doubt. If they change nothing, there is none.
+func (n *Node) BeginListing(events [][]graph.Delta) (end func()) {
+	l := &listing{subjects: make(map[graph.ID]bool, len(events)), end: math.MaxUint64}
+	for _, deltas := range events {
+		for i := range deltas {
+			l.subjects[deltas[i].Subject.ID()] = true
+		}
+	}
+	all := &n.listings
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.open = append(all.open, l)
+	return func() {
+		last, applied := n.Receipt().Offset, n.mark().Position
+		all.mu.Lock()
+		defer all.mu.Unlock()
+		l.end = last
+		all.dropApplied(applied)
+	}
+}
+
+// note records which listings a batch changes, before it is written on top of a position.
+func (all *listings) note(applied uint64, b *plan.Batch) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.dropApplied(applied)
+	for _, l := range all.open {
+		for i := 0; i < len(b.Changes) && l.subjects != nil; i++ {
+			if c := &b.Changes[i]; l.subjects[c.Key.Subject] && c.Visible() {
+				l.subjects = nil
+			}
+		}
+	}
+}
+
+// isHalfStored reports whether a position has only a part of the changes of some listing.
+func (all *listings) isHalfStored(applied uint64) bool {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.dropApplied(applied)
+	return slices.ContainsFunc(all.open, func(l *listing) bool { return l.subjects == nil })
+}
+
+func (all *listings) dropApplied(applied uint64) {
+	all.open = slices.DeleteFunc(all.open, func(l *listing) bool { return l.end <= applied })
+}

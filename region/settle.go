@@ -1,0 +1,100 @@
+package region
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/region/internal/reconcile"
+)
+
+// openReconciler prepares the reconciler, with the stages that the options ask for.
+func (n *Node) openReconciler() (err error) {
+	o := reconcile.Options{
+		Store: n.store, Log: n.log, Logger: n.options.Log.With("region", n.options.Region), Applied: n.applied.Position,
+		Report: func(ctx context.Context, events [][]graph.Delta) (uint64, error) {
+			receipt, err := n.append(ctx, events)
+			return receipt.Offset, err
+		},
+		Pace:       func() func(context.Context) { return n.newPacer(scanRest).yield },
+		ApplyRules: n.applyRules, Jobs: n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
+	}
+	for _, r := range n.options.Renamings {
+		o.Renamings = append(o.Renamings, reconcile.Renaming(r))
+	}
+	if n.options.Lifetimes {
+		o.Replaces = n.replaces
+	}
+	n.reconciler, err = reconcile.New(o)
+	return err
+}
+
+// replaces implements lifetime.Replaces with the deriver, if that can tell.
+func (n *Node) replaces(subject graph.Name, c *graph.Content) []graph.Name {
+	defer func() {
+		if r := recover(); r != nil {
+			n.logPanic("reading SQL", &graph.Delta{Subject: subject}, r)
+		}
+	}()
+	if d, ok := n.options.Derive.(interface {
+		Replaces(graph.Name, *graph.Content) []graph.Name
+	}); ok {
+		return d.Replaces(subject, c)
+	}
+	return nil
+}
+
+// WaitSettled blocks until all that follows from the events up to a receipt can be read: lineage that is derived again,
+// joined jobs, tables that have had one name, removed flows, and doubts. Later events do not hold it up.
+func (n *Node) WaitSettled(ctx context.Context, r ingest.Receipt) error {
+	if err := n.WaitApplied(ctx, r); err != nil {
+		return err
+	}
+	applied, err := n.reconciler.WaitSettled(ctx, r.Offset)
+	if err != nil {
+		const format = "%s is not settled yet, only %s@%d, and %d nodes wait to be examined: %w"
+		return fmt.Errorf(format, r, r.Region, n.reconciler.Settled(), n.Unexamined(), err)
+	}
+	if err := n.waitOffset(ctx, applied); err != nil {
+		return err
+	}
+	for _, part := range [...]*lazyPart{n.leads.jobs, n.leads.twins} {
+		if err := part.await(ctx); err != nil {
+			return fmt.Errorf("%s is not settled yet: looking for %s: %w", r, part.what, err)
+		}
+	}
+	return nil
+}
+
+// WaitDerived is WaitApplied, and also waits for the lineage that has to be derived again because of the events.
+func (n *Node) WaitDerived(ctx context.Context, r ingest.Receipt) error {
+	if err := n.WaitApplied(ctx, r); err != nil {
+		return err
+	}
+	applied, err := n.reconciler.WaitFollowUps(ctx, r.Offset)
+	if err != nil {
+		return fmt.Errorf("the lineage that depends on %s has not been derived yet: %w", r, err)
+	}
+	return n.waitOffset(ctx, applied)
+}
+
+// waitOffset waits until the node has published a position. The reconciler learns of each a moment earlier.
+func (n *Node) waitOffset(ctx context.Context, offset uint64) error {
+	return n.WaitApplied(ctx, ingest.Receipt{Region: n.options.Region, LogPosition: graph.LogPosition{Offset: offset}})
+}
+
+// maxExaminedWait is the longest that WaitExamined waits.
+const maxExaminedWait = time.Second
+
+// WaitExamined waits a moment until what has been applied is settled, so that a client which has sent a source mostly
+// finds its jobs joined. It returns at once if that would take long. WaitSettled gives certainty.
+func (n *Node) WaitExamined(ctx context.Context) {
+	applied := n.reconciler.WaitBriefly(ctx, n.mark().Position, maxExaminedWait)
+	_ = n.waitOffset(ctx, applied) // it has been written, so this takes no time
+}
+
+// Unexamined returns how many names wait to be examined, such as for whether several tables have had them, or several are
+// one job.
+func (n *Node) Unexamined() int { return n.reconciler.Pending() }
