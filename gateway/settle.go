@@ -22,9 +22,9 @@ import (
 // maxSettleWait limits one wait for the regions, for a caller without a deadline.
 const maxSettleWait = time.Hour
 
-// WaitSettled blocks until all that the regions have acknowledged is settled in each of them, they have learned from each
-// other what follows from it, and the gateway has seen the result. It returns a gap for each region for which that has
-// failed, or ctx has ended before.
+// WaitSettled blocks until all that the regions have acknowledged is settled in each of them, they have learned from
+// each other what follows from it, and the gateway has seen the result. It returns a gap for each region for which that
+// has failed, or ctx has ended before.
 func (g *Gateway) WaitSettled(ctx context.Context) []view.Gap {
 	state, _ := g.Catalog.Now()
 	_ = g.waitFollowed(ctx, sharingQuery{Version: state.Version()}) // if that fails, so does asking the regions
@@ -46,7 +46,8 @@ func (g *Gateway) WaitSettled(ctx context.Context) []view.Gap {
 
 		if err := g.waitShared(ctx, revisions); err != nil {
 			for _, region := range regions {
-				gaps = append(gaps, view.Gap{Region: region, Reason: "has yet to learn from the others: " + err.Error()})
+				reason := "has yet to learn from the others: " + err.Error()
+				gaps = append(gaps, view.Gap{Region: region, Reason: reason})
 			}
 			return gaps
 		}
@@ -169,8 +170,8 @@ func (g *Gateway) hasApplied(version uint64) bool {
 	return g.catalogApplied && g.index.Catalog().Version() >= version
 }
 
-// waitFollowed blocks until the gateway has applied the catalog of a query, and seen its revisions. It does not wait for a
-// region that it can't reach: the sharer postpones all that needs that one.
+// waitFollowed blocks until the gateway has applied the catalog of a query, and seen its revisions. It does not wait
+// for a region that it can't reach: the sharer postpones all that needs that one.
 func (g *Gateway) waitFollowed(ctx context.Context, q sharingQuery) error {
 	const poll = 5 * time.Millisecond
 	for !g.hasApplied(q.Version) {
@@ -179,7 +180,11 @@ func (g *Gateway) waitFollowed(ctx context.Context, q sharingQuery) error {
 		}
 	}
 	for region, revision := range q.Revisions {
-		for f := g.follower(region); f != nil && !f.isFailing() && f.Wait(ctx, revision) != nil; f = g.follower(region) {
+		for {
+			f := g.follower(region)
+			if f == nil || f.isFailing() || f.Wait(ctx, revision) == nil {
+				break
+			}
 			if ctx.Err() != nil {
 				return fmt.Errorf("wait for the changes of region %q: %w", region, ctx.Err())
 			}
@@ -236,8 +241,8 @@ func (s *sharer) lookUp(nodes []graph.ID) (state sharingState) {
 	return state
 }
 
-// unshared implements doubt.Unshared. It asks the leader only about nodes on the border, and only if something has changed
-// since that was last idle.
+// unshared implements doubt.Unshared. It asks the leader only about nodes on the border, and only if something has
+// changed since that was last idle.
 func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nodes []graph.ID) doubt.PendingNodes {
 	index := g.BorderIndex()
 	q := sharingQuery{Version: index.Catalog().Version(), Revisions: map[string]uint64{}}

@@ -154,8 +154,7 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 	n.learning.any.Store(true)
 	defer n.learning.appends.Add(1)
 	write := func() (uint64, error) { return n.log.AppendDelivery(ctx, d) }
-	_, err = n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
-	return dropped, err
+	return dropped, n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
 }
 
 // learnSchema adds a schema of a node to the state, unless derivations have it already or do not need it.

@@ -253,7 +253,7 @@ func (n *Node) appendScheduled(ctx context.Context) error {
 		events[i] = []graph.Delta{t.Delta}
 	}
 	write := func() (uint64, error) { return n.log.Append(ctx, events) }
-	if _, err := n.reconciler.Append(events, func(i int) uint64 { return tasks[i].cause }, write); err != nil {
+	if err := n.reconciler.Append(events, func(i int) uint64 { return tasks[i].cause }, write); err != nil {
 		return fmt.Errorf("ask to derive again: %w", err)
 	}
 	n.derivations.scheduled = nil

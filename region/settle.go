@@ -19,7 +19,8 @@ func (n *Node) openReconciler() (err error) {
 			return receipt.Offset, err
 		},
 		Pace:       func() func(context.Context) { return n.newPacer(scanRest).yield },
-		ApplyRules: n.applyRules, Jobs: n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
+		ApplyRules: n.applyRules,
+		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 	}
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))
@@ -95,6 +96,6 @@ func (n *Node) WaitExamined(ctx context.Context) {
 	_ = n.waitOffset(ctx, applied) // it has been written, so this takes no time
 }
 
-// Unexamined returns how many names wait to be examined, such as for whether several tables have had them, or several are
-// one job.
+// Unexamined returns how many names wait to be examined, such as for whether several tables have had them, or several
+// are one job.
 func (n *Node) Unexamined() int { return n.reconciler.Pending() }

@@ -34,7 +34,7 @@ func (s *Region) waitSettled(ctx context.Context, receipt ingest.Receipt) error 
 		case <-s.readiness.ruled:
 			receipt = s.Node.Receipt()
 		case <-ctx.Done():
-			return fmt.Errorf("%s is not settled yet: the log is still being applied after a start: %w", receipt, ctx.Err())
+			return fmt.Errorf("%s is not settled yet, since the region has just started: %w", receipt, ctx.Err())
 		}
 	}
 	if err := s.Node.WaitSettled(ctx, receipt); err != nil {

@@ -38,7 +38,7 @@ const maxExpression = 2000
 // Content returns what can be derived from the SQL of a content, or nil if that is nothing or the content has lineage
 // itself. unresolved are tables of the SQL that may be any data store, or none.
 //
-// The result is stored, so it takes no context that a shutdown could cancel: only sql.TimeLimit ends the analysis. The
+// The result is stored, so it takes no context that a shutdown could cancel: only a limit of steps ends the analysis. The
 // lineage is then coarse, and the process has the tag sql-timed-out.
 func (d *Deriver) Content(subject graph.Name, c *graph.Content, columns Columns, find Find) (derived *graph.Content, unresolved [][]string) {
 	if !derivable(c) {

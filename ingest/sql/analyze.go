@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/budget"
 )
 
 // Analyze parses a script and analyzes what it does with data. It always returns an Analysis;
@@ -42,7 +43,7 @@ func newAnalysis(script *syntax.Script, why string) *Analysis {
 // resolveScript analyzes the statements of the script, and adds its Flows and Tables to the Analysis.
 func (r *resolver) resolveScript(o Options) {
 	r.stopwatch = new(stopwatch)
-	ctx, cancel := r.stopwatch.start(&o)
+	ctx, cancel := r.stopwatch.start(&o, watchdogLimit)
 	defer cancel()
 	r.done = ctx.Done()
 	for _, s := range r.analysis.Script.Statements {
@@ -53,6 +54,7 @@ func (r *resolver) resolveScript(o Options) {
 	}
 	r.contractFlows()
 	r.done = nil
+	_ = budget.SQLSteps.Check(r.steps) // for its peak; the limit has been enforced
 	for _, t := range r.tables[1:] {
 		switch {
 		case t == nil || t.Kind == QueryTable:

@@ -9,7 +9,7 @@ import (
 // several columns of a step are needed, it has one clip for each distinct text. A step without
 // output columns, such as a DELETE, is returned whole, and so are all that remain when the time is up.
 func (a *Analysis) ClipSteps(t *Target, output int, o Options) []Clip {
-	ctx, cancel := new(stopwatch).start(&o)
+	ctx, cancel := new(stopwatch).start(&o, TimeLimit)
 	defer cancel()
 	o.Context = ctx
 	last := a.Clip(t, output, o)

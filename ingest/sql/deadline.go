@@ -8,16 +8,23 @@ import (
 	"time"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/budget"
 )
 
-// TimeLimit is how long an analysis may work if Options.Context does not end before. Real scripts take milliseconds. Waiting for the
-// Catalog does not count, nor does a pause of the process: results are stored, and must not depend on a slow disk.
+// An analysis ends after budget.SQLSteps, or when Options.Context does. Results are stored, so the limit is no time: a script gives the
+// same result on every machine.
+
+// TimeLimit is how long ClipSteps may work if Options.Context does not end before. Real scripts take milliseconds.
 const TimeLimit = 5 * time.Second
 
-// A stopwatch counts in ticks, of which a process that is paused misses all but one.
-const tick = TimeLimit / 20
+// watchdogLimit ends an analysis whose work is not counted in steps, which would be a fault of the analyzer. It is far more than all
+// steps take on a slow machine. Waiting for the Catalog does not count, nor does a pause of the process.
+const watchdogLimit = time.Minute
 
-// A stopwatch ends an analysis that has worked for TimeLimit.
+// A stopwatch counts in ticks, of which a process that is paused misses all but one.
+const tick = 250 * time.Millisecond
+
+// A stopwatch ends an analysis that has worked for some time.
 type stopwatch struct {
 	// waiting is set while the analysis waits for the catalog.
 	waiting atomic.Bool
@@ -36,11 +43,11 @@ func (w *stopwatch) ask(f func()) {
 const outOfTime = "the analysis ran out of time; the lineage of the rest is missing"
 
 // start returns the context of one analysis.
-func (w *stopwatch) start(o *Options) (context.Context, context.CancelFunc) {
+func (w *stopwatch) start(o *Options, limit time.Duration) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(cmp.Or(o.Context, context.Background()))
 	first := time.AfterFunc(tick, func() {
 		defer cancel()
-		for worked := tick; worked < TimeLimit; {
+		for worked := tick; worked < limit; {
 			select {
 			case <-ctx.Done():
 				return
@@ -57,16 +64,25 @@ func (w *stopwatch) start(o *Options) (context.Context, context.CancelFunc) {
 	}
 }
 
-// checkDeadline abandons the statement if the time is up, by a panic that resolveRecovering catches. Every loop whose
-// steps can each take as long as the text must reach it. It does nothing for results that are computed on demand.
+// checkDeadline counts a step, and abandons the statement if the steps or the time are used up, by a panic that resolveRecovering
+// catches. Every loop whose steps can each take as long as the text must reach it, and add what it goes through to r.steps. It does
+// nothing for results that are computed on demand.
 func (r *resolver) checkDeadline() {
 	if r.current != nil && r.expired(r.current) {
 		panic(outOfTime)
 	}
 }
 
-// expired reports whether the time is up. The first time, it marks the analysis as cut at a statement.
+// expired counts a step, and reports whether the steps or the time are used up. The first time, it marks the analysis as cut at a
+// statement.
 func (r *resolver) expired(at *Statement) bool {
+	r.steps++
+	if r.steps > budget.SQLSteps.Max() && r.done != nil {
+		if !r.analysis.TimedOut {
+			r.cutAtLimit(at, budget.SQLSteps.Check(r.steps))
+		}
+		return true
+	}
 	select {
 	case <-r.done:
 	default:

@@ -183,6 +183,7 @@ func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
 	f.deps = r.contractDeps(t.deps, transient)
 	f.Inputs = nil
 	for _, in := range t.Inputs {
+		r.steps += len(f.Inputs) + len(f.deps)
 		if r.expired(t.Statement) {
 			break
 		}

@@ -101,6 +101,7 @@ func (f *fromBuilder) mergeNatural(start, mid int, x *syntax.Join) {
 // left side are f.scope.tables[start:mid], those of the right side follow.
 func (f *fromBuilder) mergeColumns(start, mid int, name string, x *syntax.Join) {
 	r := f.r
+	r.steps += 2 * len(f.scope.merged)
 	buf := r.acquire()
 	defer r.release(buf)
 	found := false

@@ -6,7 +6,7 @@ import (
 )
 
 // Scripts may be hostile, so whatever can make memory or the stack grow faster than the text has a limit;
-// time is limited in deadline.go. Most limits are a constant plus a multiple of the length of the text. What
+// work is limited in deadline.go. Most limits are a constant plus a multiple of the length of the text. What
 // exceeds a limit is reported as unresolved.
 const (
 	// maxUnresolved is how many problems an Analysis lists.

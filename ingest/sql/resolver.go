@@ -87,6 +87,7 @@ type resolver struct {
 	stopwatch *stopwatch
 
 	// Counters for limits.go.
+	steps         int // see checkDeadline
 	planNodeCount int // nodes in the plans of all targets
 	resolvedBytes int // text of this script that was resolved, each time that it was
 	copiedDeps    int // dependencies that expressions of this script took from columns

@@ -24,7 +24,7 @@ type Options struct {
 	// Connectors replaces each table of Flink SQL by the topics, tables or files behind its connector or catalog. A Session
 	// ignores it.
 	Connectors bool
-	// Context, unless nil, ends the analysis before TimeLimit does; see Analysis.TimedOut.
+	// Context, unless nil, ends the analysis before its limit of steps does; see Analysis.TimedOut.
 	Context context.Context
 }
 
@@ -173,7 +173,7 @@ type Analysis struct {
 	UnevenSetOps []syntax.Span
 	// Confidence is the lowest confidence of any statement, or 1 if there are no statements.
 	Confidence float64
-	// TimedOut is set if Options.Context ended, TimeLimit passed, or the flows would be too many. The results are then those
+	// TimedOut is set if Options.Context ended, the steps were used up, or the flows would be too many. The results are then those
 	// found so far, Confidence is 0, and an Unresolved covers the rest of the script.
 	TimedOut bool
 

@@ -91,6 +91,7 @@ func (r *resolver) resolveRef(ref *syntax.Ref, s *scope, in selectClause) resolu
 				return resolution{p.col, 1, true}
 			}
 		}
+		r.steps += len(at.params) + len(parts)
 		r.checkDeadline()
 		for k := len(parts) - 1; k >= 1; k-- {
 			if b := at.findTable(r, parts[:k]); b != nil {
@@ -198,6 +199,7 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 				return resolution{at.merged[i].col, 1, true}
 			}
 		}
+		r.steps += len(at.params) + len(at.merged) + len(at.tables)
 		r.checkDeadline()
 		found, matches := int32(-1), 0
 		openTables, lastOpen, generator := 0, -1, -1
@@ -298,6 +300,7 @@ func (s *scope) hasAlias(name string) bool {
 
 // findTable returns the table reference of this scope that a qualifier names, or nil.
 func (s *scope) findTable(r *resolver, q []syntax.Ident) *binding {
+	r.steps += len(s.tables)
 	for i := len(s.tables) - 1; i >= 0; i-- {
 		if b := &s.tables[i]; b.alias != "" {
 			if len(q) == 1 && strings.EqualFold(b.alias, q[0].Text) {

@@ -94,6 +94,7 @@ func (r *resolver) expandTable(b *binding, merged []mergedColumn, x *syntax.Star
 		return list
 	}
 	for i, c := range cols[:len(cols)-rel.hiddenCols] {
+		r.steps += len(merged)
 		r.checkDeadline()
 		if isMerged(merged, rel.names[i]) {
 			continue
@@ -211,6 +212,7 @@ func (r *resolver) applyStarModifiers(x *syntax.Star, s *scope, list []outputCol
 	replaced := make([]bool, len(x.Replace))
 	unlisted := false // some columns are not known by name
 	for _, o := range list[start:] {
+		r.steps += len(x.Except) + len(x.Replace) + len(x.Rename)
 		r.checkDeadline()
 		if !r.starIncludes(x, o.name) {
 			continue

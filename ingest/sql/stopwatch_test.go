@@ -9,7 +9,7 @@ import (
 type slowCatalog struct{}
 
 func (slowCatalog) Columns([]string) ([]string, bool) {
-	time.Sleep(3 * TimeLimit)
+	time.Sleep(3 * watchdogLimit)
 	return []string{"a"}, true
 }
 
@@ -25,7 +25,7 @@ func TestWaitingForSchemasDoesNotCount(t *testing.T) {
 func TestWorkEndsAtTheTimeLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
-		ctx, cancel := new(stopwatch).start(&Options{})
+		ctx, cancel := new(stopwatch).start(&Options{}, TimeLimit)
 		defer cancel()
 		if <-ctx.Done(); time.Since(began) != TimeLimit {
 			t.Errorf("ended after %s", time.Since(began))

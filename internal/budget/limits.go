@@ -150,6 +150,8 @@ var (
 	SQLTokens     = count(1_000_000, "tokens in a text of SQL")
 	SQLStatements = count(200_000, "statements in a text of SQL")
 	SQLColumns    = count(500_000, "columns that a text of SQL reads or computes")
+	// SQLSteps counts names that are looked up or compared, and parts that are resolved.
+	SQLSteps = count(200_000_000, "steps to analyze a text of SQL")
 	// SQLStars applies beyond an allowance for the length of the text.
 	SQLStars = count(300_000, "columns that stars expand to")
 	// SQLFlows can be the product of the columns that are read and those that are written. It also applies beyond an allowance.

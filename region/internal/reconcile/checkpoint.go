@@ -61,8 +61,9 @@ func (r *Reconciler) startCause() uint64 {
 	return r.options.Applied + 1
 }
 
-// Checkpoint saves the settled offset, and returns up to which offset the log may be trimmed. It first calls saveOthers,
-// for state that the recovery restores only from the entries after the checkpoint. stopping is set for the last call.
+// Checkpoint saves the settled offset, and returns up to which offset the log may be trimmed. It first calls
+// saveOthers, for state that the recovery restores only from the entries after the checkpoint. stopping is set for the
+// last call.
 func (r *Reconciler) Checkpoint(stopping bool, saveOthers func() error) (trimmable uint64, _ error) {
 	r.mu.Lock()
 	saved := r.saved

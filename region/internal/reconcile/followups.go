@@ -11,7 +11,7 @@ import (
 // A followUp is an entry of the log that the region has appended because of an earlier one.
 type followUp struct {
 	offset, cause uint64
-	// nodes are those that its deltas are about.
+	// nodes are those whose flows it may change.
 	nodes []graph.ID
 }
 
@@ -60,20 +60,30 @@ func (f *followUps) forget(applied uint64) {
 
 // Append calls write, which appends one entry to the log for each of some events and returns the offset of the last.
 // It registers them as follow-ups, with the cause that causeOf returns for the index of each.
-func (r *Reconciler) Append(
-	events [][]graph.Delta, causeOf func(int) uint64, write func() (uint64, error),
-) (last uint64, err error) {
+func (r *Reconciler) Append(events [][]graph.Delta, causeOf func(int) uint64, write func() (uint64, error)) error {
 	added := make([]followUp, len(events))
 	for i, deltas := range events {
-		for j := range deltas {
-			if d := &deltas[j]; d.Task == graph.RederiveUsers {
-				added[i].nodes = append(added[i].nodes, d.Node)
-			} else {
-				added[i].nodes = append(added[i].nodes, d.Subject.ID())
-			}
+		added[i] = followUp{cause: causeOf(i), nodes: subjectsOf(deltas)}
+	}
+	_, err := r.append(added, write)
+	return err
+}
+
+// subjectsOf returns the nodes that some deltas are about.
+func subjectsOf(deltas []graph.Delta) []graph.ID {
+	nodes := make([]graph.ID, len(deltas))
+	for i := range deltas {
+		if d := &deltas[i]; d.Task == graph.RederiveUsers {
+			nodes[i] = d.Node
+		} else {
+			nodes[i] = d.Subject.ID()
 		}
 	}
+	return nodes
+}
 
+// append is Append for follow-ups that lack only their offsets. It returns that of the last.
+func (r *Reconciler) append(added []followUp, write func() (uint64, error)) (last uint64, err error) {
 	r.appending.Lock()
 	defer r.appending.Unlock()
 	last, err = write()
@@ -84,7 +94,7 @@ func (r *Reconciler) Append(
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for i := range added {
-		added[i].offset, added[i].cause = last-uint64(len(added)-1-i), r.causeLocked(causeOf(i))
+		added[i].offset, added[i].cause = last-uint64(len(added)-1-i), r.causeLocked(added[i].cause)
 	}
 	r.followUps.list = append(r.followUps.list, added...)
 	return last, nil

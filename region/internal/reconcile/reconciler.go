@@ -18,8 +18,8 @@
 //  1. The settled offset is below the cause of every pending node, and of every follow-up that has not been applied.
 //  2. Work passes its cause on before it ends: a follow-up is registered before its node stops being pending, and the
 //     nodes that a batch makes pending are registered together with its position.
-//  3. A round examines only the work with a cause up to its target. So it ends, and the settled offset advances, however
-//     many events keep arriving.
+//  3. A round examines only the work with a cause up to its target. So it ends, and the settled offset advances,
+//     however many events keep arriving.
 //  4. A stage runs only when the stages before it have nothing to do in the round, and all follow-ups of the round have
 //     been applied. It takes its nodes in the order of their IDs.
 //  5. The log is not trimmed beyond the saved settled offset (checkpoint.go), so it has all entries from which pending
@@ -118,7 +118,8 @@ type Reconciler struct {
 	// wake has a value if there may be new work, and hurry if somebody has begun to wait.
 	wake, hurry chan struct{}
 	waiters     atomic.Int32
-	// appending is held while follow-ups are appended and registered, so that none is planned before its cause is known.
+	// appending is held while follow-ups are appended and registered, so that none is planned before its cause is
+	// known.
 	appending sync.Mutex
 
 	mu               sync.Mutex // guards the fields below

@@ -14,9 +14,9 @@ import (
 // readBytes is how much of the log is read at a time.
 const readBytes = 2 << 20
 
-// recover makes the nodes pending that may have been so before the start. Those of the entries that the store lacked have
-// been marked when these were applied again. The others are found by treating what is stored about the subjects of the
-// unsettled entries as if it had just been reported.
+// recover makes the nodes pending that may have been so before the start. Those of the entries that the store lacked
+// have been marked when these were applied again. The others are found by treating what is stored about the subjects of
+// the unsettled entries as if it had just been reported.
 func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 	subjects, scripts, err := r.unsettledSubjects(ctx)
 	if err != nil {
@@ -54,8 +54,9 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 	return nil
 }
 
-// unsettledSubjects returns the subjects of the entries that the store had at the start and that were not settled, or all
-// subjects if the log no longer has these entries. scripts has a task graph.Rederive for the SQL after the checkpoint.
+// unsettledSubjects returns the subjects of the entries that the store had at the start and that were not settled, or
+// all subjects if the log no longer has these entries. scripts has a task graph.Rederive for the SQL after the
+// checkpoint.
 func (r *Reconciler) unsettledSubjects(ctx context.Context) (subjects []graph.ID, scripts []graph.Delta, _ error) {
 	found := map[graph.ID]bool{}
 	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 {

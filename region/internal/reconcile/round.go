@@ -203,13 +203,46 @@ func (b *batch) report(ctx context.Context, events [][]graph.Delta) error {
 }
 
 func (b *batch) append(ctx context.Context, events [][]graph.Delta, write func() (uint64, error)) error {
+	// A conclusion may take a job's flows away. An older view still has them, and finds the follow-up by their ends.
+	added := make([]followUp, len(events))
+	err := b.reconciler.read(ctx, func(v view.View) error {
+		for i, deltas := range events {
+			subjects := subjectsOf(deltas)
+			used, err := storesUsedBy(ctx, v, subjects)
+			if err != nil {
+				return err
+			}
+			added[i] = followUp{cause: b.cause, nodes: graph.SortedSet(append(subjects, used...))}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+
 	began := time.Now()
-	last, err := b.reconciler.Append(events, func(int) uint64 { return b.cause }, write)
+	last, err := b.reconciler.append(added, write)
 	if err == nil {
 		err = b.reconciler.waitApplied(ctx, last)
 	}
 	b.waited += time.Since(began)
 	return err
+}
+
+// storesUsedBy returns the data stores that the processes among some nodes read or write.
+func storesUsedBy(ctx context.Context, v view.View, nodes []graph.ID) (stores []graph.ID, _ error) {
+	isStore := func(id graph.ID) bool { return id.Kind() != graph.ProcessKind }
+	processes := graph.SortedSet(slices.DeleteFunc(slices.Clone(nodes), isStore))
+	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
+		used, _, err := view.Uses(ctx, v, processes, dir)
+		if err != nil {
+			return nil, err
+		}
+		for _, ids := range used {
+			stores = append(stores, ids...)
+		}
+	}
+	return stores, nil
 }
 
 // read calls a function with a view of the store.
