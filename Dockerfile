@@ -3,6 +3,7 @@
 FROM golang:1.26-bookworm AS build
 WORKDIR /src
 COPY go.mod go.sum ./
+COPY internal/purezstd/go.mod internal/purezstd/
 RUN go mod download
 COPY . .
 # For `headwater version`: docker build --build-arg COMMIT=$(git rev-parse HEAD) .

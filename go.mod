@@ -5,9 +5,13 @@ go 1.26.0
 // Half of the certificates that SQL Server 2017 makes for itself have a negative serial number.
 godebug x509negativeserial=1
 
+// With cgo, Pebble would compile zstd from C, which headwater does not use.
+replace github.com/DataDog/zstd => ./internal/purezstd
+
 require (
 	connectrpc.com/connect v1.21.1
 	github.com/99designs/gqlgen v0.17.98
+	github.com/DataDog/zstd v1.5.7
 	github.com/Khan/genqlient v0.8.1
 	github.com/KimMachineGun/automemlimit v1.0.2
 	github.com/agnivade/levenshtein v1.2.2
@@ -88,7 +92,6 @@ require (
 
 require (
 	github.com/BurntSushi/toml v1.4.1-0.20240526193622-a339e1f7089c // indirect
-	github.com/DataDog/zstd v1.5.7 // indirect
 	github.com/RaduBerinde/axisds v0.1.0 // indirect
 	github.com/RaduBerinde/btreemap v0.0.0-20250419174037-3d62b7205d54 // indirect
 	github.com/alexflint/go-arg v1.5.1 // indirect

@@ -30,6 +30,8 @@ var layout = map[string][]string{
 	// Databases on disk, for the graph and for the log.
 	"graph/pebble/disk": {},
 	"graph/nebula":      {"graph", "graph/pebble", "graph/plan", "graph/view", "internal/retry"},
+	// A module of its own, which Pebble gets instead of zstd in C.
+	"internal/purezstd": {},
 
 	// Ways in. SQL knows no graph.
 	"ingest":             {"graph", "internal/mention"},
@@ -281,7 +283,7 @@ var homes = map[string][]string{
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
-	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "region/rpc", "server"},
+	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "internal/purezstd", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
 	"github.com/microsoft/go-mssqldb":        {"ingest/dbcatalog"},
 	"github.com/sijms/go-ora/v2":             {"ingest/dbcatalog"},
