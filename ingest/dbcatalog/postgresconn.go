@@ -12,8 +12,8 @@ import (
 
 // A postgresConn runs queries whose arguments and results are texts, OIDs and booleans.
 //
-// It uses only the connection layer of pgx. The layer above, which converts all types of PostgreSQL, takes 10 processor
-// seconds to compile.
+// It uses only the connection layer of pgx. The layer above, which converts all types of PostgreSQL, would add 1 MB of
+// code to the binary. Those conversions are compiled all the same, since pgconn imports them for a constant.
 type postgresConn struct{ *pgconn.PgConn }
 
 // exec runs statements without arguments.
