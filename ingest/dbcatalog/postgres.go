@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"headwater/ingest/metadata"
@@ -27,10 +28,11 @@ func readPostgres(ctx context.Context, u *url.URL, c *catalog) error {
 	c.setServer("postgres", net.JoinHostPort(host, strconv.Itoa(int(config.Port))))
 	names := []string{config.Database}
 	if config.Database == "" {
-		err = inPostgres(ctx, u, "postgres", func(tx postgresConn) error {
+		err = inPostgres(ctx, u, "postgres", func(tx pgx.Tx) error {
 			// The others are those of cloud providers, which no customer may connect to.
-			names, err = tx.column(ctx, `SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate
+			rows, _ := tx.Query(ctx, `SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate
 				AND datname NOT IN ('rdsadmin', 'cloudsqladmin', 'azure_maintenance', 'azure_sys')`)
+			names, err = pgx.CollectRows(rows, pgx.RowTo[string])
 			return err
 		})
 		if err != nil {
@@ -38,19 +40,19 @@ func readPostgres(ctx context.Context, u *url.URL, c *catalog) error {
 		}
 	}
 	return c.readDatabases(names, func(database string) error {
-		return inPostgres(ctx, u, database, func(tx postgresConn) error {
+		return inPostgres(ctx, u, database, func(tx pgx.Tx) error {
 			return (&postgresDatabase{catalog: c, tx: tx, database: database}).read(ctx)
 		})
 	})
 }
 
 // postgresConfig returns the settings of a URL and of the environment. database, unless empty, replaces theirs.
-func postgresConfig(u *url.URL, database string) (*pgconn.Config, error) {
+func postgresConfig(u *url.URL, database string) (*pgx.ConnConfig, error) {
 	address := *u
 	if address.Path == "" || database != "" { // .pgpass has a password for each database
 		address.Path, address.RawPath = "/"+database, ""
 	}
-	config, err := pgconn.ParseConfig(address.String())
+	config, err := pgx.ParseConfig(address.String())
 	if err != nil {
 		const endOfURL = "`: " // the error begins with the URL
 		message := err.Error()
@@ -65,28 +67,24 @@ func postgresConfig(u *url.URL, database string) (*pgconn.Config, error) {
 	if config.RuntimeParams["application_name"] == "" {
 		config.RuntimeParams["application_name"] = "headwater"
 	}
-	// A URL that other programs use may have these options of pgx, which the server would refuse.
-	for _, name := range []string{"statement_cache_capacity", "description_cache_capacity", "default_query_exec_mode"} {
-		delete(config.RuntimeParams, name)
-	}
+	config.DefaultQueryExecMode = pgx.QueryExecModeDescribeExec // poolers do not keep named statements
 	return config, nil
 }
 
 // inPostgres calls read in a read-only transaction.
-func inPostgres(ctx context.Context, u *url.URL, database string, read func(postgresConn) error) error {
+func inPostgres(ctx context.Context, u *url.URL, database string, read func(pgx.Tx) error) error {
 	config, err := postgresConfig(u, database)
 	if err != nil {
 		return err
 	}
-	conn, err := pgconn.ConnectConfig(ctx, config)
+	conn, err := pgx.ConnectConfig(ctx, config)
 	if err != nil {
 		return postgresError(err)
 	}
 	defer conn.Close(ctx)
-	tx := postgresConn{conn}
-	err = tx.exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
+	tx, err := conn.BeginTx(ctx, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly})
 	if err == nil {
-		err = tx.exec(ctx, fmt.Sprintf("SET LOCAL statement_timeout = %d; SET LOCAL lock_timeout = '1s'", requestTimeout.Milliseconds()))
+		_, err = tx.Exec(ctx, fmt.Sprintf("SET LOCAL statement_timeout = %d; SET LOCAL lock_timeout = '1s'", requestTimeout.Milliseconds()))
 	}
 	if err == nil {
 		err = read(tx)
@@ -105,7 +103,7 @@ func postgresError(err error) error {
 // A postgresDatabase reads one database. It queries pg_catalog, which unlike information_schema shows all to every user.
 type postgresDatabase struct {
 	*catalog
-	tx       postgresConn
+	tx       pgx.Tx
 	database string
 	// schemas are those to read, and searchPath is the one that sessions start with.
 	schemas, searchPath []string
@@ -119,22 +117,22 @@ type postgresDatabase struct {
 
 // each runs a query with one argument, and calls row after it has scanned each row into values.
 func (d *postgresDatabase) each(ctx context.Context, query string, argument any, values []any, row func()) error {
-	return d.tx.each(ctx, query, []any{argument}, values, row)
+	rows, _ := d.tx.Query(ctx, query, argument)
+	_, err := pgx.ForEachRow(rows, values, func() error { row(); return nil })
+	return err
 }
 
 func (d *postgresDatabase) read(ctx context.Context) error {
-	var err error
-	d.searchPath, err = d.tx.column(ctx, "SELECT pg_catalog.unnest(pg_catalog.current_schemas(false))")
-	if err != nil {
+	if err := d.tx.QueryRow(ctx, "SELECT pg_catalog.current_schemas(false)::pg_catalog.text[]").Scan(&d.searchPath); err != nil {
 		return err
 	}
 	// With this path, the server qualifies every name in the definitions that it prints.
-	if err := d.tx.exec(ctx, "SET LOCAL search_path = pg_catalog"); err != nil {
+	if _, err := d.tx.Exec(ctx, "SET LOCAL search_path = pg_catalog"); err != nil {
 		return err
 	}
 	var schema string
 	var system bool
-	err = d.each(ctx, `SELECT nspname, nspname ~ $1 FROM pg_namespace`, `^(pg_|information_schema$|_?timescaledb_)`,
+	err := d.each(ctx, `SELECT nspname, nspname ~ $1 FROM pg_namespace`, `^(pg_|information_schema$|_?timescaledb_)`,
 		[]any{&schema, &system}, func() {
 			if d.selects(schema, system) {
 				d.schemas, d.matched = append(d.schemas, schema), true
@@ -195,9 +193,10 @@ func (d *postgresDatabase) readViews(ctx context.Context, views []postgresView) 
 		oids[i] = v.oid
 	}
 	var queries []string
-	err := d.tx.attempt(ctx, func() (err error) {
-		queries, err = d.tx.column(ctx, `
+	err := pgx.BeginFunc(ctx, d.tx, func(savepoint pgx.Tx) (err error) {
+		rows, _ := savepoint.Query(ctx, `
 			SELECT coalesce(pg_get_viewdef(oid, true), '') FROM unnest($1::oid[]) WITH ORDINALITY v(oid, n) ORDER BY n`, oids)
+		queries, err = pgx.CollectRows(rows, pgx.RowTo[string])
 		return err
 	})
 	switch _, refused := errors.AsType[*pgconn.PgError](err); {

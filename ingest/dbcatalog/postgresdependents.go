@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/jackc/pgx/v5"
+
 	"headwater/ingest"
 	"headwater/internal/mention"
 )
@@ -51,8 +53,8 @@ func (d *postgresDatabase) readDependents(ctx context.Context) error {
 	parts := map[string]*ingest.Unread{}
 	var object, class, schema, name, column string
 	var owner, table uint32
-	values := []any{&object, &class, &owner, &table, &schema, &name, &column}
-	err := d.tx.each(ctx, dependentsQuery, []any{d.schemas, d.unreadViews}, values, func() {
+	rows, _ := d.tx.Query(ctx, dependentsQuery, d.schemas, d.unreadViews)
+	_, err := pgx.ForEachRow(rows, []any{&object, &class, &owner, &table, &schema, &name, &column}, func() error {
 		isRule := class == "pg_rewrite"
 		u := parts[object]
 		if u == nil {
@@ -77,6 +79,7 @@ func (d *postgresDatabase) readDependents(ctx context.Context) error {
 			u.Mentions.Add(mention.Named(parent.name, use))
 		}
 		u.Mentions.Columns = append(u.Mentions.Columns, mention.Hash(column))
+		return nil
 	})
 
 	for _, object := range slices.Sorted(maps.Keys(parts)) {

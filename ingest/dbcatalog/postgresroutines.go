@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 
+	"github.com/jackc/pgx/v5"
+
 	"headwater/ingest/task"
 )
 
@@ -30,8 +32,7 @@ func (d *postgresDatabase) readRoutines(ctx context.Context) error {
 			if !isSQL(language) {
 				d.functions.AddText(name, definition)
 			}
-			quoted := `"` + strings.ReplaceAll(name, `"`, `""`) + `"`
-			d.addRoutine(t, language, withCall(definition, quoted), schema, path)
+			d.addRoutine(t, language, withCall(definition, pgx.Identifier{name}.Sanitize()), schema, path)
 		})
 }
 
