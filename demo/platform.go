@@ -131,6 +131,7 @@ func (p *Platform) open(ctx context.Context, listen string, now time.Time) (even
 	if err := p.addTags(ctx); err != nil {
 		return events, err
 	}
+	_ = p.Gateways[0].Gateway.WaitSettled(ctx) // if a region is too slow for that, the first answers have a doubt
 	return events, p.waitFollowed(ctx)
 }
 

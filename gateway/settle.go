@@ -245,12 +245,15 @@ func (s *sharer) lookUp(nodes []graph.ID) (state sharingState) {
 // changed since that was last idle.
 func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nodes []graph.ID) doubt.PendingNodes {
 	index := g.BorderIndex()
+	if !hasBorder(index) {
+		return doubt.PendingNodes{}
+	}
 	q := sharingQuery{Version: index.Catalog().Version(), Revisions: map[string]uint64{}}
 	for region, mark := range marks {
 		q.Revisions[region] = mark.Revision
 	}
 	last := g.shared.Load()
-	if !hasBorder(index) || last != nil && last.Version == q.Version && maps.Equal(last.Revisions, q.Revisions) {
+	if last != nil && last.Version == q.Version && maps.Equal(last.Revisions, q.Revisions) {
 		return doubt.PendingNodes{}
 	}
 

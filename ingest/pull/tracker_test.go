@@ -237,3 +237,23 @@ func TestPanicOfAReaderFailsThePull(t *testing.T) {
 		t.Errorf("got %+v", u)
 	}
 }
+
+func TestEventsOfAPullAreAnnounced(t *testing.T) {
+	r := newFakeRegion(t)
+	tracker, err := r.apply(t, "s", "a b c", Update{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var steps []string
+	tracker.options.Begin = func(events [][]graph.Delta) func() {
+		steps = append(steps, fmt.Sprint("begin ", len(events), ": ", r.jobs()))
+		return func() { steps = append(steps, "end: "+r.jobs()) }
+	}
+	pulled := Update{Listing: ingest.Listing{Items: []ingest.Item{{Where: "folder/d", Body: []byte("d")}}}}
+	if _, err := tracker.Apply(t.Context(), "s", pulled); err != nil {
+		t.Fatal(err)
+	}
+	if got := strings.Join(steps, "; "); got != "begin 4: a b c; end: d" {
+		t.Errorf("got %s", got)
+	}
+}

@@ -239,7 +239,7 @@ func TestInvalidWait(t *testing.T) {
 	h := newHTTP(s)
 	for _, q := range []string{"?wait=forever", "?wait=", "?wait", "?wait=applied&wait=no"} {
 		post(t, h, onePath+q, event("a")).want(http.StatusBadRequest,
-			`the only value of the parameter wait is \"applied\"`)
+			`the parameter wait must be \"applied\" or \"settled\"`)
 		post(t, h, batchPath+q, event("a")).want(http.StatusBadRequest)
 	}
 	if s.appends != 0 {

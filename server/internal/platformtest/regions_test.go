@@ -147,8 +147,9 @@ func (s *spread) queries(nodes, refs []string, values map[string][]string) (quer
 
 var fieldPattern = regexp.MustCompile(`^query { (\w+)`)
 
-// compare asks both all queries until the answers are equal: regions learn from each other in the background.
+// compare asks both all queries until the answers are equal: reports and indexes of words are computed in the background.
 func (s *spread) compare(refs []string, values map[string][]string) {
+	s.settle()
 	for _, at := range append(slices.Clone(s.regions), s.alone) {
 		if at.settle() == 0 {
 			s.t.Fatalf("%s got no message; take another seed", at.config.Region)

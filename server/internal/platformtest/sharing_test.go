@@ -32,10 +32,10 @@ func TestRegionLearnsSchemasThroughGateways(t *testing.T) {
 	eu.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"mail"})))
 	us.send(batch(p.sqlTask("copy.sql", "create table far.riders as select * from app.riders")))
 	mutate(t, g.url, `setNamespaceRule(namespace: %q, region: "eu")`, p.namespace)
-	awaitAnswer(t, us.url, "nodes:[map[path:mail]]", columnsQuery, copied)
+	g.expectAt(us.url, "nodes:[map[path:mail]]", columnsQuery, copied)
 
 	eu.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"mail", "phone"})))
-	awaitAnswer(t, us.url, "nodes:[map[path:mail] map[path:phone]]", columnsQuery, copied)
+	g.expectAt(us.url, "nodes:[map[path:mail] map[path:phone]]", columnsQuery, copied)
 
 	// It keeps them without gateways, also for new SQL.
 	g.stop()
@@ -44,11 +44,12 @@ func TestRegionLearnsSchemasThroughGateways(t *testing.T) {
 	us.expect("nodes:[map[path:mail] map[path:phone]]", columnsQuery, refTo(p.namespace, "ferry.far.second"))
 	eu.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"phone"})))
 	g.start()
-	awaitAnswer(t, us.url, "nodes:[map[path:phone]]", columnsQuery, copied)
+	awaitAnswer(t, g.url, "healthy:true", `{ regions { healthy } }`)
+	g.expectAt(us.url, "nodes:[map[path:phone]]", columnsQuery, copied)
 
 	// Without the rule it is another table.
 	mutate(t, g.url, `setNamespaceRule(namespace: %q, apart: true, was: "eu")`, p.namespace)
-	awaitAnswer(t, us.url, "nodes:[]", columnsQuery, copied)
+	g.expectAt(us.url, "nodes:[]", columnsQuery, copied)
 }
 
 func TestDropsAndWritesCountInAllRegions(t *testing.T) {
@@ -68,7 +69,7 @@ func TestDropsAndWritesCountInAllRegions(t *testing.T) {
 		if step.deleted {
 			want = "deletedAt:" + at.UTC().Format("2006-01-02T15")
 		}
-		awaitAnswer(t, g.url, want, query, p.namespace)
+		g.expectAt(g.url, want, query, p.namespace)
 	}
 }
 
@@ -103,12 +104,12 @@ func TestGlobalTableIsOne(t *testing.T) {
 	us.send(batch(written))
 
 	part := name("eu", east, "app.trips")
-	awaitAnswer(t, g.url, "nodes:[map[path:fare] map[path:dt]]", columnsQuery, name("us", west, "far.trips"))
-	awaitAnswer(t, g.url, "cause:NAMES_COLUMN", `{ impact(of: %s, column: "fare"}, change: DROP) { affected { cause } } }`, strings.TrimSuffix(part, "}"))
-	awaitAnswer(t, g.url, "runs:map[to:2026-03-01] task:map[name:sum.sql]", `{ backfill(of: %s, from: "2026-03-01", to: "2026-03-01") { steps { runs { to } task { name } } } }`, part)
-	awaitAnswer(t, g.url, "reads:8", `{ usage(of: %s) { reads } }`, part)
-	awaitAnswer(t, g.url, "writes:[map[", `{ runs(of: %s) { writes { __typename } } }`, name("eu", east, "app.rates"))
-	awaitAnswer(t, g.url, "kind:FAILED_TEST", `{ incidents { nodes { cause { kind } } } }`)
+	g.expectAt(g.url, "nodes:[map[path:fare] map[path:dt]]", columnsQuery, name("us", west, "far.trips"))
+	g.expectAt(g.url, "cause:NAMES_COLUMN", `{ impact(of: %s, column: "fare"}, change: DROP) { affected { cause } } }`, strings.TrimSuffix(part, "}"))
+	g.expectAt(g.url, "runs:map[to:2026-03-01] task:map[name:sum.sql]", `{ backfill(of: %s, from: "2026-03-01", to: "2026-03-01") { steps { runs { to } task { name } } } }`, part)
+	g.expectAt(g.url, "reads:8", `{ usage(of: %s) { reads } }`, part)
+	g.expectAt(g.url, "writes:[map[", `{ runs(of: %s) { writes { __typename } } }`, name("eu", east, "app.rates"))
+	g.expectAt(g.url, "kind:FAILED_TEST", `{ incidents { nodes { cause { kind } } } }`)
 	if rows := strings.Join(findings(t, g.url, "heat"), "\n"); strings.Contains(rows, "heat trips") || strings.Count(rows, "read it 8 times") != 3 {
 		t.Errorf("the report on heat has\n%s", rows)
 	}

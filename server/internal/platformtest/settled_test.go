@@ -1,0 +1,148 @@
+package platformtest
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	gatewaycatalog "headwater/gateway/catalog"
+	"headwater/internal/freeport"
+	"headwater/internal/longtest"
+	"headwater/server"
+)
+
+// askSettled asks a query with the parameter wait=settled, and returns the status and the body.
+func askSettled(t *testing.T, server, query string) (int, string) {
+	t.Helper()
+	response, err := http.Get(server + "/graphql?wait=settled&query=" + url.QueryEscape(query))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return response.StatusCode, string(body)
+}
+
+// settle waits until the regions have settled, and have learned from each other.
+func (g *cluster) settle() {
+	g.t.Helper()
+	if status, body := askSettled(g.t, g.url, "{ __typename }"); status != http.StatusOK {
+		g.t.Fatalf("%d %s", status, body)
+	}
+}
+
+// expectAt fails unless the answer to a query, as fmt prints it, contains a text once the cluster has settled.
+func (g *cluster) expectAt(server, want, query string, arguments ...any) {
+	g.t.Helper()
+	g.settle()
+	if got := fmt.Sprint(ask[any](g.t, server, query, arguments...)); !strings.Contains(got, want) {
+		g.t.Errorf("got %s, want %s in it", got, want)
+	}
+}
+
+// withoutWaiting returns a request that is answered as soon as its events are durable.
+func withoutWaiting(r request) request {
+	r.path, _, _ = strings.Cut(r.path, "?")
+	return r
+}
+
+// newGateways starts three gateways.
+func newGateways(t *testing.T) (all []*cluster) {
+	addresses := freeport.Addresses(t, 6)
+	var peers []gatewaycatalog.Peer
+	for i := range 3 {
+		listen, raft := addresses[2*i], addresses[2*i+1]
+		peers = append(peers, gatewaycatalog.Peer{Name: fmt.Sprint("g", i), Address: raft, URL: "http://" + listen})
+	}
+	for i, peer := range peers {
+		g := &cluster{t: t, config: server.DefaultGatewayConfig()}
+		c := &g.config
+		c.Name, c.Listen, c.Raft, c.Data, c.First.List = peer.Name, addresses[2*i], peer.Address, t.TempDir(), peers
+		c.Timeout = server.Duration(longtest.QueryTimeout)
+		g.start()
+		all = append(all, g)
+	}
+	return all
+}
+
+func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
+	t.Parallel()
+	gateways, p := newGateways(t), newPlatform("db")
+	eu, us := gateways[0].addRegion("eu"), gateways[0].addRegion("us")
+
+	// The columns cross the border three times.
+	us.send(batch(p.sqlTask("one.sql", "create table far.one as select * from app.riders")))
+	eu.send(batch(p.sqlTask("two.sql", "create table far.two as select * from far.one")))
+	us.send(batch(p.sqlTask("three.sql", "create table far.three as select * from far.two")))
+	const query = `{ lineage(of: %s, granularity: COLUMN, depth: 9, settled: true) {
+		certain nodes { node { name ... on Column { path } } } } }`
+	var columns []string
+	for i, g := range gateways {
+		mutate(t, g.url, `setNamespaceRule(namespace: %q, region: "eu")`, p.namespace)
+		column := fmt.Sprint("c", i)
+		columns = append(columns, column)
+		eu.send(withoutWaiting(batch(p.described("app.riders", "catalog", "text", "backend", columns))))
+
+		got := fmt.Sprint(ask[any](t, g.url, query, refTo(p.namespace, "ferry.app.riders#"+column)))
+		if !strings.Contains(got, "name:ferry.far.three path:"+column) || !strings.Contains(got, "certain:true") {
+			t.Errorf("%s answers %s", g.config.Name, got)
+		}
+	}
+
+	// Without a majority nobody leads, so the regions learn nothing. That concerns only tables on the border.
+	gateways[0].stop()
+	gateways[1].stop()
+	own := newPlatform("own")
+	eu.send(batch(own.sqlTask("own.sql", "create table app.b as select 1 as x from app.a")))
+	eu.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"other"})))
+	const doubts = `{ lineage(of: %s) { doubts { kind } } }`
+	last := gateways[2].url
+	awaitAnswer(t, last, "doubts:[map[kind:PENDING]]", doubts, refTo(p.namespace, "ferry.app.riders"))
+	awaitAnswer(t, last, "doubts:[]", doubts, refTo(own.namespace, "ferry.app.a"))
+}
+
+func TestWaitingNamesTheRegionThatIsDown(t *testing.T) {
+	t.Parallel()
+	g, p := newGateway(t), newPlatform("db")
+	eu, us := g.addRegion("eu"), g.addRegion("us")
+	eu.send(withoutWaiting(batch(p.sqlTask("copy.sql", "create table app.b as select * from app.a"))))
+	status, body := askSettled(t, g.url, "{ regions { position settled } }")
+	position := fmt.Sprint("eu@", eu.region.Node.Receipt().Offset)
+	if want := fmt.Sprintf(`{"position":%q,"settled":%q}`, position, position); !strings.Contains(body, want) {
+		t.Errorf("got %d %s, want %s in it", status, body, want)
+	}
+
+	us.stop()
+	status, body = askSettled(t, g.url, "{ __typename }")
+	if status != http.StatusGatewayTimeout || !strings.Contains(body, "region us") || strings.Contains(body, "region eu") {
+		t.Errorf("got %d %s", status, body)
+	}
+	const query = `{ lineage(of: %s, settled: true) { complete gaps { region } nodes { node { name } } } }`
+	got := fmt.Sprint(ask[any](t, g.url, query, refTo(p.namespace, "ferry.app.a")))
+	if !strings.Contains(got, "complete:false gaps:[map[region:us]]") || !strings.Contains(got, "ferry.app.b") {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestSettledEventsHaveTheirTags(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	mutate(t, s.url, `defineTag(name: "pii")`)
+	mutate(t, s.url, `setTagRules(rules: {name: "mail", tag: "pii", column: "mail"})`)
+	events := batch(
+		p.sqlTask("copy.sql", "create table far.riders as select mail as contact from app.riders"),
+		p.described("app.riders", "catalog", "text", "backend", []string{"mail"}),
+	)
+	events.path = strings.Replace(events.path, "wait=applied", "wait=settled", 1)
+	s.send(events)
+	got := ask[any](t, s.url, `{ node(of: %s) { tags { name } } }`, refTo(p.namespace, "ferry.far.riders#contact"))
+	if !strings.Contains(fmt.Sprint(got), "name:pii") {
+		t.Errorf("got %s", got)
+	}
+}
