@@ -6,6 +6,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task/shell"
@@ -99,7 +100,7 @@ var (
 	sqlcmdVariable = regexp.MustCompile(`\$\((\w+)\)`)
 	setVar         = regexp.MustCompile(`(?im)^[ \t]*:setvar[ \t]+(\w+)[ \t]+"?([^"\n]*?)"?[ \t]*$`)
 	// sqlcmdValue matches the values that are put into a text: those that may be names, and that SQL Server would accept as one.
-	sqlcmdValue = regexp.MustCompile(`^[\pL\d_ .\\\[\]-]{1,128}$`)
+	sqlcmdValue = regexp.MustCompile(`^[\pL\d_ .\\\[\]-]+$`)
 )
 
 // setSQLCMDVariables replaces $(name) in the files of T-SQL by the value that the user, the file or its project gives it. Without
@@ -120,7 +121,8 @@ func (s *scanner) setSQLCMDVariables() {
 		f.text = sqlcmdVariable.ReplaceAllStringFunc(f.text, func(use string) string {
 			name := use[len("$(") : len(use)-1]
 			value := cmp.Or(values[strings.ToLower(name)], project.variables[strings.ToLower(name)])
-			if !sqlcmdValue.MatchString(value) || shell.IsSecret(name) {
+			const maxName = 128 // as a count in the pattern, it would take 3 ms of each start of the command
+			if !sqlcmdValue.MatchString(value) || utf8.RuneCountInString(value) > maxName || shell.IsSecret(name) {
 				return "${" + name + "}"
 			}
 			return value

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"headwater/ingest/naming"
 )
@@ -14,7 +15,7 @@ type searchPath struct{ namespace, database, schema string }
 
 var (
 	setSearchPath = regexp.MustCompile(`(?i)^\s*(?:re)?set\s+(?:session\s+|local\s+)?search_path\b\s*(?:to\b|=)?([^;/]*)`)
-	schemaName    = regexp.MustCompile(`^[\pL\d_-]{1,63}$`)
+	schemaName    = regexp.MustCompile(`^[\pL\d_-]+$`)
 )
 
 // searchPath returns the change that the statement of a span makes, or nil. Only the first schema of the path counts.
@@ -31,7 +32,8 @@ func (a *attributes) searchPath() *searchPath {
 		if name == "$user" || name == "pg_catalog" || name == "pg_temp" {
 			continue
 		}
-		if schemaName.MatchString(name) && !strings.EqualFold(item, "default") {
+		const maxName = 63
+		if schemaName.MatchString(name) && utf8.RuneCountInString(name) <= maxName && !strings.EqualFold(item, "default") {
 			path.schema = strings.Clone(naming.Identifier(c.Namespace, name, name != item))
 		}
 		break
