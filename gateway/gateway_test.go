@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"net/http"
 	"slices"
 	"sync"
@@ -19,6 +18,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/freeport"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -40,14 +40,7 @@ func startGateway(t testing.TB, regions ...*testRegion) *Gateway {
 // startGatewayIn starts a gateway that keeps its data in a directory, and returns the function that stops it.
 func startGatewayIn(t testing.TB, dir string, regions ...*testRegion) (*Gateway, func()) {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	raft := ln.Addr().String()
-	if err := ln.Close(); err != nil {
-		t.Fatal(err)
-	}
+	raft := freeport.Address(t)
 	byName := map[string]*testRegion{}
 	for _, r := range regions {
 		byName[r.name] = r

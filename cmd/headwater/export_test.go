@@ -109,12 +109,12 @@ func TestExportOfTheDemo(t *testing.T) {
 	const live = "deleted IS NULL AND type = 'DATASTORE' AND region IS NOT NULL"
 	t.Run("table_lineage", func(t *testing.T) {
 		roots := duckDB(t, dir, "SELECT id, id, '' FROM 'nodes.parquet' WHERE "+live+" ORDER BY id")
-		compareWithLineage(t, base, dir, views, byTable, "DATASTORE", roots[:longtest.Size(len(roots), 15)])
+		compareWithLineage(t, base, dir, views, byTable, "DATASTORE", roots[:longtest.Sizes(len(roots), len(roots), 6)])
 	})
 	t.Run("column_lineage", func(t *testing.T) {
 		roots := duckDB(t, dir, "SELECT id, node, name FROM 'columns.parquet' WHERE node IN (SELECT id FROM 'nodes.parquet' WHERE "+live+") ORDER BY id")
 		rand.New(rand.NewPCG(1, 2)).Shuffle(len(roots), func(i, j int) { roots[i], roots[j] = roots[j], roots[i] })
-		compareWithLineage(t, base, dir, views, byColumn, "COLUMN", roots[:longtest.Size(100, 15)])
+		compareWithLineage(t, base, dir, views, byColumn, "COLUMN", roots[:longtest.Sizes(100, 15, 6)])
 	})
 	t.Run("changes_give_a_later_export", func(t *testing.T) {
 		postToDemo(t, base,

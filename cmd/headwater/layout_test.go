@@ -236,17 +236,18 @@ var layout = map[string][]string{
 	"internal/bustest":    {"graph", "graph/plan", "graph/view", "region/bus"},
 	"internal/dist":       {},
 	"internal/graphtest":  {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},
-	"internal/kafkatest":  {"internal/longtest"},
+	"internal/kafkatest":  {"internal/freeport", "internal/longtest"},
+	"internal/freeport":   {},
 	"internal/lint":       {},
 	"internal/longtest":   {},
 	"internal/nebulatest": {},
 	"internal/reference":  {},
-	"internal/release":    {"graph/pebble/disk", "internal/nebulatest"},
+	"internal/release":    {"internal/freeport", "graph/pebble/disk", "internal/nebulatest"},
 	"internal/sqlproject": {"ingest/metadata", "ingest/task"},
 	"internal/sqlscore":   {"internal/sqlscore/score"},
 	"internal/spantext":   {},
 	"internal/statetest":  {},
-	"internal/querygen":   {},
+	"internal/querygen":   {"internal/longtest"},
 	"internal/servertest": {"*"},
 	"internal/testreport": {},
 	"internal/synthetic":  {"graph"},
@@ -262,7 +263,7 @@ var layout = map[string][]string{
 var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{

@@ -13,8 +13,6 @@ import (
 	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
-
-	"headwater/demo"
 )
 
 // An agent is a client of MCP.
@@ -78,7 +76,7 @@ var answerHead = regexp.MustCompile(`^.+\nAs of \d{4}-\S+Z; (complete|INCOMPLETE
 
 func TestAgentAsksTheDemo(t *testing.T) {
 	t.Parallel()
-	url, _ := demoForTest(t, &demo.Demo{Out: io.Discard})
+	url := sharedDemo(t)
 	overHTTP, overCommand := agentOverHTTP(t, url), agentOverCommand(t, url)
 	for _, c := range []struct {
 		call string

@@ -13,7 +13,6 @@ import (
 
 	"mvdan.cc/sh/v3/shell"
 
-	"headwater/demo"
 	"headwater/internal/longtest"
 )
 
@@ -31,7 +30,7 @@ func runLine(t *testing.T, url, line string) (code int, text string) {
 func TestQuestionsToTheDemo(t *testing.T) {
 	longtest.SkipShortRace(t)
 	t.Parallel()
-	url, _ := demoForTest(t, &demo.Demo{Out: io.Discard})
+	url := sharedDemo(t)
 	for _, c := range []struct {
 		line string
 		code int

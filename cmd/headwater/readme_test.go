@@ -1,13 +1,11 @@
 package main
 
 import (
-	"io"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
 
-	"headwater/demo"
 	"headwater/demo/shop"
 )
 
@@ -20,7 +18,7 @@ func TestReadme(t *testing.T) {
 	if !strings.Contains(string(b), strings.ReplaceAll(shop.Query, "\n", "\n    ")) {
 		t.Errorf("README.md does not contain the query shop.Query:\n%s", shop.Query)
 	}
-	base, _ := demoForTest(t, &demo.Demo{Out: io.Discard})
+	base := sharedDemo(t)
 	asking, _, _ := strings.Cut(string(b), "## Your own platform")
 	commands := regexp.MustCompile("(?m)(?:^    |`)headwater ([^`\n]*)(?:\n\n((?:    .*\n)*))?").FindAllStringSubmatch(asking, -1)
 	if len(commands) != 7 {

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -15,13 +14,15 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"headwater/graph"
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 	"headwater/internal/nebulatest"
 	"headwater/region/log"
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"headwater": main})
+	longtest.CollectLessOften()
+	testscript.Main(withSharedDemo{m}, map[string]func(){"headwater": main})
 }
 
 // The scripts run the command as people do. Beside what testscript has they
@@ -42,17 +43,17 @@ func TestScripts(t *testing.T) {
 		RequireUniqueNames:  true,
 		UpdateScripts:       os.Getenv("UPDATE_SCRIPTS") != "",
 		Setup: func(e *testscript.Env) error {
-			ln, err := net.Listen("tcp", "127.0.0.1:0")
+			address, err := freeport.Next()
 			if err != nil {
 				return err
 			}
-			raft, err := net.Listen("tcp", "127.0.0.1:0")
+			raft, err := freeport.Next()
 			if err != nil {
-				return errors.Join(err, ln.Close())
+				return err
 			}
 			nebula, err := nebulatest.Start(nebulatest.Options{Password: "s3cret"})
 			if err != nil {
-				return errors.Join(err, ln.Close(), raft.Close())
+				return err
 			}
 			e.Defer(nebula.Close)
 			e.Setenv("NEBULA", nebula.Addr())
@@ -61,12 +62,12 @@ func TestScripts(t *testing.T) {
 				return err
 			}
 			e.Setenv("DBT_PROJECT", project)
-			e.Setenv("RAFT", raft.Addr().String())
-			e.Setenv("ADDR", ln.Addr().String())
-			e.Setenv("URL", "http://"+ln.Addr().String())
+			e.Setenv("RAFT", raft)
+			e.Setenv("ADDR", address)
+			e.Setenv("URL", "http://"+address)
 			// With -race a process would sleep for a second when it ends well.
 			e.Setenv("GORACE", "atexit_sleep_ms=0")
-			return errors.Join(ln.Close(), raft.Close())
+			return nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": func(ts *testscript.TestScript, neg bool, args []string) {
@@ -104,7 +105,7 @@ func TestScripts(t *testing.T) {
 }
 
 func waitReady(address string) error {
-	deadline := time.Now().Add(15 * time.Second)
+	deadline := time.Now().Add(2 * time.Minute)
 	for {
 		res, err := http.Get("http://" + address + "/readyz")
 		if err == nil {

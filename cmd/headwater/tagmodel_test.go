@@ -271,7 +271,7 @@ func (h *tagHistory) check() (propagated int) {
 func TestTagsEqualModel(t *testing.T) {
 	longtest.SkipShortRace(t)
 	t.Parallel()
-	seeds := longtest.Size(8, 4)
+	seeds := longtest.Sizes(8, 4, 2)
 	run := func(t *testing.T, url string, intakes, regions []string) {
 		propagated := 0
 		for seed := range seeds {

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"headwater/internal/longtest"
 )
 
 // A cluster runs gateways in one process, with raft's in-memory transport and
@@ -241,7 +243,7 @@ func (l *load) running() bool {
 	select {
 	case <-l.stop:
 		return false
-	case <-time.After(50 * time.Millisecond):
+	case <-time.After(time.Duration(longtest.Sizes(50, 50, 150)) * time.Millisecond): // each change saves the whole state
 		return true
 	}
 }

@@ -27,7 +27,7 @@ func withCluster(t *testing.T, n int, story func(t *testing.T, c *cluster)) {
 // withClusterSizes runs a test with three and with five gateways.
 func withClusterSizes(t *testing.T, story func(t *testing.T, c *cluster)) {
 	sizes := []int{3}
-	if longtest.Enabled() {
+	if longtest.Full() {
 		sizes = append(sizes, 5)
 	}
 	for _, n := range sizes {
@@ -42,7 +42,7 @@ func TestLeaderFailover(t *testing.T) {
 	withClusterSizes(t, func(t *testing.T, c *cluster) {
 		l := c.load()
 		var all []time.Duration
-		for range longtest.Size(6, 2) {
+		for range longtest.Sizes(6, 2, 1) {
 			time.Sleep(time.Second)
 			old, _ := c.leader()
 			began := time.Now()

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"headwater/internal/freeport"
 	"headwater/member"
 )
 
@@ -70,16 +71,9 @@ func TestRaftListensOnLoopbackWithoutTLS(t *testing.T) {
 
 func testGatewaysOverTLS(t *testing.T, secure *tls.Config) {
 	c := &cluster{t: t, dir: t.TempDir(), nodes: map[string]*Replica{}, partition: map[string]int{}}
-	for i := range 3 {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
+	for i, address := range freeport.Addresses(t, 3) {
 		name := fmt.Sprint("g", i+1)
-		c.peers = append(c.peers, Peer{name, l.Addr().String(), "https://" + name})
-		if err := l.Close(); err != nil {
-			t.Fatal(err)
-		}
+		c.peers = append(c.peers, Peer{name, address, "https://" + name})
 	}
 	for _, p := range c.peers {
 		r, err := Open(Options{Self: p, InitialMembers: c.peers, Dir: filepath.Join(c.dir, p.Name), TLS: secure,

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -16,6 +15,7 @@ import (
 	"unicode/utf8"
 
 	"headwater/gateway/catalog"
+	"headwater/internal/freeport"
 )
 
 // messageAbout returns the message about a failure of a job, with as many consequences as are listed.
@@ -155,18 +155,15 @@ func TestRealAlertmanager(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "config.yml"), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil || free.Close() != nil {
-		t.Fatal(err)
-	}
+	address := freeport.Address(t)
 	cmd := exec.Command(program, "--config.file="+filepath.Join(dir, "config.yml"), "--storage.path="+dir,
-		"--web.listen-address="+free.Addr().String(), "--cluster.listen-address=")
+		"--web.listen-address="+address, "--cluster.listen-address=")
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _, _ = cmd.Process.Kill(), cmd.Wait() }()
 
-	r := newReceiver(t, Alertmanager, "http://"+free.Addr().String(), "")
+	r := newReceiver(t, Alertmanager, "http://"+address, "")
 	m := messageAbout("load <b>", "failed")
 	m.Since = m.Since.Add(-time.Hour)
 	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {

@@ -25,7 +25,7 @@ var (
 // fails, and a different one is applied next, sometimes after a crash. Until a batch is applied, older views and new
 // ones must give the same answers as before.
 func TestBatchesAreAtomicUnderFaults(t *testing.T) {
-	for k := 2; k <= longtest.Size(20, 6); k++ {
+	for k := 2; k <= longtest.Sizes(20, 20, 4); k++ {
 		t.Run(fmt.Sprintf("immediate/every_%d", k), func(t *testing.T) {
 			t.Parallel()
 			testFaults(t, immediateFaults, k, 12, func(o *Options) { o.Tries = 2 })

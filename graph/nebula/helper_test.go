@@ -12,10 +12,12 @@ import (
 	client "github.com/vesoft-inc/nebula-go/v3"
 	"go.uber.org/goleak"
 
+	"headwater/internal/longtest"
 	"headwater/internal/nebulatest"
 )
 
 func TestMain(m *testing.M) {
+	longtest.CollectLessOften()
 	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
 		if address := os.Getenv("HEADWATER_NEBULA"); address != "" {
 			o := Options{Addresses: []string{address}, Region: "eu", Log: slog.New(slog.DiscardHandler)}

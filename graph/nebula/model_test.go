@@ -67,7 +67,7 @@ func TestModelRows(t *testing.T) {
 
 // A model that has followed a history, through failures and power cuts, equals one that is written at once.
 func TestModelFollowsChanges(t *testing.T) {
-	for seed := range uint64(longtest.Size(24, 6)) {
+	for seed := range uint64(longtest.Sizes(24, 6, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			m := modes[[]string{"topology", "cache"}[seed%2]]

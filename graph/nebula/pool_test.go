@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/freeport"
 	"headwater/internal/nebulatest"
 )
 
@@ -227,14 +228,7 @@ func TestRunRetriesTransientErrors(t *testing.T) {
 func TestPoolFailsOver(t *testing.T) {
 	a, o := startFakeServer(t, nebulatest.Options{})
 	b, _ := startFakeServer(t, nebulatest.Options{})
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dead := l.Addr().String()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	dead := freeport.Address(t)
 	o.Addresses = []string{dead, a.Addr(), b.Addr()}
 	p := dialForTest(t, o)
 	once := func() {
@@ -257,7 +251,7 @@ func TestPoolFailsOver(t *testing.T) {
 		t.Errorf("the other host received %d statements", n)
 	}
 	b.Stop()
-	_, err = p.run(t.Context(), "YIELD 1 AS x", nil)
+	_, err := p.run(t.Context(), "YIELD 1 AS x", nil)
 	if !errors.Is(err, graph.ErrUnavailable) || !strings.Contains(err.Error(), a.Addr()) ||
 		!strings.Contains(err.Error(), b.Addr()) || !strings.Contains(err.Error(), dead) {
 		t.Errorf("all hosts stopped: got error %v", err)

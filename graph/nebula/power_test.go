@@ -20,7 +20,7 @@ func allPartitions(int) bool { return true }
 
 // Partitions go back to different states, while the store is open or not. No answer may be wrong, and nothing is lost.
 func TestPowerCutIsRepaired(t *testing.T) {
-	for seed := range uint64(longtest.Size(12, 4)) {
+	for seed := range uint64(longtest.Sizes(12, 4, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			p, h := openOnFakeServer(t, modes["cache"], func(*Options) {}), graphtest.NewHistory(seed)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -53,8 +54,11 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 					h.Extend(t, 1)
 				}
 			}
+			// A batch needs luck with each of its statements, so it could fail hundreds of times.
+			const maxFailures = 3
+			var failuresInARow atomic.Int32
 			p.server.SetFaults(func(n uint64, text string) nebulatest.Fault {
-				if n%2 == 0 && (strings.Contains(text, "INSERT") || strings.Contains(text, "DELETE")) {
+				if n%2 == 0 && failuresInARow.Load() < maxFailures && (strings.Contains(text, "INSERT") || strings.Contains(text, "DELETE")) {
 					return nebulatest.Fault{Kind: nebulatest.PartialWrite}
 				}
 				return nebulatest.Fault{}
@@ -93,7 +97,10 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 				if err != nil || h.Complete(mark) {
 					break
 				}
-				if err := h.ApplyNext(t.Context(), p.store); err != nil {
+				if err := h.ApplyNext(t.Context(), p.store); err == nil {
+					failuresInARow.Store(0)
+				} else {
+					failuresInARow.Add(1)
 					if failed++; !errors.Is(err, graph.ErrUnavailable) {
 						t.Error(err)
 						break

@@ -101,7 +101,7 @@ func TestTakeoverRebuildsAndFences(t *testing.T) {
 
 // The directory is lost while a batch fails in some way, and its statements may arrive after the takeover.
 func TestTakeoverDuringBatch(t *testing.T) {
-	for seed := range uint64(longtest.Size(12, 3)) {
+	for seed := range uint64(longtest.Sizes(12, 3, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			p := openOnFakeServer(t, modes["neither"], func(o *Options) { o.Tries = 1 })

@@ -55,8 +55,8 @@ func debianDeltas(t testing.TB) []graph.Delta {
 }
 
 func TestDebianReachability(t *testing.T) {
-	if raceEnabled || !longtest.Enabled() {
-		t.Skip("skipped: needs HEADWATER_TEST=long and no race detector")
+	if raceEnabled || !longtest.Full() {
+		t.Skip("skipped: needs HEADWATER_TEST=full and no race detector")
 	}
 	ctx := context.Background()
 	deltas := debianDeltas(t)

@@ -21,6 +21,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/freeport"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -43,13 +44,6 @@ func readFile(t *testing.T, path string) string {
 	text, err := os.ReadFile(path)
 	check(t, err)
 	return string(text)
-}
-
-func unusedAddress(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	check(t, err)
-	defer l.Close()
-	return l.Addr().String()
 }
 
 // listen serves connections on loopback until the test ends.
@@ -187,7 +181,7 @@ func TestIsURL(t *testing.T) {
 }
 
 func TestErrorsNameTheCauseAndNoPassword(t *testing.T) {
-	closed, rude := unusedAddress(t), listen(t, func(conn net.Conn) { io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n\r\n") })
+	closed, rude := freeport.Address(t), listen(t, func(conn net.Conn) { io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n\r\n") })
 	greeter := listen(t, func(conn net.Conn) { io.WriteString(conn, "J\x00\x00\x00\n8.0.36\x00"); io.Copy(io.Discard, conn) })
 	web := httptest.NewServer(http.NotFoundHandler())
 	defer web.Close()

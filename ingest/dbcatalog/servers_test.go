@@ -16,6 +16,7 @@ import (
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 )
 
@@ -32,7 +33,7 @@ func newServer(t *testing.T) *server {
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	s := &server{t: t, dir: dir}
-	_, s.port, _ = net.SplitHostPort(unusedAddress(t))
+	_, s.port, _ = net.SplitHostPort(freeport.Address(t))
 	if os.Geteuid() == 0 {
 		nobody, err := user.Lookup("nobody")
 		check(t, err)
@@ -52,7 +53,7 @@ func program(t *testing.T, name, debianPackage string) string {
 		}
 	}
 	path, err := exec.LookPath(name)
-	if err != nil && longtest.Enabled() {
+	if err != nil && longtest.Full() {
 		t.Fatalf("%s is missing: install %s", name, debianPackage)
 	} else if err != nil {
 		t.Skipf("%s is missing: install %s", name, debianPackage)

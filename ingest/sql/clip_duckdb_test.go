@@ -21,7 +21,7 @@ func TestClipsRunOnDuckDB(t *testing.T) {
 	}
 	clips, compared, values := 0, 0, 0
 	for i, q := range benchmarkQueries(t, "tpch", "tpcds") {
-		if i%longtest.Size(1, 5) != 0 {
+		if !longtest.Includes(i, 12) {
 			continue
 		}
 		o := Options{Dialect: q.Dialect, Catalog: q.columns}

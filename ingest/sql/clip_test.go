@@ -2,7 +2,6 @@ package sql
 
 import (
 	"bufio"
-	"database/sql"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -14,7 +13,6 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	_ "modernc.org/sqlite"
 
 	"headwater/ingest/sql/syntax"
 )
@@ -121,18 +119,19 @@ func TestClipKeepsSources(t *testing.T) {
 // TestClipComputesSameValues runs the TPC-H queries and their clips on SQLite, with random data.
 func TestClipComputesSameValues(t *testing.T) {
 	queries := benchmarkQueries(t, "tpch")
+	db := startSQLite(t)
 	compared, rows := 0, 0
 	for _, q := range queries {
 		o := Options{Dialect: q.Dialect, Catalog: q.columns}
 		a := Analyze(q.SQL, o)
 		found := 0
 		for seed := range uint64(3) {
-			db := tpchData(t, &q, seed)
-			whole := queryRows(t, db, q.SQL)
+			tpchData(db, &q, seed)
+			whole := queryRows(db, q.SQL)
 			found += len(whole)
 			for i, out := range a.Targets[0].Outputs {
 				clip := a.Clip(a.Targets[0], i, o)
-				got := queryRows(t, db, clip.Text)
+				got := queryRows(db, clip.Text)
 				names := Analyze(clip.Text, o).Targets[0].Outputs
 				at := slices.IndexFunc(names, func(x Output) bool { return strings.EqualFold(x.Name, out.Name) })
 				if len(clip.Assumptions) > 0 {
@@ -145,9 +144,6 @@ func TestClipComputesSameValues(t *testing.T) {
 				}
 				compared++
 				rows += len(x)
-			}
-			if err := db.Close(); err != nil {
-				t.Fatal(err)
 			}
 		}
 		if found == 0 {
@@ -181,42 +177,12 @@ var sqliteRewrites = []struct {
 }
 
 // queryRows runs a query and returns the values of all rows as text.
-func queryRows(t *testing.T, db *sql.DB, text string) [][]string {
-	t.Helper()
+func queryRows(db *sqlite, text string) [][]string {
+	db.t.Helper()
 	for _, r := range sqliteRewrites {
 		text = r.from.ReplaceAllString(text, r.to)
 	}
-	rows, err := db.Query(text)
-	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
-	defer func() { _ = rows.Close() }()
-	names, err := rows.Columns()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var all [][]string
-	for rows.Next() {
-		row, into := make([]any, len(names)), make([]any, len(names))
-		for i := range row {
-			into[i] = &row[i]
-		}
-		if err := rows.Scan(into...); err != nil {
-			t.Fatal(err)
-		}
-		values := make([]string, len(row))
-		for i, v := range row {
-			if f, ok := v.(float64); ok {
-				v = fmt.Sprintf("%.6g", f) // the order of summation may differ
-			}
-			values[i] = fmt.Sprint(v)
-		}
-		all = append(all, values)
-	}
-	if err := rows.Err(); err != nil {
-		t.Fatal(err)
-	}
-	return all
+	return db.run(text)
 }
 
 var (
@@ -224,15 +190,10 @@ var (
 	datePattern = regexp.MustCompile(`^\d{4}-\d{2}-\d{2}$`)
 )
 
-// tpchData returns a database for a query. It has few distinct keys, so that joins find matches,
+// tpchData replaces the tables of a query. The data has few distinct keys, so that joins find matches,
 // and uses the strings and dates that occur in the query.
-func tpchData(t *testing.T, q *benchmarkQuery, seed uint64) *sql.DB {
-	t.Helper()
-	db, err := sql.Open("sqlite", ":memory:")
-	if err != nil {
-		t.Fatal(err)
-	}
-	db.SetMaxOpenConns(1)
+func tpchData(db *sqlite, q *benchmarkQuery, seed uint64) {
+	db.t.Helper()
 	r := rand.New(rand.NewPCG(seed, 1))
 	texts, dates := []string{"other"}, []string{"1995-06-17", "1998-09-02"}
 	for _, m := range quotedText.FindAllStringSubmatch(q.SQL, -1) {
@@ -252,9 +213,10 @@ func tpchData(t *testing.T, q *benchmarkQuery, seed uint64) *sql.DB {
 	slices.Sort(tables)
 	for _, name := range tables {
 		columns := q.columns[name]
-		if _, err := db.Exec("CREATE TABLE " + name + " (" + strings.Join(columns, ", ") + ")"); err != nil {
-			t.Fatal(err)
-		}
+		db.run("DROP TABLE IF EXISTS " + name)
+		db.run("CREATE TABLE " + name + " (" + strings.Join(columns, ", ") + ")")
+		var rows []string
+		var all []any
 		key := 0
 		for row := range 120 {
 			values := make([]any, len(columns))
@@ -281,15 +243,13 @@ func tpchData(t *testing.T, q *benchmarkQuery, seed uint64) *sql.DB {
 				}
 			}
 			marks := strings.TrimSuffix(strings.Repeat("?,", len(values)), ",")
-			if _, err := db.Exec("INSERT INTO "+name+" VALUES ("+marks+")", values...); err != nil {
-				t.Fatal(err)
-			}
+			rows, all = append(rows, "("+marks+")"), append(all, values...)
 			if key >= 12 && name != "lineitem" && name != "orders" && name != "customer" {
 				break
 			}
 		}
+		db.run("INSERT INTO "+name+" VALUES "+strings.Join(rows, ", "), all...)
 	}
-	return db
 }
 
 // TestClip compares the clips of testdata/clip.txt. The arguments of a command are the dialect and

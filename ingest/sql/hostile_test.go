@@ -3,24 +3,27 @@ package sql
 import (
 	"context"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"headwater/internal/longtest"
 )
 
-// analyzeWithin analyzes a script. It fails if that takes longer than limit, which should be about
-// ten times the expected time, or if there is an internal error. It tries three times, because
-// other work may run on the machine.
+// analyzeWithin analyzes a script. It fails if that takes more processor time than limit, which should
+// be about ten times the expected time, or if there is an internal error. It tries three times,
+// because collecting the garbage of earlier tests counts, too.
 func analyzeWithin(t *testing.T, limit time.Duration, q string, o Options) *Analysis {
 	t.Helper()
 	var a *Analysis
 	best := time.Hour
 	for range 3 {
-		start := time.Now()
+		start := longtest.ProcessorTime()
 		a = Analyze(q, o)
-		if best = min(best, time.Since(start)); best <= limit {
+		if best = min(best, longtest.ProcessorTime()-start); best <= limit {
 			break
 		}
 	}
@@ -189,32 +192,6 @@ func sumsOfSums(n int) string {
 	return q.String()
 }
 
-// TestMemoryIsLinear checks that the size of an Analysis is proportional to the length of the
-// script.
-func TestMemoryIsLinear(t *testing.T) {
-	if raceEnabled {
-		t.Skip("skipped: memory counts otherwise under the race detector")
-	}
-	for name, q := range hostileScripts() {
-		if len(q) < 4000 {
-			continue
-		}
-		for _, d := range []string{"ansi", "clickhouse"} {
-			var before, after runtime.MemStats
-			runtime.GC()
-			runtime.ReadMemStats(&before)
-			a := Analyze(q, hostileOptions(t, d))
-			runtime.GC()
-			runtime.ReadMemStats(&after)
-			held := int(after.HeapAlloc) - int(before.HeapAlloc)
-			if held > 200*len(q) {
-				t.Errorf("%s in %s: the analysis of %d bytes takes %d bytes of memory", name, d, len(q), held)
-			}
-			runtime.KeepAlive(a)
-		}
-	}
-}
-
 // hostileOptions returns options with a deadline, which is all that stops some of the hostile scripts.
 func hostileOptions(t *testing.T, dialect string) Options {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second/2)
@@ -222,14 +199,34 @@ func hostileOptions(t *testing.T, dialect string) Options {
 	return Options{Dialect: dialect, Context: ctx}
 }
 
+// TestHostileScripts checks that the analysis ends soon, and that its size is proportional to the
+// length of the script. Short tests take one of the dialects for each script.
 func TestHostileScripts(t *testing.T) {
-	for name, q := range hostileScripts() {
+	scripts, dialects := hostileScripts(), []string{"ansi", "clickhouse", "spark"}
+	for i, name := range slices.Sorted(maps.Keys(scripts)) {
 		t.Run(name, func(t *testing.T) {
-			for _, d := range []string{"ansi", "clickhouse", "spark"} {
-				analyzeWithin(t, 2*time.Second, q, hostileOptions(t, d))
+			for j, d := range dialects {
+				if !longtest.Includes(i+j, len(dialects)) {
+					continue
+				}
+				q, before := scripts[name], heapInUse()
+				a := analyzeWithin(t, 2*time.Second, q, hostileOptions(t, d))
+				// Memory counts otherwise under the race detector.
+				if held := heapInUse() - before; len(q) >= 4000 && held > 200*len(q) && !raceEnabled {
+					t.Errorf("in %s, the analysis of %d bytes takes %d bytes of memory", d, len(q), held)
+				}
+				runtime.KeepAlive(a)
 			}
 		})
 	}
+}
+
+// heapInUse returns the size of all that is reachable.
+func heapInUse() int {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return int(stats.HeapAlloc)
 }
 
 // cteChain returns a query with n CTEs, each of which reads the previous one.
@@ -276,9 +273,9 @@ func FuzzAnalyze(f *testing.F) {
 	}
 	known := testCatalog{"t": {"a", "b", "b.c"}, "s": {"a", "x"}}
 	f.Fuzz(func(t *testing.T, q string, d uint8) {
-		start := time.Now()
+		start := longtest.ProcessorTime()
 		a := Analyze(q, Options{Dialect: dialects[int(d)%len(dialects)], Catalog: known})
-		if took := time.Since(start); took > 2*time.Second {
+		if took := longtest.ProcessorTime() - start; took > 2*time.Second {
 			t.Errorf("took %s", took)
 		}
 		for _, u := range a.Unresolved {

@@ -13,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/longtest"
 )
 
 // Views of the past must return what was answered at that time. Aliases and names are always current, so the deltas of
@@ -20,7 +21,7 @@ import (
 func TestAsOfMatchesPastAnswers(t *testing.T) {
 	ctx := context.Background()
 	compared := 0
-	for seed := range uint64(2) {
+	for seed := range uint64(longtest.Sizes(2, 2, 1)) {
 		r := NewRandom(4000 + seed)
 		m := NewModel("local")
 		type moment struct {

@@ -13,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/longtest"
 )
 
 // A reference computes lineage by brute force: it reads all flows of a view, builds every state and every step between
@@ -206,7 +207,7 @@ func render(nodes map[graph.ID]int, edges map[string]bool) string {
 
 func TestLineageMatchesReference(t *testing.T) {
 	compared := 0
-	for seed := range uint64(12) {
+	for seed := range uint64(longtest.Sizes(12, 12, 6)) {
 		r := NewRandom(1000 + seed)
 		m := NewModel("local")
 		for range 25 {
@@ -263,7 +264,7 @@ func TestLineageMatchesReference(t *testing.T) {
 
 func TestPagesMatchCompleteAnswer(t *testing.T) {
 	compared := 0
-	for seed := range uint64(12) {
+	for seed := range uint64(longtest.Sizes(12, 12, 6)) {
 		r := NewRandom(2000 + seed)
 		m := NewModel("local")
 		for range 40 {
@@ -325,7 +326,7 @@ func TestPagesMatchCompleteAnswer(t *testing.T) {
 
 func TestPathsMatchReference(t *testing.T) {
 	found := 0
-	for seed := range uint64(12) {
+	for seed := range uint64(longtest.Sizes(12, 12, 6)) {
 		r := NewRandom(3000 + seed)
 		m := NewModel("local")
 		for range 40 {

@@ -51,7 +51,7 @@ type Suite struct {
 	// memory.
 	Open func(t testing.TB, memory bool) TestStore
 	// Histories is the number of random histories, and Rounds the number of batches in each. After each batch two
-	// queries are compared with the model. Default: 40 and 125, or 8 and 60 in short tests.
+	// queries are compared with the model. Default: 40 and 125, fewer unless tests are long.
 	Histories, Rounds int
 	// DiskEvery makes every n-th history use a store without flows in memory. Default: 4; 1 means all.
 	DiskEvery int
@@ -59,7 +59,7 @@ type Suite struct {
 
 // Run runs the tests.
 func (suite Suite) Run(t *testing.T) {
-	suite.Histories, suite.Rounds, suite.DiskEvery = cmp.Or(suite.Histories, longtest.Size(40, 8)), cmp.Or(suite.Rounds, longtest.Size(125, 60)),
+	suite.Histories, suite.Rounds, suite.DiskEvery = cmp.Or(suite.Histories, longtest.Sizes(40, 16, 4)), cmp.Or(suite.Rounds, longtest.Size(125, 60)),
 		cmp.Or(suite.DiskEvery, 4)
 	t.Run("answers_match_model", suite.testAnswers)
 	t.Run("views_are_immutable", suite.testImmutableViews)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -21,6 +20,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 )
 
@@ -48,8 +48,8 @@ type Broker struct {
 	output  bytes.Buffer
 }
 
-// Start starts a broker that runs until the end of the test. The test is skipped if Java or Maven are missing; with
-// HEADWATER_TEST=long it fails then.
+// Start starts a broker that runs until the end of the test. The test is skipped if Java or Maven are missing; a full or long one
+// fails then.
 func Start(t testing.TB) *Broker {
 	t.Helper()
 	b, err := Open()
@@ -60,10 +60,10 @@ func Start(t testing.TB) *Broker {
 	return b
 }
 
-// Unavailable skips a test because there is no broker, or fails it if tests run long.
+// Unavailable skips a test because there is no broker, or fails it if tests are full or long.
 func Unavailable(t testing.TB, err error) {
 	t.Helper()
-	if longtest.Enabled() {
+	if longtest.Full() {
 		t.Fatalf("no Kafka broker: %v", err)
 	}
 	t.Skipf("NOT TESTED with Apache Kafka, which needs Java and Maven: %v", err)
@@ -100,9 +100,12 @@ func (b *Broker) configure(lib string) error {
 	if err := writeCertificate(b.dir, b.CA); err != nil {
 		return err
 	}
-	ports, err := freePorts(4)
-	if err != nil {
-		return err
+	var ports [4]string
+	var err error
+	for i := range ports {
+		if ports[i], err = freeport.Next(); err != nil {
+			return err
+		}
 	}
 	b.Address, b.SecureAddress = ports[0], ports[1]
 	settings := map[string]string{
@@ -171,19 +174,6 @@ func (b *Broker) java(class string, args ...string) []string {
 // supervised returns a command that is killed when its standard input is closed, also because the test has ended in any way.
 func supervised(args ...string) *exec.Cmd {
 	return exec.Command("sh", append([]string{"-c", `"$@" & cat >/dev/null; kill -9 $!`, "sh"}, args...)...)
-}
-
-// freePorts returns addresses on loopback at which nobody listens.
-func freePorts(n int) (addresses []string, err error) {
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
-		}
-		defer func() { _ = l.Close() }()
-		addresses = append(addresses, l.Addr().String())
-	}
-	return addresses, nil
 }
 
 // Kill ends the broker at once, as a crash would.

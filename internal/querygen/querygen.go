@@ -11,6 +11,8 @@ import (
 
 	"github.com/vektah/gqlparser/v2"
 	"github.com/vektah/gqlparser/v2/ast"
+
+	"headwater/internal/longtest"
 )
 
 // A Generator writes operations that select all fields of the schema.
@@ -34,9 +36,9 @@ func New(t testing.TB, schemaFile string, refs []string, values map[string][]str
 }
 
 // Calls returns a field of a root type with arguments: for each node that it can be asked about, the usual values, and each other
-// value of one argument.
+// value of one argument. Short tests try each of these other values with only a quarter of the nodes.
 func (g *Generator) Calls(f *ast.FieldDefinition) (calls []string) {
-	for _, ref := range g.refs {
+	for n, ref := range g.refs {
 		choices := make([][]string, len(f.Arguments))
 		for i, a := range f.Arguments {
 			choices[i] = g.choices(f.Name, a, ref)
@@ -60,7 +62,10 @@ func (g *Generator) Calls(f *ast.FieldDefinition) (calls []string) {
 		add(-1, "")
 		for i := range choices {
 			for _, v := range choices[i][1:] {
-				add(i, v)
+				n++
+				if v == ref || longtest.Includes(n, min(4, len(g.refs))) {
+					add(i, v)
+				}
 			}
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"headwater/internal/freeport"
 )
 
 // A cluster is two regions, a gateway and a standby of eu. Their data folders are in dir.
@@ -35,7 +37,7 @@ func (c *cluster) open() (err error) {
 	if c.us, err = c.startRegion("us", "us"); err != nil {
 		return err
 	}
-	raft, err := freeAddress()
+	raft, err := freeport.Next()
 	if err != nil {
 		return err
 	}

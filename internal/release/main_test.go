@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"headwater/internal/longtest"
 )
 
 const (
@@ -21,6 +23,7 @@ const (
 var binaryDir string
 
 func TestMain(m *testing.M) {
+	longtest.CollectLessOften()
 	var err error
 	if binaryDir, err = os.MkdirTemp("", "release-"); err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -5,13 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
+
+	"headwater/internal/freeport"
 )
 
 // A program is the command headwater of some version.
@@ -20,7 +21,8 @@ type program struct{ source, binary string }
 // build builds the command from a folder with its source, into another folder.
 func build(source, dir string) (program, error) {
 	p := program{source, filepath.Join(dir, "headwater")}
-	cmd := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s", "-o", p.binary, "./cmd/headwater")
+	// go run keeps what it links in the build cache, so the tests of other packages get the same file.
+	cmd := exec.Command("go", "run", "-buildvcs=false", "-exec", "cp", "./cmd/headwater", p.binary)
 	cmd.Dir = source
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return p, fmt.Errorf("build %s: %w\n%s", source, err, out)
@@ -31,7 +33,7 @@ func build(source, dir string) (program, error) {
 // command returns a command that does not see the settings in the caller's environment.
 func (p program) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(p.binary, args...)
-	cmd.Env = []string{"HEADWATER_USER=ann"}
+	cmd.Env = []string{"HEADWATER_USER=ann", "GOGC=" + os.Getenv("GOGC")}
 	return cmd
 }
 
@@ -55,7 +57,7 @@ type server struct {
 
 // start starts a server on loopback and waits until it is ready.
 func (p program) start(args ...string) (*server, error) {
-	address, err := freeAddress()
+	address, err := freeport.Next()
 	if err != nil {
 		return nil, err
 	}
@@ -80,14 +82,6 @@ func (p program) startAt(address string, args ...string) (*server, error) {
 		return nil, fmt.Errorf("headwater %s: %w\n%s", strings.Join(args, " "), err, &log)
 	}
 	return s, nil
-}
-
-func freeAddress() (string, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
-	return l.Addr().String(), l.Close()
 }
 
 func (s *server) url() string { return "http://" + s.address }

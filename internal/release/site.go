@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"headwater/internal/freeport"
 	"headwater/internal/nebulatest"
 )
 
@@ -101,7 +102,7 @@ func (s *site) open() (err error) {
 	}
 
 	const member = "--cluster-token=a token of regions and gateways"
-	raft, err := freeAddress()
+	raft, err := freeport.Next()
 	if err != nil {
 		return err
 	}
@@ -121,8 +122,8 @@ func (s *site) open() (err error) {
 
 // openCopies starts the primary and the standby of a region with failover, given the arguments for one region.
 func (s *site) openCopies(region []string) error {
-	primary, primaryErr := freeAddress()
-	standby, standbyErr := freeAddress()
+	primary, primaryErr := freeport.Next()
+	standby, standbyErr := freeport.Next()
 	if err := errors.Join(primaryErr, standbyErr); err != nil {
 		return err
 	}

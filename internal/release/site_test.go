@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"headwater/internal/longtest"
 )
 
 // A correction replaces the recorded result of a call that was wrong, at all sites.
@@ -26,19 +28,20 @@ const (
 	byCurrent writer = true
 )
 
-// eachSite runs a subtest for each recorded site, with a site of the current version whose folder is the recorded one.
+// eachSite runs a subtest for each recorded site, with a site of the current version whose folder is the recorded one. Short tests
+// take each kind of site from one release only.
 func eachSite(t *testing.T, data writer, test func(t *testing.T, s *site, want siteRecord)) {
 	t.Parallel()
-	files, err := filepath.Glob("testdata/releases/*/serve.zip")
-	if len(files) == 0 {
-		t.Fatal("no release has sites", err)
-	}
-	for _, file := range files {
-		release := filepath.Dir(file)
-		for _, kind := range siteKinds {
-			if _, err := os.Stat(filepath.Join(release, string(kind)+".zip")); err != nil && kind == withFailover {
-				continue // the release has no failover
+	for _, kind := range siteKinds {
+		files, err := filepath.Glob("testdata/releases/*/" + string(kind) + ".zip")
+		if len(files) == 0 {
+			t.Fatalf("no release has a site of the kind %s: %v", kind, err)
+		}
+		for i, file := range files {
+			if !longtest.Includes(i, len(files)) {
+				continue
 			}
+			release := filepath.Dir(file)
 			t.Run(filepath.Base(release)+"/"+string(kind), func(t *testing.T) {
 				t.Parallel()
 				p, err := current()

@@ -42,7 +42,7 @@ func TestSurfaceStays(t *testing.T) {
 		check(t, err)
 		known := knownLosses(t, release)
 		for _, line := range offered {
-			if !slices.Contains(now, withoutRisingValue(line)) && !slices.Contains(known, line) {
+			if _, stays := slices.BinarySearch(now, withoutRisingValue(line)); !stays && !slices.Contains(known, line) {
 				t.Errorf("no longer offered: %s", line)
 			}
 		}

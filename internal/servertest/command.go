@@ -19,6 +19,7 @@ var binaryDir string
 
 // Main runs the tests of a package that uses Command, and then removes what that has built.
 func Main(m *testing.M) {
+	longtest.CollectLessOften()
 	var err error
 	if binaryDir, err = os.MkdirTemp("", "servertest-"); err != nil {
 		panic(err)
@@ -57,7 +58,8 @@ var binary = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	file := filepath.Join(binaryDir, "headwater.exe")
-	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s", fmt.Sprint("-race=", longtest.Race()), "-o", file, source)
+	// go run keeps what it links in the build cache, so the command is linked once for all packages.
+	build := exec.Command("go", "run", "-buildvcs=false", fmt.Sprint("-race=", longtest.Race()), "-exec", "cp", source, file)
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build the command: %w\n%s", err, out)
 	}

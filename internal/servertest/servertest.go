@@ -18,7 +18,8 @@ func Eventually(t *testing.T, what string, so func() bool) time.Duration {
 		if time.Since(began) > 5*time.Minute {
 			t.Fatalf("never: %s", what)
 		}
-		time.Sleep(5 * time.Millisecond)
+		// Most conditions send requests, which take processor time from what they wait for.
+		time.Sleep(min(5*time.Millisecond+time.Since(began)/5, 200*time.Millisecond))
 	}
 	return time.Since(began)
 }

@@ -20,6 +20,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/freeport"
 )
 
 func TestErrorsKeepTheirKind(t *testing.T) {
@@ -309,7 +310,7 @@ func (c *truncatedConn) Read(b []byte) (int, error) {
 
 func TestNextAddressIsTriedIfRefused(t *testing.T) {
 	h := newHandler(t, HandlerOptions{Reader: readerOf(&fakeView{})})
-	good, dead := listen(t, h, nil), unusedAddress(t)
+	good, dead := listen(t, h, nil), freeport.Address(t)
 	dials := map[string]int{}
 	c := newClient(t, ClientOptions{Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
 		dials[address]++
@@ -326,16 +327,6 @@ func TestNextAddressIsTriedIfRefused(t *testing.T) {
 	if !errors.Is(err, graph.ErrUnavailable) || strings.Count(err.Error(), "connection refused") != 2 {
 		t.Errorf("%v, want that both refused", err)
 	}
-}
-
-// unusedAddress returns an address on which nobody listens.
-func unusedAddress(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 func TestRequestIsNotRepeatedAfterConnecting(t *testing.T) {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"headwater/internal/longtest"
 )
 
 // A recorder is a Host that knows the program run, and records its arguments and the problems.
@@ -148,9 +150,10 @@ func FuzzRun(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, script string) {
-		start := time.Now()
-		if evaluate(script); time.Since(start) > 20*time.Second {
-			t.Errorf("it took %v", time.Since(start))
+		start := longtest.ProcessorTime()
+		evaluate(script)
+		if took := longtest.ProcessorTime() - start; took > 20*time.Second {
+			t.Errorf("it took %v", took)
 		}
 	})
 }

@@ -17,6 +17,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/freeport"
 	"headwater/internal/graphtest"
 	"headwater/region/bus"
 )
@@ -212,15 +213,8 @@ func TestInvalidResponse(t *testing.T) {
 	if err := follow(client, nil); err == nil || !strings.Contains(err.Error(), "403 Forbidden: not you") {
 		t.Errorf("refused with %v", err)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
 	var refused *net.OpError
-	if err := follow(&Client{URL: "http://" + l.Addr().String()}, nil); !errors.As(err, &refused) {
+	if err := follow(&Client{URL: "http://" + freeport.Address(t)}, nil); !errors.As(err, &refused) {
 		t.Errorf("without a server: %v", err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	gatewaycatalog "headwater/gateway/catalog"
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 	"headwater/internal/servertest"
 	"headwater/server"
@@ -23,10 +24,7 @@ type cluster struct {
 
 func newGateway(t *testing.T) *cluster {
 	t.Helper()
-	addresses, err := servertest.FreeAddresses(2)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 2)
 	g := &cluster{t: t, config: server.DefaultGatewayConfig()}
 	c := &g.config
 	c.Name, c.Listen, c.Raft, c.Data = "g", addresses[0], addresses[1], t.TempDir()
@@ -48,10 +46,7 @@ func (g *cluster) start() {
 // addRegion starts a region, which keeps its address when it restarts.
 func (g *cluster) addRegion(name string) *site {
 	g.t.Helper()
-	address, err := servertest.FreeAddresses(1)
-	if err != nil {
-		g.t.Fatal(err)
-	}
+	address := freeport.Addresses(g.t, 1)
 	s := newSite(g.t, func(c *server.RegionConfig) { c.Region, c.ServeGateways, c.Listen = name, true, address[0] })
 	mutate(g.t, g.url, `setRegion(name: %q, addresses: [%q])`, name, address[0])
 	g.regions = append(g.regions, s)

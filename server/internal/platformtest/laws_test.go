@@ -97,7 +97,7 @@ func shuffled(r *rand.Rand, p platform, sources []string) (requests []request) {
 }
 
 func TestLaws(t *testing.T) {
-	for seed := range uint64(longtest.Size(40, 6)) {
+	for seed := range uint64(longtest.Sizes(40, 6, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			r, p := rand.New(rand.NewPCG(seed, 41)), newPlatform("db")

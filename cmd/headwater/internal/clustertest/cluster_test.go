@@ -21,6 +21,7 @@ import (
 
 	"headwater/gateway"
 	"headwater/gateway/catalog"
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 
 	"headwater/internal/servertest"
@@ -98,10 +99,7 @@ type members struct {
 // startMembers starts a cluster and adds the region to its catalog. The gateways get some more flags.
 func startMembers(t *testing.T, dir string, flags ...string) *members {
 	t.Helper()
-	addresses, err := servertest.FreeAddresses(7)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 7)
 	var first []string
 	for i := range 3 {
 		first = append(first, fmt.Sprintf("g%d=%s=http://%s", i+1, addresses[2*i], addresses[2*i+1]))
@@ -245,7 +243,7 @@ func (c *members) sendEvents(ctx context.Context) {
 }
 
 func TestKilledMembers(t *testing.T) {
-	rounds := longtest.Size(20, 4)
+	rounds := longtest.Sizes(20, 4, 2)
 	c := startMembers(t, t.TempDir())
 	eventually(t, "the gateways agree", c.agree)
 	if !c.post("seed", "seed_output") {

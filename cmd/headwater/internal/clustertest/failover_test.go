@@ -21,12 +21,13 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 	"headwater/internal/servertest"
 )
 
 var (
-	failovers     = flag.Int("failovers", longtest.Size(10, 2), "how many faults TestFailover causes")
+	failovers     = flag.Int("failovers", longtest.Sizes(10, 10, 2), "how many faults TestFailover causes")
 	failoverAfter = flag.Duration("failover-after", time.Second, "the setting of that name in TestFailover")
 	failoverSeed  = flag.Uint64("failover-seed", 1, "the seed of TestFailover")
 )
@@ -49,10 +50,7 @@ type site struct {
 }
 
 func startSite(t *testing.T) *site {
-	addresses, err := servertest.FreeAddresses(12)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 12)
 	dir := t.TempDir()
 	s := &site{listed: addresses[:3], offsets: map[string]string{}}
 	var first []string
@@ -264,15 +262,12 @@ func TestFailover(t *testing.T) {
 	}
 	switch err := exec.Command("python3", "-c", "import openlineage.client").Run(); {
 	case err == nil:
-		balancer, err := servertest.FreeAddresses(1)
-		if err != nil {
-			t.Fatal(err)
-		}
+		balancer := freeport.Addresses(t, 1)
 		startProxy(t, balancer[0], s.listed...)
 		clients.Go(func() { s.producePython(ctx, balancer[0]) })
 		s.await("OpenLineage's client sends", func() bool { return s.byPython.Load() > 0 })
-	case longtest.Enabled():
-		t.Fatalf("long tests need the package openlineage-python: %v", err)
+	case longtest.Full():
+		t.Fatalf("full tests need the package openlineage-python: %v", err)
 	}
 
 	random := rand.New(rand.NewPCG(*failoverSeed, 0))

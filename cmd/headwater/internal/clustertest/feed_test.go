@@ -19,6 +19,7 @@ import (
 	"headwater/broker"
 	"headwater/gateway/export"
 	"headwater/gateway/feed"
+	"headwater/internal/freeport"
 	"headwater/internal/kafkatest"
 	"headwater/internal/longtest"
 	"headwater/server"
@@ -58,7 +59,7 @@ func TestFeedOfSeveralRegions(t *testing.T) {
 // compareAfterEachEvent checks that a replica equals a new export after each event that send sends.
 func compareAfterEachEvent(t *testing.T, base string, send func(n int)) {
 	r := newReplica(t, base)
-	for n := range longtest.Size(500, 100) {
+	for n := range longtest.Sizes(500, 100, 50) {
 		send(n)
 		// Regions derive some changes in the background. The cursors are equal if none came in between.
 		var want *replica
@@ -120,10 +121,7 @@ type feedCluster struct {
 func startFeedCluster(t *testing.T) *feedCluster {
 	dir := t.TempDir()
 	c := &feedCluster{members: startMembers(t, dir), random: rand.New(rand.NewPCG(8, 2))}
-	addresses, err := servertest.FreeAddresses(1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 1)
 	us := &member{name: "us", url: "http://" + addresses[0],
 		args: fmt.Sprintf("region --region us --listen %s --data %s --min-free 0 --cache 8MiB", addresses[0], filepath.Join(dir, "us"))}
 	us.start(t)
@@ -176,7 +174,7 @@ func TestFeedThroughKills(t *testing.T) {
 			time.Sleep(10 * time.Millisecond) // limits the load
 		}
 	})
-	rounds := longtest.Size(12, 3)
+	rounds := longtest.Sizes(12, 3, 1)
 	for range rounds {
 		c.send(t, 30, c.regions...)
 		g := current.Load()

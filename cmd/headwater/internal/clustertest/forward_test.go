@@ -21,6 +21,7 @@ import (
 
 	"headwater/demo"
 	"headwater/gateway/feed"
+	"headwater/internal/freeport"
 	"headwater/server"
 
 	"headwater/internal/servertest"
@@ -128,10 +129,7 @@ func TestColumnWithoutSourcesIsForwarded(t *testing.T) {
 }
 
 func TestForwardingToEachOther(t *testing.T) {
-	addresses, err := servertest.FreeAddresses(2)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 2)
 	token := filepath.Join(t.TempDir(), "token")
 	if err := os.WriteFile(token, []byte("s3cret\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -132,7 +132,7 @@ func TestAnswersWhileKafkaRestarts(t *testing.T) {
 				select {
 				case <-stop:
 					return
-				case <-time.After(5 * time.Millisecond):
+				case <-time.After(time.Duration(longtest.Sizes(5, 5, 25)) * time.Millisecond):
 					c.query(t)
 				}
 			}
@@ -146,10 +146,13 @@ func TestAnswersWhileKafkaRestarts(t *testing.T) {
 		}
 		return true
 	}
+	// Without pauses, producers take all the processor time that there is.
+	pause := time.Duration(longtest.Sizes(0, 0, 1)) * time.Second
 	for range longtest.Size(5, 1) {
 		b.Kill()
 		for began := time.Now(); time.Since(began) < 2*settled; {
 			c.report(t, 500) // the stream has much to catch up with
+			time.Sleep(pause)
 		}
 		eventually(t, "answers are complete while Kafka is down", allComplete)
 		if err := b.Restart(); err != nil {
@@ -157,6 +160,7 @@ func TestAnswersWhileKafkaRestarts(t *testing.T) {
 		}
 		for began := time.Now(); time.Since(began) < settled; {
 			c.report(t, 10)
+			time.Sleep(pause / 10)
 		}
 		eventually(t, "answers are complete after the restart", allComplete)
 	}

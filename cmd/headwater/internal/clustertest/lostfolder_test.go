@@ -10,6 +10,7 @@ import (
 	"sync"
 	"testing"
 
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 
 	"headwater/internal/servertest"
@@ -19,10 +20,7 @@ import (
 // the space.
 func TestDeletedFoldersWithStandby(t *testing.T) {
 	t.Parallel()
-	addresses, err := servertest.FreeAddresses(5)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 5)
 	dir, store := t.TempDir(), " --init --store "+spaceForTest(t)
 	var machines []*machine
 	for i := range 3 {
@@ -51,7 +49,7 @@ func TestDeletedFoldersWithStandby(t *testing.T) {
 		clients.Go(func() { l.produce(ctx, producer, machines) })
 	}
 	random := rand.New(rand.NewPCG(1, 2))
-	for term, rounds := 1, longtest.Size(10, 2); !t.Failed(); term++ {
+	for term, rounds := 1, longtest.Sizes(10, 2, 1); !t.Failed(); term++ {
 		primary.await(t, "two standbys follow", func() bool {
 			return strings.Contains((&member{url: "http://" + primary.address}).get("/metrics"), "\nheadwater_standbys 2\n")
 		})

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/freeport"
 	"headwater/internal/longtest"
 
 	"headwater/internal/servertest"
@@ -178,10 +179,7 @@ func (l *ledger) watch(ctx context.Context) {
 // primary returns. The gateway is given the first address only.
 func TestTakeovers(t *testing.T) {
 	t.Parallel()
-	addresses, err := servertest.FreeAddresses(5)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addresses := freeport.Addresses(t, 5)
 	dir := t.TempDir()
 	var machines []*machine
 	for i := range 3 {

@@ -19,7 +19,7 @@ import (
 )
 
 // TestKilledWhileReadingKafka also takes larger numbers, like -kafka.events 200000.
-var kafkaEvents = flag.Int("kafka.events", longtest.Size(20_000, 10_000), "how many events go through Kafka")
+var kafkaEvents = flag.Int("kafka.events", longtest.Sizes(20_000, 10_000, 3000), "how many events go through Kafka")
 
 // poisonEvery is how often a message in Kafka is no event.
 const poisonEvery = 500
@@ -66,7 +66,7 @@ func TestKilledWhileReadingKafka(t *testing.T) {
 	began, kills, position := time.Now(), 0, 0
 	for position < n {
 		cmd, url := startServer(t, data, "", "--from-kafka", b.Address+"/lineage")
-		for until := position + 1 + random.IntN(8000); position < min(until, n); time.Sleep(5 * time.Millisecond) {
+		for until := position + 1 + random.IntN(min(8000, n*4/5)); position < min(until, n); time.Sleep(5 * time.Millisecond) {
 			position = metric(t, url, "headwater_log_position")
 		}
 		time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond)

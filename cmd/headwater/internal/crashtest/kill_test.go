@@ -67,12 +67,12 @@ func runEvent(n int) (jobRun, string) {
 }
 
 func TestKilledServers(t *testing.T) {
-	killServers(t, longtest.Size(50, 8), "")
+	killServers(t, longtest.Sizes(50, 8, 3), "")
 }
 
 func TestKilledServersWithNebulaGraph(t *testing.T) {
 	nebula := startNebula(t)
-	killServers(t, longtest.Size(5, 2), "nebula://"+nebula.Addr()+"/killed")
+	killServers(t, longtest.Sizes(5, 2, 1), "nebula://"+nebula.Addr()+"/killed")
 }
 
 // killServers repeatedly kills a server while clients send events, and then checks that every acknowledged event was

@@ -1,0 +1,12 @@
+package platformtest
+
+import (
+	"testing"
+
+	"headwater/internal/longtest"
+)
+
+func TestMain(m *testing.M) {
+	longtest.CollectLessOften()
+	m.Run()
+}
