@@ -322,7 +322,7 @@ func TestNextAddressIsTriedIfRefused(t *testing.T) {
 	if dials[dead] != 1 || dials[good] != 1 {
 		t.Errorf("dialed %v, want each once", dials)
 	}
-	c = newClient(t, ClientOptions{}, dead, dead[:len(dead)-1]+"0")
+	c = newClient(t, ClientOptions{}, dead, freeport.Address(t))
 	_, err := open(t, c).Resolve(shortContext(t), graph.ID{})
 	if !errors.Is(err, graph.ErrUnavailable) || strings.Count(err.Error(), "connection refused") != 2 {
 		t.Errorf("%v, want that both refused", err)
