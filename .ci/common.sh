@@ -5,9 +5,8 @@ cd "$(dirname "$0")/.."
 work=$(mktemp -d)
 trap 'for job in $(jobs -p); do kill -- -$job || kill $job || true; done 2>/dev/null; rm -rf "$work"' EXIT
 
-# Most of a run on a fresh machine is compiling and linking. Debugging information and Pebble's zstd in C, which headwater does not
-# use, are left out.
-export GOFLAGS="$(go env GOFLAGS) -buildvcs=false -trimpath -tags=pebblegozstd -gcflags=all=-dwarf=false"
+# Most of a run on a fresh machine is compiling and linking. Debugging information is left out.
+export GOFLAGS="$(go env GOFLAGS) -buildvcs=false -trimpath -gcflags=all=-dwarf=false"
 # The compiler, the linters and the tests spend less time on garbage.
 export GOGC=400 GOMEMLIMIT=4GiB
 

@@ -12,7 +12,7 @@
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
 //	sharer         lets regions learn from each other            sharer.go
-//	WaitSettled    waits for regions, and for the sharer         settle.go
+//	WaitSettled    waits for regions, and for the sharer         settle.go, sharingstate.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
 //	Restriction    tells regions that policies exist           restrict.go

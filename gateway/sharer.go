@@ -44,6 +44,10 @@ type sharer struct {
 	// sharing has those that have been taken from it, until they are shared. basis is what both are complete for.
 	sharing map[graph.ID]bool
 	basis   basis
+	// forgetting is set from a new basis until the regions have been asked to forget what has left the border.
+	forgetting bool
+	// lessons has the latest entries that regions have appended because of the sharer, oldest first.
+	lessons []lesson
 	// next is the pass that begins next.
 	next *pass
 }
@@ -130,7 +134,7 @@ func (s *sharer) run(ctx context.Context) {
 // reset makes all names of a basis pending, or ends the work if it is zero.
 func (s *sharer) reset(b basis) {
 	s.mu.Lock()
-	s.nodes, s.pending, s.basis = nil, nil, basis{}
+	s.nodes, s.pending, s.lessons, s.basis = nil, nil, nil, basis{}
 	if b.index != nil {
 		s.nodes, s.pending = map[uint64]graph.ID{}, map[graph.ID]bool{}
 	}
@@ -138,7 +142,7 @@ func (s *sharer) reset(b basis) {
 	if b.index != nil {
 		s.postpone(b.index.IDs())
 		s.mu.Lock()
-		s.basis = b
+		s.basis, s.forgetting = b, true
 		s.mu.Unlock()
 	}
 }
@@ -203,7 +207,7 @@ func appendBorderNodes(nodes []graph.ID, index *border.Index, name graph.ID) []g
 func (s *sharer) sharePending(ctx context.Context, index *border.Index) (complete bool, err error) {
 	s.mu.Lock()
 	pending := s.pending
-	s.pending, s.sharing = map[graph.ID]bool{}, pending
+	s.pending, s.sharing, s.forgetting = map[graph.ID]bool{}, pending, false
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
@@ -298,7 +302,8 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 			dropped = append(dropped, index.Node(name))
 		}
 	}
-	return again, errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
+	err = errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
+	return again, errors.Join(err, s.noteLessons(ctx, index, nodes))
 }
 
 // read returns those of some nodes that exist, as all regions together know them.

@@ -24,8 +24,8 @@ type learning struct {
 	turn sync.Mutex
 	// any is set once the state of the log has a learned schema.
 	any atomic.Bool
-	// appends counts how often something that was learned has been appended.
-	appends atomic.Uint64
+	// offset is that of the last entry with something that was learned.
+	offset atomic.Uint64
 }
 
 // The state of the log has a learnedSchemas in JSON under learnedPrefix and the ID of a node.
@@ -79,10 +79,13 @@ func (n *Node) Share(s *call.Server) {
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)
-	shared.WaitSettled.Handle(s, func(ctx context.Context, _ bool) (shared.Progress, error) {
-		learned := n.learning.appends.Load()
-		err := n.WaitSettled(ctx, n.Receipt())
-		return shared.Progress{Revision: n.mark().Revision, Learned: learned}, err
+	shared.GetProgress.Handle(s, func(ctx context.Context, wait bool) (p shared.Progress, err error) {
+		p.Learned = n.learning.offset.Load()
+		if wait {
+			err = n.WaitSettled(ctx, n.Receipt())
+		}
+		p.Revision = n.mark().Revision
+		return p, err
 	})
 }
 
@@ -152,8 +155,13 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		return nil, err
 	}
 	n.learning.any.Store(true)
-	defer n.learning.appends.Add(1)
-	write := func() (uint64, error) { return n.log.AppendDelivery(ctx, d) }
+	write := func() (uint64, error) {
+		offset, err := n.log.AppendDelivery(ctx, d)
+		if err == nil {
+			n.learning.offset.Store(offset)
+		}
+		return offset, err
+	}
 	return dropped, n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
 }
 

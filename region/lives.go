@@ -107,6 +107,6 @@ func (n *Node) settle(ctx context.Context, lives []shared.Life) (_ bool, err err
 	if err != nil {
 		return false, err
 	}
-	n.learning.appends.Add(1)
+	n.learning.offset.Store(receipt.Offset)
 	return true, n.WaitApplied(ctx, receipt)
 }

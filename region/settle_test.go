@@ -121,7 +121,7 @@ func (r *testNode) crash(o Options, flushed bool) *testNode {
 }
 
 func TestStopsAndCrashesChangeNoAnswer(t *testing.T) {
-	for seed := range uint64(longtest.Size(30, 6)) {
+	for seed := range uint64(longtest.Sizes(150, 15, 5)) {
 		t.Run(fmt.Sprint("seed_", seed), func(t *testing.T) {
 			t.Parallel()
 			steady := start(t, vfs.NewMem(), "data", reconciling())

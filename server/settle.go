@@ -67,11 +67,21 @@ func (s *Gateway) settle(ctx context.Context) []view.Gap {
 // acknowledged. If that fails, they are refused.
 func withSettling(settle func(context.Context) []view.Gap, graphql http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		// Other values have never had an effect here, and are not refused.
-		if r.URL.RawQuery == "" || r.URL.Query().Get("wait") != "settled" {
+		wait := ""
+		if r.URL.RawQuery != "" { // most requests have none, and need no map for it
+			wait = r.URL.Query().Get("wait")
+		}
+		switch wait {
+		case "settled":
+		case "", "applied": // a client may have one URL for events and queries
 			graphql.ServeHTTP(w, r)
 			return
+		default:
+			message := fmt.Sprintf(`wait=%.40q: for queries, the parameter wait must be "settled"`, wait)
+			writeGraphQLError(w, http.StatusBadRequest, "BAD_INPUT", message)
+			return
 		}
+
 		ctx, cancel := context.WithTimeout(r.Context(), maxSettleWait)
 		defer cancel()
 		var reasons []string
@@ -83,13 +93,16 @@ func withSettling(settle func(context.Context) []view.Gap, graphql http.Handler)
 			return
 		}
 
-		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Retry-After", "1")
-		w.WriteHeader(http.StatusGatewayTimeout)
-		problem := map[string]any{
-			"message":    "the graph has not settled: " + strings.Join(reasons, "; "),
-			"extensions": map[string]string{"code": "TIMEOUT"},
-		}
-		_ = json.NewEncoder(w).Encode(map[string]any{"errors": []any{problem}}) // the client may be gone
+		message := "the graph has not settled: " + strings.Join(reasons, "; ")
+		writeGraphQLError(w, http.StatusGatewayTimeout, "UNAVAILABLE", message)
 	})
+}
+
+// writeGraphQLError refuses a request in the form that clients of GraphQL expect.
+func writeGraphQLError(w http.ResponseWriter, status int, code, message string) {
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
+	problem := map[string]any{"message": message, "extensions": map[string]string{"code": code}}
+	_ = json.NewEncoder(w).Encode(map[string]any{"errors": []any{problem}}) // the client may be gone
 }

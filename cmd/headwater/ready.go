@@ -16,28 +16,36 @@ const maxReadyAnswer = 1024
 // readyCommand requests /readyz of a server. It is the health check of containers, which have neither a shell nor curl.
 func readyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		server := serverFlag(f)
-		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer")
+		connect := clientFlags(f)
+		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer; with --settled the default is 10m")
+		settled := f.Bool("settled", false, "instead wait until all that follows from the acknowledged events can be queried, in all regions; needs a reader's token")
 		return func(ctx context.Context, args []string) error {
 			if len(args) > 0 {
 				return errUsage
 			} else if *timeout <= 0 {
 				return wrongFlags("--timeout must be positive")
 			}
+			if *settled && !isSet(f, "timeout") {
+				*timeout = settleTimeout
+			}
 			ctx, cancel := context.WithTimeout(ctx, *timeout)
 			defer cancel()
-			res, err := client{server: *server}.send(ctx, http.MethodGet, "/readyz", nil)
+			c := connect()
+			if *settled {
+				return waitSettled(ctx, c, out)
+			}
+			res, err := client{server: c.server}.send(ctx, http.MethodGet, "/readyz", nil)
 			if err != nil {
 				return err
 			}
 			defer func() { _ = res.Body.Close() }()
 			body, err := io.ReadAll(io.LimitReader(res.Body, maxReadyAnswer))
 			if err != nil {
-				return fmt.Errorf("read the answer of %s: %w", *server, err)
+				return fmt.Errorf("read the answer of %s: %w", c.server, err)
 			}
 			answer := strings.TrimSpace(string(body))
 			if res.StatusCode != http.StatusOK {
-				return fmt.Errorf("%s is not ready (status %d): %s", *server, res.StatusCode, answer)
+				return fmt.Errorf("%s is not ready (status %d): %s", c.server, res.StatusCode, answer)
 			}
 			_, err = fmt.Fprintln(out, answer)
 			return err

@@ -76,6 +76,11 @@ func (k *Knowledge) busyBacklogs(v view.View) (busy []Backlog) {
 	return busy
 }
 
+// IsSettled reports whether no work at all was pending in a view. It asks no region.
+func (k *Knowledge) IsSettled(ctx context.Context, v view.View) bool {
+	return k == nil || len(k.busyBacklogs(v)) == 0 && (k.Unshared == nil || !k.Unshared(ctx, v.Marks(), nil).Any())
+}
+
 // notePending records a name of a node of the scope, and whether it has changed since a part was computed.
 func (f *finder) notePending(node, id graph.ID, name graph.Name, use mention.Use) {
 	if len(f.busy) > 0 {
@@ -165,6 +170,6 @@ func HalfStored() Doubt {
 
 func newPending(nodes []graph.ID, message string) Doubt {
 	d := New(Pending, graph.SortedSet(nodes), "%s", message)
-	d.Remedy = "Ask again in a moment, or wait for it: add ?wait=settled to the URL of GraphQL."
+	d.Remedy = "Ask again in a moment, or wait with headwater ready --settled or /graphql?wait=settled."
 	return d
 }

@@ -21,17 +21,17 @@ const (
 	Lives call.Method[[]graph.ID, []Life] = "lives"
 	// Settle tells it what all regions together have seen of some names.
 	Settle call.Method[[]Life, bool] = "settle"
-	// WaitSettled waits until all that it has acknowledged is settled.
-	WaitSettled call.Method[bool, Progress] = "wait-settled"
+	// GetProgress returns how far it is. If the question is true, it first waits until all that it has acknowledged is settled.
+	GetProgress call.Method[bool, Progress] = "progress"
 	// Pending returns the nodes of an answer about which it has yet to draw conclusions.
 	Pending call.Method[doubt.PendingQuery, doubt.PendingNodes] = "pending"
 )
 
-// Progress is how far a region is that has settled.
+// Progress is how far a region is.
 type Progress struct {
-	// Revision has all consequences.
 	Revision uint64
-	// Learned counts how often it had appended what it learned from others, before it began to wait.
+	// Learned is the offset of the last entry that it had appended for other regions when it was asked, or 0 if there has been none
+	// since its start.
 	Learned uint64
 }
 

@@ -193,11 +193,25 @@ func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) erro
 	if places == "" {
 		return e
 	}
-	hint := " (the table is mentioned in what was not understood: " + places + ")"
+	e.addHint(" (the table is mentioned in what was not understood: " + places + ")")
+	return e
+}
+
+// withPending adds to the error that a node is not found that it may be about to appear, such as a column that is derived from SQL.
+func (s *session) withPending(ctx context.Context, v view.View, err error) error {
+	e, ok := err.(*clientError)
+	if !ok || e.code != codeNotFound || len(s.denied) > 0 || s.knowledge(ctx).IsSettled(ctx, v) {
+		return err
+	}
+	e.addHint(" (doubt: the graph has not settled since the last reports, so it may yet appear)")
+	return e
+}
+
+// addHint adds a remark in parentheses to the message, and to the problem before its choices.
+func (e *clientError) addHint(hint string) {
 	if problem, ok := e.extensions["problem"].(string); ok {
 		before, after, _ := strings.Cut(problem, ";")
 		e.extensions["problem"] = strings.TrimSuffix(before+hint+";"+after, ";")
 	}
 	e.message += hint
-	return e
 }

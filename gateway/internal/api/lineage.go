@@ -153,6 +153,9 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	}
 	s.prefetch(v, of, &walkQuery, want)
 	root, gaps, err := s.findNode(ctx, v, "of", of, want)
+	if e, ok := err.(*clientError); ok && e.code == codeNotFound && settled && len(v.gaps) > 0 {
+		return nil, gapError("of: the node was not found, but the graph has not settled", v.gaps)
+	}
 	if err != nil {
 		return nil, err
 	}

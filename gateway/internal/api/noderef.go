@@ -85,7 +85,7 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 	want view.Want) (*view.Node, []view.Gap, error) {
 	if isShortName(ctx, ref) {
 		n, gaps, err := s.findShortName(ctx, v, arg, ref, want)
-		return n, gaps, s.withMentions(ctx, ref, err)
+		return n, gaps, s.withPending(ctx, v, s.withMentions(ctx, ref, err))
 	}
 	r, err := parseRef(arg, ref, slices.Sorted(maps.Keys(v.Marks())))
 	if err != nil {
@@ -104,7 +104,7 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 	case len(gaps) > 0:
 		return nil, nil, gapError(arg+": "+r.notFoundMessage()+", but not all regions responded", gaps)
 	}
-	return nil, nil, s.withMentions(ctx, ref, r.notFound(ctx, v))
+	return nil, nil, s.withPending(ctx, v, s.withMentions(ctx, ref, r.notFound(ctx, v)))
 }
 
 // resolve returns the nodes with the ID, or with the best spelling of the name that any node has.

@@ -5,19 +5,26 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
 	gatewaycatalog "headwater/gateway/catalog"
 	"headwater/internal/freeport"
 	"headwater/internal/longtest"
+	"headwater/internal/servertest"
 	"headwater/server"
 )
 
 // askSettled asks a query with the parameter wait=settled, and returns the status and the body.
 func askSettled(t *testing.T, server, query string) (int, string) {
 	t.Helper()
-	response, err := http.Get(server + "/graphql?wait=settled&query=" + url.QueryEscape(query))
+	return get(t, server+"/graphql?wait=settled&query="+url.QueryEscape(query))
+}
+
+func get(t *testing.T, address string) (int, string) {
+	t.Helper()
+	response, err := http.Get(address)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,6 +102,24 @@ func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
 		}
 	}
 
+	// An answer that does not wait is either whole or not certain, also while the columns pass from region to region.
+	const hurried = `{ lineage(of: %s, granularity: COLUMN, depth: 9) { certain nodes { node { name } } } }`
+	for i, g := range slices.Concat(gateways, gateways) {
+		column := fmt.Sprint("d", i)
+		columns = append(columns, column)
+		eu.send(batch(p.described("app.riders", "catalog", "text", "backend", columns)))
+		until(t, func() string {
+			got := fmt.Sprint(ask[any](t, g.url, hurried, refTo(p.namespace, "ferry.app.riders#"+column)))
+			if !strings.Contains(got, "certain:true") {
+				return got
+			}
+			if !strings.Contains(got, "ferry.far.three") {
+				t.Errorf("%s answers %s", g.config.Name, got)
+			}
+			return ""
+		})
+	}
+
 	// Without a majority nobody leads, so the regions learn nothing. That concerns only tables on the border.
 	gateways[0].stop()
 	gateways[1].stop()
@@ -105,6 +130,12 @@ func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
 	last := gateways[2].url
 	awaitAnswer(t, last, "doubts:[map[kind:PENDING]]", doubts, refTo(p.namespace, "ferry.app.riders"))
 	awaitAnswer(t, last, "doubts:[]", doubts, refTo(own.namespace, "ferry.app.a"))
+
+	// So a column that is not found may yet appear.
+	missing := fmt.Sprintf(doubts, refTo(p.namespace, "ferry.far.one#other"))
+	if _, body := get(t, last+"/graphql?query="+url.QueryEscape(missing)); !strings.Contains(body, "may yet appear") {
+		t.Errorf("got %s", body)
+	}
 }
 
 func TestWaitingNamesTheRegionThatIsDown(t *testing.T) {
@@ -118,15 +149,24 @@ func TestWaitingNamesTheRegionThatIsDown(t *testing.T) {
 		t.Errorf("got %d %s, want %s in it", status, body, want)
 	}
 
+	if status, body := get(t, g.url+"/graphql?wait=setled&query={__typename}"); status != http.StatusBadRequest {
+		t.Errorf("with a mistyped value: %d %s", status, body)
+	}
+
 	us.stop()
 	status, body = askSettled(t, g.url, "{ __typename }")
-	if status != http.StatusGatewayTimeout || !strings.Contains(body, "region us") || strings.Contains(body, "region eu") {
+	namesOnlyUS := strings.Contains(body, "region us") && !strings.Contains(body, "region eu")
+	if status != http.StatusGatewayTimeout || !namesOnlyUS {
 		t.Errorf("got %d %s", status, body)
 	}
 	const query = `{ lineage(of: %s, settled: true) { complete gaps { region } nodes { node { name } } } }`
 	got := fmt.Sprint(ask[any](t, g.url, query, refTo(p.namespace, "ferry.app.a")))
 	if !strings.Contains(got, "complete:false gaps:[map[region:us]]") || !strings.Contains(got, "ferry.app.b") {
 		t.Errorf("got %s", got)
+	}
+	absent := fmt.Sprintf(query, `{region: "eu", namespace: "none", name: "none"}`)
+	if code := servertest.Ask(t, g.url, absent, nil, nil); code != "UNAVAILABLE" {
+		t.Errorf("for a node that is not there, the code is %q", code)
 	}
 }
 

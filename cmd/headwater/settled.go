@@ -1,0 +1,75 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"headwater/internal/retry"
+)
+
+// settleTimeout is how long `ready --settled` waits unless --timeout says otherwise.
+const settleTimeout = 10 * time.Minute
+
+// An unsettledError is the reason that a server gives for not having settled yet.
+type unsettledError struct{ error }
+
+// waitSettled asks a server until it has settled or ctx ends, and prints the settled position of each region.
+func waitSettled(ctx context.Context, c client, out io.Writer) error {
+	last := errors.New("the graph has not settled in time")
+	for {
+		positions, err := askSettled(ctx, c)
+		if err == nil {
+			_, err = fmt.Fprintln(out, strings.TrimSpace("settled "+strings.Join(positions, ",")))
+			return err
+		}
+		if _, again := errors.AsType[unsettledError](err); again {
+			last = err
+		} else if ctx.Err() == nil {
+			return err
+		}
+		if !retry.Sleep(ctx, time.Second) {
+			return last
+		}
+	}
+}
+
+// askSettled makes one request that waits. A server that can't wait does not know its field either, and so refuses it.
+func askSettled(ctx context.Context, c client) (positions []string, _ error) {
+	const query = `{"query": "{ regions { settled } }"}`
+	response, err := c.send(ctx, http.MethodPost, "/graphql?wait=settled", []byte(query))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = response.Body.Close() }() // it was only read
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		return nil, fmt.Errorf("read the answer of %s: %w", c.server, err)
+	}
+
+	var answer struct {
+		Data   struct{ Regions []struct{ Settled string } }
+		Errors []struct{ Message string }
+	}
+	invalid := json.Unmarshal(body, &answer)
+	switch {
+	case len(answer.Errors) == 0 && (invalid != nil || response.StatusCode != http.StatusOK):
+		return nil, statusError(response.StatusCode, body)
+	case response.StatusCode == http.StatusGatewayTimeout:
+		return nil, unsettledError{errors.New(answer.Errors[0].Message)}
+	case response.StatusCode == http.StatusUnprocessableEntity:
+		return nil, errors.New("the server is of a release that can't wait until events have settled; upgrade it")
+	case len(answer.Errors) > 0:
+		return nil, errors.New(answer.Errors[0].Message)
+	}
+	for _, r := range answer.Data.Regions {
+		positions = append(positions, cmp.Or(r.Settled, "?"))
+	}
+	return positions, nil
+}
