@@ -169,6 +169,7 @@ func checkChainOfSix(t *testing.T, regions [2]string, url string) (clock func(ho
 	}
 	postAll(t, regions[0], events[0])
 	postAll(t, regions[1], events[1])
+	settle(t, url)
 	for chain := range tonight {
 		eventually(t, "the whole chain", func() bool {
 			code, _, _ := runCommand("deadlines", "--server", url, "set", chain, "hive://m", chain+".t6", "--by", "06:00", "--time-zone", "Asia/Shanghai")

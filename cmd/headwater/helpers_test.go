@@ -25,6 +25,7 @@ var (
 	postQuery     = servertest.PostQuery
 	renamedFrom   = servertest.RenamedFrom
 	serveForTest  = servertest.Serve
+	settle        = servertest.Settle
 	spaceForTest  = servertest.NewSpace
 	startForTest  = servertest.Start
 	startNebula   = servertest.StartNebula

@@ -189,6 +189,7 @@ func TestAgentLearnsWhatIsMissing(t *testing.T) {
 	post(t, regions[0], copyEvent("a", "raw", "clean"))
 	post(t, regions[0], copyEvent("c", "a.copy", "b.copy"))
 	post(t, regions[1], copyEvent("b", "clean", "mart"))
+	settle(t, url)
 	a := agentOverHTTP(t, url)
 	eventually(t, "both regions answer", func() bool { return strings.Contains(a.ask(`lineage "name": "raw"`), "Downstream: 2 tables") })
 	if err := stop(); err != nil {

@@ -35,6 +35,7 @@ func checkQuality(t *testing.T, intakes [2]string, url string) {
 	postAll(t, intakes[1], []string{
 		ran("night", "", "", ""), ran("copy", table("clean"), table("copy"), inDAG), ran("ingest", "", table("feed"), inDAG), ran("silent", "", "", inDAG),
 	})
+	settle(t, url)
 	csv := func(args string) string {
 		_, out, _ := runCommand(strings.Fields("report quality --csv --server " + url + " " + args)...)
 		return out

@@ -43,6 +43,7 @@ func fillForReports(t *testing.T, first, second string) {
 
 // checkReports checks the reports on what fillForReports has sent, and returns their texts.
 func checkReports(t *testing.T, url string) (all string) {
+	settle(t, url)
 	eventually(t, "all has arrived", func() bool {
 		_, out, _ := runCommand("report", "layers", "--server", url)
 		return strings.Contains(out, "In no layer: 2") && strings.Contains(out, "In layer staging: 2") && strings.Contains(out, "redundant")

@@ -91,6 +91,7 @@ func TestRewriteOverRegions(t *testing.T) {
 	regions, gateway, stopUS := twoRegionsForTest(t, map[string]string{"hive://m": "eu"})
 	postShop(t, regions[0], []string{"shop.orders", "shop.clean"}, task.Task{ID: "clean", SQL: "INSERT OVERWRITE TABLE clean SELECT * FROM orders"})
 	postShop(t, regions[1], nil, task.Task{ID: "report", SQL: "CREATE TABLE report AS SELECT sum(amount) AS total FROM clean"})
+	settle(t, gateway)
 	folder := t.TempDir()
 	eventually(t, "the task of the other region", func() bool {
 		code, out, _ := runCommand("shadow", "etl", "clean", "--server", gateway, "--out", folder, "--force")

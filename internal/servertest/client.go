@@ -25,6 +25,15 @@ func Post(t testing.TB, url, events string) {
 	}
 }
 
+// Settle waits until a server, or all regions of a gateway, have worked out all that follows from their events. Until then, answers
+// may have a doubt about that.
+func Settle(t *testing.T, url string) {
+	t.Helper()
+	if status, text := Get(t, url+"/graphql?wait=settled&query=%7B__typename%7D"); status != http.StatusOK || strings.Contains(text, `"errors"`) {
+		t.Fatalf("wait until %s has settled: %d %s", url, status, text)
+	}
+}
+
 // Ask sends a GraphQL query and returns the code of its error, if any. Other errors fail the test.
 func Ask(t testing.TB, url, query string, variables map[string]any, into any) (code string) {
 	t.Helper()
@@ -104,7 +113,6 @@ func Metric(t testing.TB, url, name string) int {
 	return n
 }
 
-// Get returns the status and text of a page.
 // Get returns the status and the text of a page.
 func Get(t *testing.T, address string) (status int, text string) {
 	t.Helper()
