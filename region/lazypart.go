@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -111,7 +112,7 @@ func (p *lazyPart) addTo(ctx context.Context, k *doubt.Knowledge, region string)
 		return
 	}
 	if p.stale == nil {
-		p.stale = &doubt.Stale{Message: message, Nodes: slices.SortedFunc(maps.Keys(p.changed), graph.ID.Compare)}
+		p.stale = &doubt.Stale{Version: rand.Uint64(), Message: message, Nodes: slices.SortedFunc(maps.Keys(p.changed), graph.ID.Compare)}
 		for _, node := range p.changed {
 			if node.table != 0 {
 				p.stale.Tables = append(p.stale.Tables, node.table)

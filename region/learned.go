@@ -82,7 +82,7 @@ func (n *Node) Share(s *call.Server) {
 	shared.GetProgress.Handle(s, func(ctx context.Context, wait bool) (p shared.Progress, err error) {
 		p.Learned = n.learning.offset.Load()
 		if wait {
-			err = n.WaitSettled(ctx, n.Receipt())
+			err = n.Settle(ctx)
 		}
 		p.Revision = n.mark().Revision
 		return p, err

@@ -1,6 +1,8 @@
 package region
 
 import (
+	"context"
+	"fmt"
 	"math"
 	"slices"
 	"sync"
@@ -20,12 +22,16 @@ type listing struct {
 	subjects map[graph.ID]bool
 	// end is the offset of its last entry, once that is known.
 	end uint64
+	// ended is closed then.
+	ended chan struct{}
 }
 
 // BeginListing announces events that belong together, and that the caller appends in parts before it calls end. From
 // the first change that they make until all are applied, answers have a doubt. If they change nothing, there is none.
+// Settle waits for the call of end.
 func (n *Node) BeginListing(events [][]graph.Delta) (end func()) {
 	l := &listing{subjects: make(map[graph.ID]bool, len(events)), end: math.MaxUint64}
+	l.ended = make(chan struct{})
 	for _, deltas := range events {
 		for i := range deltas {
 			l.subjects[deltas[i].Subject.ID()] = true
@@ -40,8 +46,24 @@ func (n *Node) BeginListing(events [][]graph.Delta) (end func()) {
 		all.mu.Lock()
 		defer all.mu.Unlock()
 		l.end = last
+		close(l.ended)
 		all.dropApplied(applied)
 	}
+}
+
+// wait blocks until the listings that have begun have ended.
+func (all *listings) wait(ctx context.Context) error {
+	all.mu.Lock()
+	open := slices.Clone(all.open)
+	all.mu.Unlock()
+	for _, l := range open {
+		select {
+		case <-l.ended:
+		case <-ctx.Done():
+			return fmt.Errorf("a source is still being read or stored: %w", ctx.Err())
+		}
+	}
+	return nil
 }
 
 // note records which listings a batch changes, before it is written on top of a position.

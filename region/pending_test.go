@@ -268,11 +268,15 @@ func TestLargePartSaysWhatItDoesNotCover(t *testing.T) {
 			t.Fatalf("at first: %+v", k)
 		}
 
-		// It rests after its computation.
+		// It rests after its computation. Answers that were cached before must not be served.
+		before := known().Stamp()
 		p.invalidate(nil, []graph.Name{table("shop.orders")})
 		k := known()
 		if len(k.Always) > 0 || len(k.Stale) != 1 || len(k.Stale[0].Nodes) != 1 || len(k.Stale[0].Tables) != 1 {
 			t.Errorf("after a new table: %+v", k)
+		}
+		if k.Stamp() == before {
+			t.Error("a new table leaves the stamp as it was")
 		}
 		p.invalidate(make([]graph.ID, maxStaleNodes), nil)
 		if k := known(); len(k.Always) != 1 {

@@ -69,6 +69,14 @@ func (n *Node) WaitSettled(ctx context.Context, r ingest.Receipt) error {
 	return nil
 }
 
+// Settle is WaitSettled for all events that have been acknowledged, and for the listings that have begun.
+func (n *Node) Settle(ctx context.Context) error {
+	if err := n.listings.wait(ctx); err != nil {
+		return err
+	}
+	return n.WaitSettled(ctx, n.Receipt())
+}
+
 // WaitDerived is WaitApplied, and also waits for the lineage that has to be derived again because of the events.
 func (n *Node) WaitDerived(ctx context.Context, r ingest.Receipt) error {
 	if err := n.WaitApplied(ctx, r); err != nil {

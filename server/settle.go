@@ -23,21 +23,23 @@ type settlingSink struct {
 
 // WaitSettled replaces that of the node.
 func (s settlingSink) WaitSettled(ctx context.Context, receipt ingest.Receipt) error {
-	return s.region.waitSettled(ctx, receipt)
+	return s.region.waitSettled(ctx, func(ctx context.Context) error {
+		if !s.region.readiness.caughtUp.Load() { // the aliases of the naming rules may be behind the receipt
+			receipt = s.Receipt()
+		}
+		return s.Node.WaitSettled(ctx, receipt)
+	})
 }
 
-// waitSettled waits until all that follows from the events up to a receipt can be read.
-func (s *Region) waitSettled(ctx context.Context, receipt ingest.Receipt) error {
-	// After a start, the naming rules may add aliases behind the receipt.
-	if !s.readiness.caughtUp.Load() {
-		select {
-		case <-s.readiness.ruled:
-			receipt = s.Node.Receipt()
-		case <-ctx.Done():
-			return fmt.Errorf("%s is not settled yet, since the region has just started: %w", receipt, ctx.Err())
-		}
+// waitSettled calls a function that waits for the node. Before that it waits for the naming rules of a region that has
+// just started, and afterwards for the tags.
+func (s *Region) waitSettled(ctx context.Context, waitForNode func(context.Context) error) error {
+	select {
+	case <-s.readiness.ruled:
+	case <-ctx.Done():
+		return fmt.Errorf("nothing is settled yet, since the region has just started: %w", ctx.Err())
 	}
-	if err := s.Node.WaitSettled(ctx, receipt); err != nil {
+	if err := waitForNode(ctx); err != nil {
 		return err
 	}
 	_, err := s.tags.Await(ctx, nil)
@@ -46,8 +48,9 @@ func (s *Region) waitSettled(ctx context.Context, receipt ingest.Receipt) error 
 
 // settle implements api.Options.Settle.
 func (s *Region) settle(ctx context.Context) []view.Gap {
-	if err := s.waitSettled(ctx, s.Node.Receipt()); err != nil {
-		return []view.Gap{{Region: s.config.Region, Reason: err.Error()}}
+	if err := s.waitSettled(ctx, s.Node.Settle); err != nil {
+		reason := strings.TrimSuffix(err.Error(), ": "+context.DeadlineExceeded.Error())
+		return []view.Gap{{Region: s.config.Region, Reason: reason}}
 	}
 	return nil
 }

@@ -166,7 +166,9 @@ func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
 	k := &doubt.Knowledge{Parts: []*doubt.Part{t.leads}}
 	for name, kind := range t.pulled {
 		if t.sources[name] == nil {
-			k.Sources = append(k.Sources, newDoubtedSource(name, kind, "has not been read yet"))
+			source := newDoubtedSource(name, kind, "has not been read yet")
+			source.IsNew = true
+			k.Sources = append(k.Sources, source)
 		}
 	}
 	for name, s := range t.sources {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync"
 	"time"
 
 	"headwater/graph"
@@ -25,7 +26,14 @@ func (t *Tracker) Poll(s *Source, schedule Schedule, log *slog.Logger) func(ctx 
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.pulled[s.Name], t.every[s.Name] = s.Kind, schedule.Every
+
+	// A source that has never been read is announced now, so that those who wait for the graph wait for its first attempt.
+	attempted := func() {}
+	if t.options.Begin != nil && t.sources[s.Name] == nil {
+		attempted = sync.OnceFunc(t.options.Begin(nil))
+	}
 	return func(ctx context.Context) {
+		defer attempted()
 		if s.after != nil {
 			select {
 			case <-s.after:
@@ -54,6 +62,9 @@ func (t *Tracker) Poll(s *Source, schedule Schedule, log *slog.Logger) func(ctx 
 				log.Warn("a pull was incomplete, and deletes nothing", "source", s.Name, "why", result.Incomplete)
 			default:
 				log.Debug("pulled a source", "source", s.Name, "items", result.Accepted, "deleted", result.Deleted)
+			}
+			if !errors.Is(err, graph.ErrUnavailable) {
+				attempted()
 			}
 			if polled != nil && err == nil && t.options.Sink.WaitApplied(ctx, result.Receipt) == nil {
 				close(polled)

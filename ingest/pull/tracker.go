@@ -40,7 +40,8 @@ type Options struct {
 	Decode func(ctx context.Context, body []byte, at time.Time) ingest.Decoded
 	// Admit returns an error if the client in ctx may not report the events. It may remove parts of them.
 	Admit func(ctx context.Context, events [][]graph.Delta) error
-	// Begin is called with the events of a listing before the first is appended, and its result after the last.
+	// Begin is called with the events of a listing before the first is appended, and its result after the last. It is also called
+	// without events for a source that is about to be pulled for the first time.
 	Begin func(events [][]graph.Delta) (end func())
 }
 

@@ -292,6 +292,9 @@ func (f *finder) describeSources() (doubts []Doubt) {
 			continue
 		}
 		d := New(FailingSource, nil, "the source %s %s", s.Name, s.Problem)
+		if s.IsNew {
+			d.Remedy = waitRemedy
+		}
 		if s.Error != "" && !f.withheld {
 			d.Message += ": " + s.Error
 		}

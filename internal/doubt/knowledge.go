@@ -16,12 +16,10 @@ type Knowledge struct {
 	Sources []Source
 	// Always are the doubts that every answer about the graph has: leads that are missing themselves.
 	Always []Doubt
-
-	// The fields below are no part of the stamp, so an answer with a doubt from them must not be cached.
-
 	// Stale has what the parts do not cover yet.
 	Stale []Stale
 	// Backlogs has one for each region that reports it. Unshared is set at gateways, and is neither joined nor encoded.
+	// They are no part of the stamp, so an answer with a doubt from them must not be cached.
 	Backlogs []Backlog
 	Unshared Unshared
 }
@@ -47,6 +45,9 @@ func (k *Knowledge) Stamp() string {
 	var stamp uint64
 	for _, version := range k.Versions() {
 		stamp ^= version
+	}
+	for _, s := range k.Stale {
+		stamp ^= s.Version
 	}
 	if len(k.Sources)+len(k.Always) > 0 {
 		h := fnv.New64a()

@@ -183,6 +183,8 @@ type Source struct {
 	Platforms []string
 	// OnlyReaders is set if it has dashboards, and Log if it is a log of queries.
 	OnlyReaders, Log bool
+	// IsNew is set while it is read for the first time.
+	IsNew bool
 }
 
 // PlatformOf returns the platform of a namespace for Source.Platforms.

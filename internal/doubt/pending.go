@@ -48,7 +48,8 @@ type Unshared func(ctx context.Context, marks map[string]graph.Mark, nodes []gra
 
 // A Stale has what has changed since a Part was computed. Its lists are sorted.
 type Stale struct {
-	// Message is that of the doubt.
+	// Version differs whenever the lists do, and Message is that of the doubt.
+	Version uint64
 	Message string
 	Nodes   []graph.ID
 	// Tables has the last parts of the names of new data stores: others with such a name may have got a twin.
@@ -101,7 +102,7 @@ func (f *finder) notePending(node, id graph.ID, name graph.Name, use mention.Use
 func (f *finder) describePending(ctx context.Context) (doubts []Doubt) {
 	for _, s := range f.Stale {
 		if nodes := f.stale[s.Message]; len(nodes) > 0 || f.Everything {
-			doubts = append(doubts, newPending(nodes, s.Message))
+			doubts = append(doubts, Unsettled(nodes, s.Message))
 		}
 	}
 
@@ -115,7 +116,7 @@ func (f *finder) describePending(ctx context.Context) (doubts []Doubt) {
 		}
 		if found := f.Unshared(ctx, f.view.Marks(), nodes); found.Any() {
 			const message = "regions are still learning from each other about the tables that they share"
-			doubts = append(doubts, newPending(found.Nodes, message))
+			doubts = append(doubts, Unsettled(found.Nodes, message))
 		}
 	}
 
@@ -150,7 +151,7 @@ func (f *finder) ask(ctx context.Context, b Backlog) []Doubt {
 
 	found, err := b.Find(ctx, q)
 	if err != nil {
-		return []Doubt{newPending(nil, "region "+b.Region+" has not said whether it has worked out all of its reports")}
+		return []Doubt{Unsettled(nil, "region "+b.Region+" has not said whether it has worked out all of its reports")}
 	}
 	if !found.Any() {
 		return nil
@@ -160,7 +161,7 @@ func (f *finder) ask(ctx context.Context, b Backlog) []Doubt {
 		nodes[nodeOf[name]] = true
 	}
 	message := "region " + b.Region + " is still working out what follows from recent reports"
-	return []Doubt{newPending(slices.Collect(maps.Keys(nodes)), message)}
+	return []Doubt{Unsettled(slices.Collect(maps.Keys(nodes)), message)}
 }
 
 // HalfStored returns the doubt for a source whose changes become visible bit by bit.
@@ -168,8 +169,11 @@ func HalfStored() Doubt {
 	return New(Pending, nil, "a scan is being stored, and only a part of it may be here yet")
 }
 
-func newPending(nodes []graph.ID, message string) Doubt {
+// Unsettled returns a doubt that ends once the graph has settled. nodes may be nil.
+func Unsettled(nodes []graph.ID, message string) Doubt {
 	d := New(Pending, graph.SortedSet(nodes), "%s", message)
-	d.Remedy = "Ask again in a moment, or wait with headwater ready --settled or /graphql?wait=settled."
+	d.Remedy = waitRemedy
 	return d
 }
+
+const waitRemedy = "Ask again in a moment, or wait with headwater ready --settled or /graphql?wait=settled."

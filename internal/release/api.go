@@ -124,9 +124,12 @@ func fieldFacts(prefix string, s *types.Struct) (facts []string) {
 }
 
 // typeString returns a type without the names of parameters and results, which may change.
-func typeString(t types.Type) string {
-	text := types.TypeString(t, (*types.Package).Name)
-	expr, err := parser.ParseExpr(text)
+func typeString(t types.Type) string { return withoutNames(types.TypeString(t, (*types.Package).Name)) }
+
+// withoutNames is typeString for a type as text. The compiler calls the results of a function #rv1 and so on if it returns from a loop
+// over an iterator.
+func withoutNames(text string) string {
+	expr, err := parser.ParseExpr(strings.ReplaceAll(text, "#rv", "rv"))
 	if err != nil {
 		return text // an untyped constant, or a generic function
 	}

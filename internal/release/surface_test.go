@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -21,8 +22,12 @@ func knownLosses(t *testing.T, release string) []string {
 
 var constantLine = regexp.MustCompile(`^(go \S+\.(\w+) const .*) = `)
 
-// withoutRisingValue returns a line as it is recorded today. The first two records have the values of all constants.
-func withoutRisingValue(line string) string {
+// asRecordedToday returns a line as it is recorded today. The first two records have the values of all constants, and the first four
+// the names of parameters where the compiler has named the results.
+func asRecordedToday(line string) string {
+	if at := strings.Index(line, " func("); at >= 0 && strings.Contains(line, "#rv") {
+		return line[:at+1] + withoutNames(line[at+1:])
+	}
 	if m := constantLine.FindStringSubmatch(line); m != nil && rises(m[2]) {
 		return m[1]
 	}
@@ -42,7 +47,7 @@ func TestSurfaceStays(t *testing.T) {
 		check(t, err)
 		known := knownLosses(t, release)
 		for _, line := range offered {
-			if _, stays := slices.BinarySearch(now, withoutRisingValue(line)); !stays && !slices.Contains(known, line) {
+			if _, stays := slices.BinarySearch(now, asRecordedToday(line)); !stays && !slices.Contains(known, line) {
 				t.Errorf("no longer offered: %s", line)
 			}
 		}

@@ -22,6 +22,8 @@ type basis struct {
 	truncated *Truncation
 	gaps      []view.Gap
 	cut       string
+	// usesTags is set if propagated tags have decided which nodes it has.
+	usesTags bool
 	// runsOf has the nodes whose runs it needs.
 	runsOf []graph.ID
 	// own are doubts that only its resolver knows of. They may name no node that the client's view has not returned.
@@ -61,7 +63,7 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	if slices.ContainsFunc(found, func(d doubt.Doubt) bool { return d.Kind == doubt.Gap || d.Kind == doubt.Cut || d.Kind == doubt.Pending }) {
 		s.preventCaching()
 	}
-	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness()))
+	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness(), s.doubtOfStaleTags(ctx, v, &b)))
 	list, err = convertDoubts(readCtx, v, selected(ctx).at("doubts"), found)
 	return list, len(found) == 0, err
 }
@@ -194,16 +196,6 @@ func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) erro
 		return e
 	}
 	e.addHint(" (the table is mentioned in what was not understood: " + places + ")")
-	return e
-}
-
-// withPending adds to the error that a node is not found that it may be about to appear, such as a column that is derived from SQL.
-func (s *session) withPending(ctx context.Context, v view.View, err error) error {
-	e, ok := err.(*clientError)
-	if !ok || e.code != codeNotFound || len(s.denied) > 0 || s.knowledge(ctx).IsSettled(ctx, v) {
-		return err
-	}
-	e.addHint(" (doubt: the graph has not settled since the last reports, so it may yet appear)")
 	return e
 }
 

@@ -196,7 +196,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	if err != nil {
 		return nil, fmt.Errorf("doubts about the lineage of %s: %w", root.Name, err)
 	}
-	b.complete, b.truncated, b.gaps = l.Complete, l.Truncated, l.Gaps
+	b.complete, b.truncated, b.gaps, b.usesTags = l.Complete, l.Truncated, l.Gaps, walkQuery.Filter.MoreTags != nil
 	if len(answer.Nodes) <= 1 {
 		b.own = append(b.own, s.doubtOfAbsence(ctx, v, root)...)
 	}

@@ -66,7 +66,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	materializedViewUsage { from views { view { id } queries lastChosen } complete certain doubts { ...doubt } gaps { region } }
 	lineageCheck { from jobs unknownFolders disagreements { kind from { id } to { id } jobs job } complete certain doubts { ...doubt } gaps { region } }
 	serviceMap { services { service { id } handled { ...numbers } } dataStores { id } edges { from to use traffic { ...numbers } } complete certain doubts { ...doubt } gaps { region reason } }
-	regions { name healthy problem revision position lagSeconds
+	regions { name healthy problem revision position settled lagSeconds
 		sources { name kind pulled lastAttempt lastSuccess error items problemCount problems { where line reason unread } } }
 	aliasConflicts { nodes { name { id region namespace name } targets { id region namespace name } } edges { cursor node { name { id } } } pageInfo { hasNextPage endCursor } }
 	process: node(of: $job) { ...all }

@@ -39,6 +39,13 @@ func (s selection) has(names ...string) bool {
 	return s.contains(func(f graphql.CollectedField) bool { return slices.Contains(names, f.Name) })
 }
 
+// hasAtAnyDepth reports whether a field is selected here, or anywhere below.
+func (s selection) hasAtAnyDepth(name string) bool {
+	return s.contains(func(f graphql.CollectedField) bool {
+		return f.Name == name || len(f.Selections) > 0 && selection{s.op, []ast.SelectionSet{f.Selections}}.hasAtAnyDepth(name)
+	})
+}
+
 // hasOtherThan reports whether a field is selected that is not among names.
 func (s selection) hasOtherThan(names ...string) bool {
 	return s.contains(func(f graphql.CollectedField) bool { return !slices.Contains(names, f.Name) })

@@ -5,6 +5,8 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -184,5 +186,46 @@ func TestSettledEventsHaveTheirTags(t *testing.T) {
 	got := ask[any](t, s.url, `{ node(of: %s) { tags { name } } }`, refTo(p.namespace, "ferry.far.riders#contact"))
 	if !strings.Contains(fmt.Sprint(got), "name:pii") {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestAnswerWithTagsIsRightOrNotCertain(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	mutate(t, s.url, `defineTag(name: "pii")`)
+	mutate(t, s.url, `setTagRules(rules: {name: "mail", tag: "pii", column: "mail"})`)
+	s.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"mail"})))
+	askSettled(t, s.url, "{ __typename }")
+
+	s.send(batch(p.sqlTask("copy.sql", "create table far.riders as select mail as contact from app.riders")))
+	const query = `{ lineage(of: %s, granularity: COLUMN, direction: UPSTREAM) { certain root { tags { name } } } }`
+	until(t, func() string {
+		got := fmt.Sprint(ask[any](t, s.url, query, refTo(p.namespace, "ferry.far.riders#contact")))
+		if !strings.Contains(got, "certain:true") {
+			return got
+		}
+		if !strings.Contains(got, "name:pii") {
+			t.Errorf("got %s", got)
+		}
+		return ""
+	})
+}
+
+func TestWaitingCoversTheFirstPull(t *testing.T) {
+	t.Parallel()
+	folder := t.TempDir()
+	for i := range 50 {
+		script := fmt.Sprintf("insert into dw.t%d select id from dw.t%d;", i+1, i)
+		if err := os.WriteFile(filepath.Join(folder, fmt.Sprint(i, ".sql")), []byte(script), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s := newSite(t, func(c *server.RegionConfig) {
+		c.Sources = []server.SourceConfig{{Name: "repo", From: folder, Dialect: "hive"}}
+	})
+	_, body := askSettled(t, s.url, `{ lineage(of: {name: "dw.t50"}, direction: UPSTREAM, depth: 60) {
+		certain nodes { node { name } } } }`)
+	if !strings.Contains(body, `"dw.t0"`) || !strings.Contains(body, `"certain":true`) {
+		t.Errorf("got %s", body)
 	}
 }
