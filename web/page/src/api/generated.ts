@@ -148,7 +148,7 @@ export type DoubtKind =
   | 'NO_TAGS'
   /** A job on the way was only partly understood, what was not understood of a job mentions a node of the answer, or a job that has only failed has tried to write one. */
   | 'PARTLY_UNDERSTOOD'
-  /** The server has not finished looking for what the answer needs. */
+  /** The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs. */
   | 'PENDING'
   /** A source that may have more fails, or has not been read for long. */
   | 'SOURCE'
