@@ -45,7 +45,7 @@ func (p *Platform) openGateways(ctx context.Context, listen string, more http.Ha
 		if p.gatewayDir != "" {
 			c.Data = filepath.Join(p.gatewayDir, self.Name)
 		}
-		s := &server.Gateway{Config: c, Logger: quiet}
+		s := &server.Gateway{Config: c, Logger: quiet, Loaded: p.loaded}
 		if i == 0 {
 			s.Fallback = more
 		}

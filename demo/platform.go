@@ -30,6 +30,9 @@ import (
 
 // A Platform is regions and gateways in one process. The catalog is in memory, unless gatewayDir is set.
 type Platform struct {
+	// loaded is closed when the sample data are in. It is nil for gateways over other regions.
+	loaded chan struct{}
+
 	allowOrigin server.Origins // of gateways
 	dir         string
 	store       string // URL of a NebulaGraph; empty: everything is in dir
@@ -109,7 +112,8 @@ func OpenGateways(ctx context.Context, o GatewayOptions) (_ *Platform, err error
 // number of events.
 func (p *Platform) open(ctx context.Context, listen string, now time.Time) (events int, err error) {
 	ctx, p.stop = context.WithCancel(ctx)
-	p.failed = make(chan error, 8)
+	p.failed, p.loaded = make(chan error, 8), make(chan struct{})
+	defer close(p.loaded)
 	if err := p.startRegions(ctx); err != nil {
 		return 0, err
 	}

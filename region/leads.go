@@ -148,7 +148,7 @@ func (n *Node) Doubts(ctx context.Context) *doubt.Knowledge {
 	}
 	n.leads.jobs.addTo(ctx, k, n.options.Region)
 	n.leads.twins.addTo(ctx, k, n.options.Region)
-	k.Backlogs = []doubt.Backlog{{Region: n.options.Region, Quiet: n.reconciler.Quiet(), Find: n.reconciler.Find}}
+	k.Backlogs = []doubt.Backlog{n.reconciler.Backlog(n.options.Region)}
 	return k
 }
 

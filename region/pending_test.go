@@ -105,6 +105,34 @@ func TestOnlyAnswersAboutPendingNodesHaveADoubt(t *testing.T) {
 	}
 }
 
+func TestDoubtReachesTheEndOfAChainOfStars(t *testing.T) {
+	o := reconciling()
+	var hold atomic.Bool
+	reached, open := make(chan struct{}), make(chan struct{})
+	o.Plan = func(s *plan.State, d *graph.Delta) (plan.Planned, error) {
+		if d.Subject.Name == "copy1" && hold.CompareAndSwap(true, false) {
+			close(reached)
+			<-open
+		}
+		return plan.Plan(s, d)
+	}
+	r := start(t, vfs.NewMem(), "data", o)
+	r.append(schema("t0", 1, "a"), runOf("1 other: CREATE TABLE u AS SELECT * FROM s"))
+	for i := 1; i <= 6; i++ {
+		r.append(runOf(fmt.Sprintf("1 copy%d: CREATE TABLE t%[1]d AS SELECT * FROM t%d", i, i-1)))
+	}
+	r.settle()
+
+	hold.Store(true)
+	r.append(schema("t0", 2, "a", "b"))
+	<-reached
+	defer close(open)
+	v := r.view()
+	if far, other := r.pendingDoubts(v, "t6"), r.pendingDoubts(v, "u"); len(far) != 1 || len(other) > 0 {
+		t.Errorf("the end of the chain has the doubts %v, and another table %v", far, other)
+	}
+}
+
 func TestPendingWorkSurvives(t *testing.T) {
 	for _, how := range []string{"a_crash", "a_crash_after_trimming", "a_lost_checkpoint"} {
 		t.Run(how, func(t *testing.T) {

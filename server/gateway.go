@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -56,6 +57,9 @@ type Gateway struct {
 	stopServing context.CancelFunc
 	// Fallback, if set, serves all other paths.
 	Fallback http.Handler
+	// Loaded, unless nil, is closed by a caller that fills the gateway and its regions once they run, as the demo does. Until then
+	// the gateway is neither ready nor settled.
+	Loaded <-chan struct{}
 }
 
 // Open opens everything that a gateway needs, and listens. Run closes it.
@@ -171,7 +175,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.router.handleFunc("GET "+openAPIPath, access.Public, serveOpenAPI)
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	s.router.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, _ *http.Request) {
-		if why := s.Gateway.NotReadyReason(); why != "" {
+		if why := cmp.Or(s.Gateway.NotReadyReason(), s.loadingReason()); why != "" {
 			http.Error(w, why, http.StatusServiceUnavailable)
 			return
 		}

@@ -55,8 +55,26 @@ func (s *Region) settle(ctx context.Context) []view.Gap {
 	return nil
 }
 
+// loadingReason returns why the gateway is not ready while Loaded is open, and otherwise an empty string.
+func (s *Gateway) loadingReason() string {
+	select {
+	case <-s.Loaded:
+	default:
+		if s.Loaded != nil {
+			return "its first data are being loaded"
+		}
+	}
+	return ""
+}
+
 // settle implements api.Options.Settle.
 func (s *Gateway) settle(ctx context.Context) []view.Gap {
+	if s.Loaded != nil {
+		select {
+		case <-s.Loaded:
+		case <-ctx.Done(): // then no region settles either
+		}
+	}
 	gaps := s.Gateway.WaitSettled(ctx)
 	if _, err := s.tags.Await(ctx, nil); err != nil && len(gaps) == 0 {
 		for _, region := range s.Gateway.Followers() {

@@ -80,7 +80,7 @@ func jobs(out, log io.Writer) []job {
 		{"takeover", "[OTHER-STANDBY ...]", "run a region on the folder of its standby, with all that any standby has", takeoverCommand(log)},
 	}
 	operate := []command{
-		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain)},
+		{"ready", "", "check that a server is ready for requests; if not, print why and exit with 1", readyCommand(plain, log)},
 		{"doctor", "", "which sources are connected, which do not meet and why, and the lines that mend it", doctorCommand(plain, plainWriter{log})},
 		{"token", "create|list|revoke [NAME|ID]", "create and revoke tokens for programs, in a file that servers read", tokenCommand(plain)},
 		{"policy", "list | set TAG | remove TAG", "restrict a tag to some groups and identities", policyCommand(plain)},

@@ -14,7 +14,7 @@ import (
 const maxReadyAnswer = 1024
 
 // readyCommand requests /readyz of a server. It is the health check of containers, which have neither a shell nor curl.
-func readyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
+func readyCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
 		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer; with --settled the default is 10m")
@@ -32,7 +32,7 @@ func readyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			defer cancel()
 			c := connect()
 			if *settled {
-				return waitSettled(ctx, c, out)
+				return waitSettled(ctx, c, out, log)
 			}
 			res, err := client{server: c.server}.send(ctx, http.MethodGet, "/readyz", nil)
 			if err != nil {

@@ -1,12 +1,12 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"time"
@@ -17,11 +17,12 @@ import (
 // settleTimeout is how long `ready --settled` waits unless --timeout says otherwise.
 const settleTimeout = 10 * time.Minute
 
-// An unsettledError is the reason that a server gives for not having settled yet.
+// An unsettledError is a reason to ask again: the server has not settled yet, or does not answer.
 type unsettledError struct{ error }
 
-// waitSettled asks a server until it has settled or ctx ends, and prints the settled position of each region.
-func waitSettled(ctx context.Context, c client, out io.Writer) error {
+// waitSettled asks a server until it has settled or ctx ends, and prints the settled position of each region. Each
+// new reason for waiting goes to log.
+func waitSettled(ctx context.Context, c client, out, log io.Writer) error {
 	last := errors.New("the graph has not settled in time")
 	for {
 		positions, err := askSettled(ctx, c)
@@ -29,11 +30,16 @@ func waitSettled(ctx context.Context, c client, out io.Writer) error {
 			_, err = fmt.Fprintln(out, strings.TrimSpace("settled "+strings.Join(positions, ",")))
 			return err
 		}
-		if _, again := errors.AsType[unsettledError](err); again {
-			last = err
-		} else if ctx.Err() == nil {
+		if ctx.Err() != nil {
+			return last
+		}
+		if _, again := errors.AsType[unsettledError](err); !again {
 			return err
 		}
+		if err.Error() != last.Error() {
+			fmt.Fprintln(log, "waiting:", escapeControls(err.Error()))
+		}
+		last = err
 		if !retry.Sleep(ctx, time.Second) {
 			return last
 		}
@@ -44,13 +50,16 @@ func waitSettled(ctx context.Context, c client, out io.Writer) error {
 func askSettled(ctx context.Context, c client) (positions []string, _ error) {
 	const query = `{"query": "{ regions { settled } }"}`
 	response, err := c.send(ctx, http.MethodPost, "/graphql?wait=settled", []byte(query))
+	if isConnectionError(err) {
+		return nil, unsettledError{err}
+	}
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = response.Body.Close() }() // it was only read
 	body, err := io.ReadAll(response.Body)
 	if err != nil {
-		return nil, fmt.Errorf("read the answer of %s: %w", c.server, err)
+		return nil, unsettledError{fmt.Errorf("read the answer of %s: %w", c.server, err)}
 	}
 
 	var answer struct {
@@ -59,6 +68,8 @@ func askSettled(ctx context.Context, c client) (positions []string, _ error) {
 	}
 	invalid := json.Unmarshal(body, &answer)
 	switch {
+	case response.StatusCode == http.StatusBadGateway || response.StatusCode == http.StatusServiceUnavailable:
+		return nil, unsettledError{statusError(response.StatusCode, body)}
 	case len(answer.Errors) == 0 && (invalid != nil || response.StatusCode != http.StatusOK):
 		return nil, statusError(response.StatusCode, body)
 	case response.StatusCode == http.StatusGatewayTimeout:
@@ -69,7 +80,15 @@ func askSettled(ctx context.Context, c client) (positions []string, _ error) {
 		return nil, errors.New(answer.Errors[0].Message)
 	}
 	for _, r := range answer.Data.Regions {
-		positions = append(positions, cmp.Or(r.Settled, "?"))
+		if r.Settled != "" { // a region without events has no position
+			positions = append(positions, r.Settled)
+		}
 	}
 	return positions, nil
+}
+
+// isConnectionError reports whether a request has failed because the server is not there, or has gone.
+func isConnectionError(err error) bool {
+	_, isNetwork := errors.AsType[*net.OpError](err)
+	return isNetwork || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
 }

@@ -53,8 +53,10 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 		f.hitEverything()
 	}
 	doubts, err := f.describeHits(ctx)
-	if f.Everything || len(s.Readers)+len(s.Writers) > 0 {
-		doubts = slices.Concat(doubts, k.Always, f.describePending(ctx))
+	if err == nil && (f.Everything || len(s.Readers)+len(s.Writers) > 0) {
+		var pending []Doubt
+		pending, err = f.describePending(ctx)
+		doubts = slices.Concat(doubts, k.Always, pending)
 	}
 	for _, g := range f.gaps {
 		doubts = append(doubts, OfGap(g))

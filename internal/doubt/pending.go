@@ -2,9 +2,6 @@ package doubt
 
 import (
 	"context"
-	"maps"
-	"slices"
-	"sync"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -15,6 +12,8 @@ import (
 type Backlog struct {
 	Region string
 	Quiet  Quiet
+	// Deriving is set while it has appended entries itself that it has not applied. Mostly they derive lineage again.
+	Deriving bool
 	// Find asks the region. It is not encoded, so a gateway sets its own.
 	Find func(context.Context, PendingQuery) (PendingNodes, error)
 }
@@ -56,13 +55,6 @@ type Stale struct {
 	Tables []mention.Word
 }
 
-// A scopeName is a name that a region has for a node of a scope.
-type scopeName struct {
-	region     string
-	name, node graph.ID
-	use        mention.Use
-}
-
 // busyBacklogs returns the backlogs that may have had work at the positions of a view.
 func (k *Knowledge) busyBacklogs(v view.View) (busy []Backlog) {
 	if len(k.Backlogs) == 0 {
@@ -80,88 +72,6 @@ func (k *Knowledge) busyBacklogs(v view.View) (busy []Backlog) {
 // IsSettled reports whether no work at all was pending in a view. It asks no region.
 func (k *Knowledge) IsSettled(ctx context.Context, v view.View) bool {
 	return k == nil || len(k.busyBacklogs(v)) == 0 && (k.Unshared == nil || !k.Unshared(ctx, v.Marks(), nil).Any())
-}
-
-// notePending records a name of a node of the scope, and whether it has changed since a part was computed.
-func (f *finder) notePending(node, id graph.ID, name graph.Name, use mention.Use) {
-	if len(f.busy) > 0 {
-		f.names = append(f.names, scopeName{name.Region, id, node, use})
-	}
-	for _, s := range f.Stale {
-		_, changed := slices.BinarySearchFunc(s.Nodes, id, graph.ID.Compare)
-		if !changed && id.Kind() == graph.DataStoreKind {
-			_, changed = slices.BinarySearch(s.Tables, mention.Named(name.Name, use).Name)
-		}
-		if changed {
-			f.stale[s.Message] = append(f.stale[s.Message], node)
-		}
-	}
-}
-
-// describePending returns the doubts about work that has not been done yet.
-func (f *finder) describePending(ctx context.Context) (doubts []Doubt) {
-	for _, s := range f.Stale {
-		if nodes := f.stale[s.Message]; len(nodes) > 0 || f.Everything {
-			doubts = append(doubts, Unsettled(nodes, s.Message))
-		}
-	}
-
-	if f.Unshared != nil {
-		var nodes []graph.ID
-		for i := 0; i < len(f.Readers) && !f.Everything; i++ {
-			nodes = append(nodes, f.Readers[i].Base())
-		}
-		for i := 0; i < len(f.Writers) && !f.Everything; i++ {
-			nodes = append(nodes, f.Writers[i].Base())
-		}
-		if found := f.Unshared(ctx, f.view.Marks(), nodes); found.Any() {
-			const message = "regions are still learning from each other about the tables that they share"
-			doubts = append(doubts, Unsettled(found.Nodes, message))
-		}
-	}
-
-	byRegion := make([][]Doubt, len(f.busy))
-	var asking sync.WaitGroup
-	for i, b := range f.busy {
-		asking.Go(func() { byRegion[i] = f.ask(ctx, b) })
-	}
-	asking.Wait()
-	return append(doubts, slices.Concat(byRegion...)...)
-}
-
-// ask returns the doubt about the backlog of a region, if that concerns the scope.
-func (f *finder) ask(ctx context.Context, b Backlog) []Doubt {
-	q := PendingQuery{Position: f.view.Marks()[b.Region].Position, Everything: f.Everything}
-	nodeOf := map[graph.ID]graph.ID{}
-	for _, n := range f.names {
-		if n.region != b.Region {
-			continue
-		}
-		nodeOf[n.name] = n.node
-		if n.use&mention.Reads != 0 {
-			q.Readers = append(q.Readers, n.name)
-		}
-		if n.use&mention.Writes != 0 {
-			q.Writers = append(q.Writers, n.name)
-		}
-	}
-	if len(nodeOf) == 0 && !q.Everything {
-		return nil
-	}
-
-	found, err := b.Find(ctx, q)
-	if err != nil {
-		return []Doubt{Unsettled(nil, "region "+b.Region+" has not said whether it has worked out all of its reports")}
-	}
-	if !found.Any() {
-		return nil
-	}
-	nodes := map[graph.ID]bool{}
-	for _, name := range found.Nodes {
-		nodes[nodeOf[name]] = true
-	}
-	message := "region " + b.Region + " is still working out what follows from recent reports"
-	return []Doubt{Unsettled(slices.Collect(maps.Keys(nodes)), message)}
 }
 
 // HalfStored returns the doubt for a source whose changes become visible bit by bit.

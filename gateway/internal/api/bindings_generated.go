@@ -5015,8 +5015,8 @@ type Region {
   "The last position of the region's log that the graph includes, for example ` + "`" + `eu@1042` + "`" + `. It can be used as ` + "`" + `atLeast` + "`" + `."
   position: String! @filtered
   """
-  The position up to which the graph also includes all that follows from the events, such as joined jobs. It is null if that is not
-  known: for a moment after a crash or an upgrade, and if the region does not respond.
+  The position up to which the graph also includes all that follows from the events, such as joined jobs. It is null if there is
+  none yet, as for a moment after a crash or an upgrade, and if the region does not respond or is of an older release.
   """
   settled: String @filtered
   "How many seconds the graph is behind the events that the region has accepted, if known."

@@ -179,7 +179,7 @@ func (q *query) Regions(ctx context.Context) ([]*Region, error) {
 			if r.Healthy = status.Problem == ""; !r.Healthy {
 				r.Problem = &status.Problem
 			}
-			if status.Settled > 0 || status.Position == 0 && r.Healthy {
+			if status.Settled > 0 {
 				r.Settled = new(fmt.Sprintf("%s@%d", status.Name, status.Settled))
 			}
 			if lag := status.Lag.Seconds(); status.Lag >= 0 {

@@ -22,11 +22,13 @@ const (
 	maxSampled = 200
 )
 
-// Quiet returns the positions at which views lack no consequences of their entries.
-func (r *Reconciler) Quiet() doubt.Quiet {
+// Backlog returns what answers need to know about the pending work, for a region with a name.
+func (r *Reconciler) Backlog(region string) doubt.Backlog {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return doubt.Quiet{From: max(r.replayEnd, r.followUps.last()), Through: r.settled}
+	last := max(r.replayEnd, r.followUps.last())
+	quiet := doubt.Quiet{From: last, Through: r.settled}
+	return doubt.Backlog{Region: region, Quiet: quiet, Deriving: last > r.applied, Find: r.Find}
 }
 
 // WaitBriefly waits at most for a time until an offset is settled. It returns at once if many nodes are pending. The
@@ -45,7 +47,7 @@ func (r *Reconciler) WaitBriefly(ctx context.Context, offset uint64, most time.D
 func (r *Reconciler) Find(ctx context.Context, q doubt.PendingQuery) (found doubt.PendingNodes, err error) {
 	// A batch can be read a moment before it is registered.
 	err = r.waitApplied(ctx, min(q.Position, r.logEnd()))
-	if err != nil || r.Quiet().Has(q.Position) {
+	if err != nil || r.Backlog("").Quiet.Has(q.Position) {
 		return found, err
 	}
 	found, err = r.find(ctx, q)
