@@ -195,8 +195,11 @@ func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nod
 	ctx, cancel := context.WithTimeout(ctx, g.o.Lease)
 	defer cancel()
 	state, err := g.askLeader(ctx, q)
-	if err != nil { // without a leader, nothing is shared
-		state = sharingState{Nodes: q.Nodes}
+	if errors.Is(err, errNoLeader) {
+		return doubt.PendingNodes{Nodes: q.Nodes, All: isAll, Stalled: err.Error()}
+	}
+	if err != nil {
+		return doubt.PendingNodes{Nodes: q.Nodes, All: isAll}
 	}
 	if state.Idle {
 		g.shared.Store(&sharingQuery{Version: q.Version, Marks: marks})

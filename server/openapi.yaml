@@ -37,6 +37,7 @@ paths:
         - {name: variables, in: query, description: A JSON object., schema: {type: string}}
         - {name: extensions, in: query, description: "A JSON object, for persisted queries.", schema: {type: string}}
         - $ref: "#/components/parameters/waitSettled"
+        - $ref: "#/components/parameters/settleTimeout"
       responses:
         "200": {$ref: "#/components/responses/GraphQL"}
         default: {$ref: "#/components/responses/GraphQL"}
@@ -49,6 +50,7 @@ paths:
       parameters:
         - {name: X-Headwater-User, in: header, description: "For whom a program acts, for the audit log.", schema: {type: string}}
         - $ref: "#/components/parameters/waitSettled"
+        - $ref: "#/components/parameters/settleTimeout"
       requestBody:
         required: true
         content:
@@ -633,8 +635,13 @@ components:
     waitSettled:
       name: wait
       in: query
-      description: First wait until the graph has all that follows from the acknowledged events. After 30 seconds the status is 504.
+      description: First wait until the graph has all that follows from the acknowledged events. After the timeout the status is 504.
       schema: {type: string, enum: [settled]}
+    settleTimeout:
+      name: timeout
+      in: query
+      description: How long wait=settled waits, such as 5s. The default and the maximum are 30s.
+      schema: {type: string}
   responses:
     Error:
       description: |

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -103,7 +104,13 @@ func withSettling(settle func(context.Context) []view.Gap, graphql http.Handler)
 			return
 		}
 
-		ctx, cancel := context.WithTimeout(r.Context(), maxSettleWait)
+		timeout, err := time.ParseDuration(cmp.Or(r.URL.Query().Get("timeout"), maxSettleWait.String()))
+		if err != nil || timeout <= 0 || timeout > maxSettleWait {
+			message := "the parameter timeout must be a duration such as 5s, of at most " + maxSettleWait.String()
+			writeGraphQLError(w, http.StatusBadRequest, "BAD_INPUT", message)
+			return
+		}
+		ctx, cancel := context.WithTimeout(r.Context(), timeout)
 		defer cancel()
 		var reasons []string
 		for _, gap := range settle(ctx) {

@@ -44,6 +44,9 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 			if len(args) == 0 && *project == "" {
 				return errUsage
 			}
+			if *settled && !*wait {
+				return wrongFlags("--settled waits, so it does not go with --wait=false")
+			}
 			logs.Namespace = *namespace
 			find, err := logs.finder(*project != "")
 			if err != nil {

@@ -89,8 +89,10 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 				return errors.New("--listen and --data are for serving the result, which --server sends instead")
 			case isSet(f, "html") && (isSet(f, "server") || isSet(f, "listen") || isSet(f, "data") || o.dryRun):
 				return wrongFlags("--html writes files, so it does not go with --server, --listen, --data or --dry-run")
-			case isSet(f, "settled") && (!isSet(f, "server") || o.dryRun):
-				return wrongFlags("--settled waits for a server, so it needs --server and does not go with --dry-run")
+			case isSet(f, "settled") && o.dryRun:
+				return wrongFlags("--dry-run stores nothing, so --settled has nothing to wait for")
+			case isSet(f, "settled") && !isSet(f, "server"):
+				return wrongFlags("--settled needs --server; without that, a scan always waits until its result has settled")
 			case isSet(f, "html") && o.html == "":
 				return wrongFlags("--html needs a folder")
 			case o.html != "":

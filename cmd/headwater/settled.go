@@ -46,10 +46,16 @@ func waitSettled(ctx context.Context, c client, out, log io.Writer) error {
 	}
 }
 
-// askSettled makes one request that waits. A server that can't wait does not know its field either, and so refuses it.
+// askSettled makes one request that waits. ctx has a deadline. A server that can't wait does not know its field either,
+// and so refuses it.
 func askSettled(ctx context.Context, c client) (positions []string, _ error) {
 	const query = `{"query": "{ regions { settled } }"}`
-	response, err := c.send(ctx, http.MethodPost, "/graphql?wait=settled", []byte(query))
+
+	// The server gives up well before the command does, so that its reason arrives.
+	const shortest, longest = 100 * time.Millisecond, 10 * time.Second
+	deadline, _ := ctx.Deadline()
+	timeout := min(max(time.Until(deadline)/2, shortest), longest).Round(time.Millisecond)
+	response, err := c.send(ctx, http.MethodPost, "/graphql?wait=settled&timeout="+timeout.String(), []byte(query))
 	if isConnectionError(err) {
 		return nil, unsettledError{err}
 	}

@@ -75,7 +75,10 @@ func (f *finder) describePending(ctx context.Context) (doubts []Doubt, _ error) 
 			found = f.Unshared(ctx, f.view.Marks(), slices.Concat(own, upstream))
 		}
 		if found.Any() {
-			const message = "regions are still learning from each other about the tables that they share"
+			message := "regions are still learning from each other about the tables that they share"
+			if found.Stalled != "" {
+				message = "regions can't learn from each other about the tables that they share: " + found.Stalled
+			}
 			isUpstream := func(id graph.ID) bool { return slices.Contains(upstream, id) }
 			doubts = append(doubts, Unsettled(slices.DeleteFunc(found.Nodes, isUpstream), message))
 		}

@@ -36,6 +36,8 @@ type PendingQuery struct {
 type PendingNodes struct {
 	Nodes []graph.ID
 	All   bool
+	// Stalled, unless empty, is why the work does not advance.
+	Stalled string
 }
 
 // Any reports whether the answer is concerned.

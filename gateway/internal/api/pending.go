@@ -36,5 +36,9 @@ func (s *session) withPending(ctx context.Context, v view.View, err error) error
 		return err
 	}
 	e.addHint(" (doubt: the graph has not settled since the last reports, so it may yet appear)")
+	if e.extensions == nil {
+		e.extensions = map[string]any{}
+	}
+	e.extensions["pending"] = true
 	return e
 }

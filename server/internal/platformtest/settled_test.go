@@ -135,9 +135,17 @@ func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
 
 	// So a column that is not found may yet appear.
 	missing := fmt.Sprintf(doubts, refTo(p.namespace, "ferry.far.one#other"))
-	if _, body := get(t, last+"/graphql?query="+url.QueryEscape(missing)); !strings.Contains(body, "may yet appear") {
+	_, body := get(t, last+"/graphql?query="+url.QueryEscape(missing))
+	if !strings.Contains(body, "may yet appear") || !strings.Contains(body, `"pending":true`) {
 		t.Errorf("got %s", body)
 	}
+	until(t, func() string {
+		_, body := get(t, last+"/graphql?wait=settled&timeout=500ms&query={__typename}")
+		if !strings.Contains(body, "no gateway leads") {
+			return body
+		}
+		return ""
+	})
 }
 
 func TestWaitingNamesTheRegionThatIsDown(t *testing.T) {
