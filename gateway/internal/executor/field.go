@@ -270,7 +270,7 @@ func (f *field) complete(ctx context.Context, e *execution, sel ast.SelectionSet
 	if m, ok := result.(graphql.Marshaler); ok {
 		return m
 	}
-	e.Errorf(ctx, "unexpected type %T from middleware/directive chain, should be %v", result, f.goType)
+	graphql.AddErrorf(ctx, "unexpected type %T from middleware/directive chain, should be %v", result, f.goType)
 	return graphql.Null
 }
 
