@@ -170,6 +170,9 @@ var layout = map[string][]string{
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
 
+	// The check of raft's messages.
+	"gateway/catalog/internal/gate": {},
+
 	// Archives of regions and of the catalog.
 	"backup": {"graph", "graph/pebble", "region/log"},
 
@@ -183,7 +186,7 @@ var layout = map[string][]string{
 	"gateway":              {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming"},
 	"gateway/cache":        {"graph", "graph/view"},
-	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern"},
+	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
@@ -273,7 +276,7 @@ var homes = map[string][]string{
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/nebulatest"},
 	"github.com/vesoft-inc/fbthrift":         {"graph/nebula", "internal/nebulatest"},
 	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen"},
-	"github.com/hashicorp/raft":              {"gateway/catalog"},
+	"github.com/hashicorp/raft":              {"gateway/catalog", "gateway/catalog/internal/gate"},
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},

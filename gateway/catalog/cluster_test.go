@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -30,7 +31,7 @@ type cluster struct {
 	partition  map[string]int // gateways in different partitions are disconnected
 	loseEvery  int            // every n-th reply is lost; 0 loses none
 	forwarded  int
-	old        string // the gateway that answers as a release before level 1 does
+	old        string // the gateways that answer as a release before level 1 does
 }
 
 func newCluster(t *testing.T, n int) *cluster {
@@ -148,7 +149,7 @@ func (c *cluster) leader(among ...string) (string, time.Duration) {
 	began := time.Now()
 	for time.Since(began) < 30*time.Second {
 		for _, n := range among {
-			if r := c.node(n); r != nil && r.Leads() && r.raft.VerifyLeader().Error() == nil {
+			if r := c.node(n); r != nil && r.Leads() && r.raft().VerifyLeader().Error() == nil {
 				return n, time.Since(began)
 			}
 		}
@@ -195,7 +196,7 @@ func (f forwarder) Forward(ctx context.Context, to Peer, b []byte) ([]byte, erro
 	f.c.mu.Lock()
 	r, cut := f.c.nodes[to.Name], f.c.partition[f.from] != f.c.partition[to.Name]
 	f.c.forwarded++
-	if to.Name == f.c.old {
+	if strings.Contains(f.c.old, to.Name) {
 		b = bytes.Replace(b, []byte(`"op":"level"`), []byte(`"op":"unknown"`), 1)
 	}
 	lost := f.c.loseEvery > 0 && f.c.forwarded%f.c.loseEvery == 0

@@ -67,7 +67,7 @@ func TestChangesContinueWithoutFollower(t *testing.T) {
 		l := c.load()
 		time.Sleep(time.Second)
 		f := c.followers()[0]
-		had := c.node(f).raft.LastIndex()
+		had := c.node(f).raft().LastIndex()
 		c.kill(f)
 		began := time.Now()
 		if _, err := c.node(c.followers()[0]).Change(t.Context(), testNotice("while-one-is-down")); err != nil ||

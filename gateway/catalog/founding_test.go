@@ -43,8 +43,8 @@ func TestGatewayWithoutDataDoesNotVote(t *testing.T) {
 			if state, _ := c.node(name).Now(); state.Version() < 3 {
 				t.Errorf("%s has version %d", name, state.Version())
 			}
-			if _, err := os.Stat(filepath.Join(c.dir, name, newcomerFile)); !errors.Is(err, os.ErrNotExist) {
-				t.Errorf("%s is still marked as a newcomer: %v", name, err)
+			if c.node(name).affiliation.Load().Newcomer {
+				t.Errorf("%s is still marked as a newcomer", name)
 			}
 		}
 		found := false

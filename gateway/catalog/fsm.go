@@ -3,6 +3,7 @@ package catalog
 import (
 	"errors"
 	"io"
+	"sync"
 	"sync/atomic"
 
 	"github.com/hashicorp/raft"
@@ -14,12 +15,24 @@ type fsm struct {
 	// onPublish, if set, is called with each new version before readers can see
 	// it.
 	onPublish func(*State)
+	// restoredIndex returns the index of the snapshot that raft restores.
+	restoredIndex func() uint64
+	// changed is closed, and replaced, when readers may see another State.
+	changed atomic.Pointer[chan struct{}]
+	// replacements counts how often the replica has given way. See State.Key.
+	replacements atomic.Uint64
 }
 
-// A published State is visible to readers. next is closed when it is replaced.
+// A published State is the result of the log up to an index.
 type published struct {
 	state *State
-	next  chan struct{}
+	index uint64
+	// hash computes the hash of the State once.
+	hash func() string
+}
+
+func newPublished(s *State, index uint64) *published {
+	return &published{s, index, sync.OnceValue(s.hash)}
 }
 
 // An outcome is what fsm.Apply returns to Replica.propose, through raft.
@@ -29,24 +42,38 @@ type outcome struct {
 }
 
 func newFSM() *fsm {
-	f := &fsm{}
-	f.current.Store(&published{New(), make(chan struct{})})
+	f := &fsm{restoredIndex: func() uint64 { return 0 }}
+	f.current.Store(newPublished(New(), 0))
+	f.changed.Store(new(make(chan struct{})))
 	return f
 }
 
+// state returns the State after the last command that was applied.
+func (f *fsm) state() *State { return f.current.Load().state }
+
 // publish makes a State visible to readers and wakes those that wait for it.
-func (f *fsm) publish(s *State) {
-	if f.onPublish != nil && s.Version() != f.current.Load().state.Version() {
+func (f *fsm) publish(s *State, index uint64) {
+	if n := f.replacements.Load(); s.replacements != n {
+		s.replacements = n // it is new or restored, so nobody else has it; later ones inherit this
+	}
+	last, next := f.current.Load(), newPublished(s, index)
+	if s.Key() == last.state.Key() {
+		next.hash = last.hash
+	} else if f.onPublish != nil {
 		f.onPublish(s)
 	}
-	close(f.current.Swap(&published{s, make(chan struct{})}).next)
+	f.current.Store(next)
+	f.wake()
 }
+
+// wake wakes those that wait for a State.
+func (f *fsm) wake() { close(*f.changed.Swap(new(make(chan struct{})))) }
 
 // Apply implements raft.FSM. Raft calls it for each command, in the order of
 // the log, at every replica.
 func (f *fsm) Apply(l *raft.Log) any {
 	next, result, err := f.current.Load().state.ApplyEncoded(l.Data)
-	f.publish(next)
+	f.publish(next, l.Index)
 	return outcome{result, err}
 }
 
@@ -59,7 +86,7 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) { return fsmSnapshot{f.curren
 func (f *fsm) Restore(r io.ReadCloser) error {
 	s, err := Restore(r)
 	if err == nil {
-		f.publish(s)
+		f.publish(s, f.restoredIndex())
 	}
 	return err
 }

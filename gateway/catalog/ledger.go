@@ -9,8 +9,8 @@ import (
 )
 
 // A Ledger is the replicated working state of the leader: which notifications
-// it has claimed and sent. It is an immutable map whose values the catalog does
-// not interpret. It is a part of the State and of its snapshots, but a write
+// it has claimed and sent, and the cluster's identity. It is an immutable map whose
+// values commands do not interpret. It is a part of the State and of its snapshots, but a write
 // makes no version, no audit entry and no receipt.
 //
 // Each write names the revision that it is based on. So a leader whose write
@@ -96,16 +96,12 @@ func (r *Replica) WriteLedger(ctx context.Context, w LedgerWrite) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, r.options.ChangeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, r.options.ChangeTimeout+transferTime(len(b)))
 	defer cancel()
-	switch rep := r.serveAsLeader(ctx, request{Format: requestFormat, Op: "change", Command: b}); rep.Failure {
-	case "":
-		return nil
-	case failureRefused:
-		return refused("%s", rep.Reason)
-	default:
-		return fmt.Errorf("write the ledger: %s", rep.Reason)
+	if err := r.serveAsLeader(ctx, request{Format: requestFormat, Op: "change", Command: b}).err(); err != nil {
+		return fmt.Errorf("write the ledger: %w", err)
 	}
+	return nil
 }
 
 // WriteLedger makes a write durable.

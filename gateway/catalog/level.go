@@ -2,7 +2,6 @@ package catalog
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 )
@@ -43,7 +42,7 @@ const opLevel = "level"
 // checkLevel returns a failure unless all members know the level of a change.
 func (r *Replica) checkLevel(ctx context.Context, c Change) reply {
 	level := levelOf(c)
-	if level <= r.fsm.current.Load().state.level {
+	if level <= r.fsm.state().level {
 		return reply{}
 	}
 	current, err := r.committedLevel(ctx)
@@ -53,7 +52,7 @@ func (r *Replica) checkLevel(ctx context.Context, c Change) reply {
 	if level <= current {
 		return reply{}
 	}
-	for _, p := range r.Members() {
+	for _, p := range r.peers(r.servers()) {
 		if err := r.confirmLevel(ctx, p, level); err != nil {
 			return failed(failureRefused, fmt.Errorf("all gateways must know %s before its first use, but %w", c.kind(), err))
 		}
@@ -64,8 +63,8 @@ func (r *Replica) checkLevel(ctx context.Context, c Change) reply {
 // committedLevel returns the level of the State once this leader has applied
 // what earlier leaders committed.
 func (r *Replica) committedLevel(ctx context.Context) (int, error) {
-	err, _ := r.await(ctx, func() error { return r.raft.Barrier(r.options.Heartbeat).Error() })
-	return r.fsm.current.Load().state.level, err
+	_, err := r.barrier(ctx)
+	return r.fsm.state().level, err
 }
 
 // confirmLevel returns an error unless a gateway answers that it knows a level.
@@ -73,19 +72,11 @@ func (r *Replica) confirmLevel(ctx context.Context, p Peer, level int) error {
 	if p.Name == r.options.Self.Name || level == 0 {
 		return nil
 	}
-	b, err := json.Marshal(request{Format: requestFormat, Op: opLevel})
-	if err != nil {
-		return err
-	}
-	// A gateway that forwarded the request waits for four heartbeats.
-	ctx, cancel := context.WithTimeout(ctx, 2*r.options.Heartbeat)
-	defer cancel()
-	got, err := r.options.Forwarder.Forward(ctx, p, b)
+	rep, err := r.inquire(ctx, p, opLevel)
 	if err != nil {
 		return fmt.Errorf("gateway %q does not answer; start it or remove it (%w)", p.Name, err)
 	}
-	var rep reply
-	if err := json.Unmarshal(got, &rep); err != nil || rep.Level < level {
+	if rep.Level < level {
 		return fmt.Errorf("gateway %q runs an older release; upgrade it", p.Name)
 	}
 	return nil

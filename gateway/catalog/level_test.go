@@ -13,18 +13,10 @@ func TestNewCommandsWaitForAllGateways(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 3)
 		defer c.close()
-		leader, _ := c.leader()
-		last := c.followers()[1]
 		set := func(at, name string) error {
 			change := SetDeadline{Deadline{Name: name, Of: Node{graph.ProcessKind, "eu", "airflow", "report"}}}
 			_, err := c.node(at).Change(t.Context(), Command{Who: "ann", Change: change})
 			return err
-		}
-		wantRefusal := func(err error, reason string) {
-			t.Helper()
-			if !errors.Is(err, ErrRefused) || !strings.Contains(err.Error(), reason) {
-				t.Fatalf("got %v, want a refusal with %q", err, reason)
-			}
 		}
 		setOld := func(name string) {
 			c.mu.Lock()
@@ -32,14 +24,17 @@ func TestNewCommandsWaitForAllGateways(t *testing.T) {
 			c.old = name
 		}
 
+		setOld("g1 g2 g3") // or the first leader would raise the level with the cluster's identity
+		leader, _ := c.leader()
+		last := c.followers()[1]
 		setOld(last)
-		wantRefusal(set(c.followers()[0], "a"), `"`+last+`" runs an older release`)
+		c.wantRefusal(set(c.followers()[0], "a"), `"`+last+`" runs an older release`)
 		if snapshot := snapshotOf(t, c.converged()); strings.Contains(snapshot, "level") {
 			t.Fatalf("older releases cannot read this snapshot:\n%s", snapshot)
 		}
 		setOld("")
 		c.kill(last)
-		wantRefusal(set(leader, "a"), `"`+last+`" does not answer`)
+		c.wantRefusal(set(leader, "a"), `"`+last+`" does not answer`)
 		c.open(Peer{last, last + ":7500", "https://" + last}, c.peers)
 		if err := set(leader, "a"); err != nil {
 			t.Fatal(err)
@@ -48,7 +43,7 @@ func TestNewCommandsWaitForAllGateways(t *testing.T) {
 		g4 := Peer{"g4", "g4:7500", "https://g4"}
 		c.open(g4, nil)
 		setOld("g4")
-		wantRefusal(c.node(leader).Join(t.Context(), "ann", g4), `"g4" runs an older release`)
+		c.wantRefusal(c.node(leader).Join(t.Context(), "ann", g4), `"g4" runs an older release`)
 		c.kill("g4")
 
 		// From the first use on, a quorum is enough.

@@ -13,8 +13,7 @@ import (
 
 // A Peer is a gateway that is a member of the raft cluster.
 type Peer struct {
-	// Name identifies the gateway permanently. It belongs to the data
-	// directory: a gateway that lost its directory needs a new name.
+	// Name identifies the gateway permanently, also after it has lost its disk.
 	Name string `json:"name"`
 	// Address is the host:port of its raft listener.
 	Address string `json:"address"`

@@ -2,6 +2,8 @@ package catalog
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"iter"
 	"time"
 
@@ -30,9 +32,12 @@ func (a Age) SinceContact(now time.Time) (time.Duration, bool) {
 // Now returns this replica's current State and its age. It never blocks, and
 // works without a quorum and after Close.
 func (r *Replica) Now() (*State, Age) {
-	_, leader := r.raft.LeaderWithID()
-	a := Age{Leader: string(leader), Contact: r.raft.LastContact(), Applied: r.raft.AppliedIndex(),
-		Last: r.raft.LastIndex()}
+	if r.affiliation.Load().Newcomer {
+		return noCatalog.state, Age{Last: r.raft().LastIndex()}
+	}
+	_, leader := r.raft().LeaderWithID()
+	a := Age{Leader: string(leader), Contact: r.raft().LastContact(), Applied: r.appliedIndex(),
+		Last: r.raft().LastIndex()}
 	r.mu.Lock()
 	if r.lastLed.After(a.Contact) {
 		a.Contact = r.lastLed
@@ -44,21 +49,42 @@ func (r *Replica) Now() (*State, Age) {
 	return r.newestState(), a
 }
 
+// Latest returns a State with every change that any gateway had acknowledged
+// when it was called. Unlike Now, it needs a quorum.
+func (r *Replica) Latest(ctx context.Context) (*State, error) {
+	ctx, cancel := context.WithTimeout(ctx, r.options.ChangeTimeout)
+	defer cancel()
+	rep, err := r.request(ctx, request{Format: requestFormat, Op: opBarrier}, noReceipt)
+	if errors.Is(err, ErrRefused) {
+		// The leader runs an older release. What it has sent is the best guess.
+		rep.Index, err = r.raft().LastIndex(), nil
+	}
+	for err == nil && r.appliedIndex() < rep.Index {
+		r.awaitLeaderChange(ctx)
+		err = ctx.Err()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("get the latest catalog: %w", err)
+	}
+	return r.fsm.state(), nil
+}
+
 // Leads reports whether this replica is the leader, as far as it knows.
-func (r *Replica) Leads() bool { return r.raft.State() == raft.Leader }
+func (r *Replica) Leads() bool { return r.raft().State() == raft.Leader }
 
 // Watch yields the versions of this replica's State that are newer than after,
 // until ctx is done or the replica is closed. It may skip versions while the
 // caller is busy, but never the last one. Callers get the State itself from
-// Now.
+// Now. If the replica gives way, it yields the lower versions that follow too.
 func (r *Replica) Watch(ctx context.Context, after uint64) iter.Seq[uint64] {
+	last := r.newestState()
 	return func(yield func(uint64) bool) {
-		for {
-			err := r.waitFor(ctx, func(s *State) bool { return s.Version() > after })
-			if err != nil {
-				return
-			}
-			after = r.fsm.current.Load().state.Version()
+		isNew := func(s *State) bool {
+			return s.version > after || s.version < last.version || s.replacements != last.replacements
+		}
+		for r.waitFor(ctx, isNew) == nil {
+			last = r.newestState()
+			after = last.version
 			if !yield(after) {
 				return
 			}
@@ -70,15 +96,15 @@ func (r *Replica) Watch(ctx context.Context, after uint64) iter.Seq[uint64] {
 // is closed.
 func (r *Replica) waitFor(ctx context.Context, reached func(*State) bool) error {
 	for {
-		now := r.fsm.current.Load()
-		if reached(now.state) {
+		changed := *r.fsm.changed.Load()
+		if reached(r.newestState()) {
 			return nil
 		}
 		select {
-		case <-now.next:
+		case <-changed:
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-r.closing:
+		case <-r.lifetime.Done():
 			return ErrClosed
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -26,32 +27,50 @@ import (
 //     be.
 //  5. After Watch has yielded a version, Now returns a State that is at least
 //     as new. Watch may skip versions, but not the last one.
+//
+// All of that survives the loss of a minority of the disks. A replica that has
+// founded a second cluster after such a loss gives way (giveway.go), and only
+// then do its versions begin again.
 type Replica struct {
-	options Options
-	fsm     *fsm
-	raft    *raft.Raft
-	stores  *stores
-	// saved is the State that was loaded from the state file, or nil. See
-	// newestState.
-	saved        *State
-	transport    interface{ Close() error }
-	observer     *raft.Observer
-	observations chan raft.Observation
+	options        Options
+	config         *raft.Config
+	fsm            *fsm
+	stores         *stores
+	transport      raft.Transport
+	closeTransport func() error
+	observations   chan raft.Observation
+	// saved is the State that was shown before raft started, or nil. See shown.
+	saved atomic.Pointer[published]
 
-	closing   chan struct{}
+	// exclusive is full while members are changed, or instance is replaced.
+	exclusive   chan struct{}
+	instance    atomic.Pointer[instance]
+	failedStart atomic.Bool
+
+	// judging guards inbox, and changes of affiliation.
+	judging     sync.Mutex
+	inbox       inbox
+	affiliation atomic.Pointer[affiliation]
+
+	// These belong to maintainAffiliation and maintainCluster.
+	lastProgress   string
+	loggedProblems []Problem
+
+	// lifetime ends when Close is called.
+	lifetime  context.Context
+	end       context.CancelFunc
 	closeOnce sync.Once
 	closeErr  error // result of Close
 	tasks     sync.WaitGroup
 
 	// mu guards the fields below.
 	mu sync.Mutex
-	// inFlight counts the calls to raft that have no answer yet. No new ones
-	// start once stopped is set.
+	// inFlight counts the calls to raft that have no answer yet. New ones only
+	// start while running is set.
 	inFlight sync.WaitGroup
-	stopped  bool
-	// unreachable has the gateways that do not answer this replica's
-	// heartbeats, if it is the leader.
-	unreachable map[raft.ServerID]bool
+	running  bool
+	// problems are those that compareWithOthers has found.
+	problems []Problem
 	// leaderChanged is closed, and replaced, when the leader changes.
 	leaderChanged chan struct{}
 	// leading is set while this replica is the leader. lastLed is the latest
@@ -65,73 +84,32 @@ func Open(o Options) (_ *Replica, err error) {
 	if err := o.Validate(); err != nil {
 		return nil, fmt.Errorf("catalog: %w", err)
 	}
-	config := o.raft()
-	r := &Replica{options: o, fsm: newFSM(), observations: make(chan raft.Observation, 256),
-		closing: make(chan struct{}), unreachable: map[raft.ServerID]bool{}, leaderChanged: make(chan struct{})}
-	r.fsm.onPublish = r.saveState
+	r := &Replica{options: o, config: o.raft(), fsm: newFSM(), observations: make(chan raft.Observation, 256),
+		exclusive: make(chan struct{}, 1), leaderChanged: make(chan struct{})}
 	if err = r.loadSavedState(); err != nil {
 		return nil, fmt.Errorf("catalog: %w", err)
 	}
-	if r.stores, err = openStores(o.Dir, o.noSync, config.Logger); err != nil {
+	if r.stores, err = openStores(o.Dir, o.noSync, r.config.Logger); err != nil {
 		return nil, fmt.Errorf("catalog: %w", err)
 	}
-	transport, closer, err := openTransport(&o, config.Logger)
+	r.fsm.onPublish, r.fsm.restoredIndex = r.saveState, func() uint64 { return r.stores.lastSnapshot().Index }
+	transport, closer, err := openTransport(&o, r.config.Logger)
 	if err != nil {
 		return nil, fmt.Errorf("catalog: %w", errors.Join(err, r.stores.close()))
 	}
-	r.transport = closer
-	newcomer, err := r.start(config, transport)
+	r.transport, r.closeTransport = transport, closer.Close
+	r.lifetime, r.end = context.WithCancel(context.Background())
+	if err = r.prepare(); err == nil {
+		err = r.startRaft()
+	}
 	if err != nil {
 		return nil, fmt.Errorf("catalog: start raft: %w", errors.Join(err, closer.Close(), r.stores.close()))
 	}
-	r.observer = raft.NewObserver(r.observations, false, func(ob *raft.Observation) bool {
-		switch ob.Data.(type) {
-		case raft.LeaderObservation, raft.RaftState, raft.FailedHeartbeatObservation, raft.ResumedHeartbeatObservation:
-			return true
-		}
-		return false
-	})
-	r.raft.RegisterObserver(r.observer)
 	r.tasks.Go(r.observe)
-	if newcomer != nil {
-		r.tasks.Go(func() { r.settle(newcomer, config) })
-	}
+	r.tasks.Go(func() { r.repeat(o.Heartbeat/10, r.maintainAffiliation) })
+	r.tasks.Go(func() { r.repeat(4*o.Heartbeat, r.maintainCluster) })
 	return r, nil
 }
-
-// start starts raft. Without data, a single initial member forms a cluster, and
-// one of several is a newcomer, which start returns.
-func (r *Replica) start(config *raft.Config, t raft.Transport) (n *newcomer, err error) {
-	if err := r.startFromSeed(t); err != nil {
-		return nil, err
-	}
-	s := r.stores
-	hasData, err := raft.HasExistingState(s.log, s.votes, s.snapshots)
-	if err != nil {
-		return nil, err
-	}
-	isNewcomer, err := r.isNewcomer(hasData)
-	if err != nil {
-		return nil, err
-	}
-	if isNewcomer {
-		n = guard(t, r.closing)
-		patient := *config // does not stand for election
-		patient.HeartbeatTimeout, patient.ElectionTimeout = never, never
-		r.raft, err = raft.NewRaft(&patient, r.fsm, s.log, s.votes, s.snapshots, n)
-		return n, err
-	}
-	if !hasData && len(r.options.InitialMembers) > 0 {
-		if err := raft.BootstrapCluster(config, s.log, s.votes, s.snapshots, t, r.initialConfiguration()); err != nil {
-			return nil, err
-		}
-	}
-	r.raft, err = raft.NewRaft(config, r.fsm, s.log, s.votes, s.snapshots, t)
-	return nil, err
-}
-
-// never is longer than any election takes.
-const never = 365 * 24 * time.Hour
 
 // observe tracks raft's observations until the replica is closed. Raft drops
 // observations if the channel is full; that only costs time, as
@@ -139,7 +117,7 @@ const never = 365 * 24 * time.Hour
 func (r *Replica) observe() {
 	for {
 		select {
-		case <-r.closing:
+		case <-r.lifetime.Done():
 			return
 		case ob := <-r.observations:
 			r.mu.Lock()
@@ -148,18 +126,14 @@ func (r *Replica) observe() {
 				close(r.leaderChanged)
 				r.leaderChanged = make(chan struct{})
 			case raft.RaftState:
-				clear(r.unreachable)
 				if r.leading {
 					r.lastLed = time.Now().Add(-r.options.Heartbeat) // the leader's lease
 				}
 				if r.leading = d == raft.Leader; r.leading {
-					r.options.Log.Info("catalog: this gateway is now the leader", "gateway", r.options.Self.Name)
-					r.tasks.Go(r.publishGateways)
+					r.options.Log.Info("catalog: this gateway is now the leader", "gateway", r.options.Self.Name,
+						"cluster", r.affiliation.Load().Cluster)
+					r.tasks.Go(func() { r.publishGateways(r.lifetime) })
 				}
-			case raft.FailedHeartbeatObservation:
-				r.unreachable[d.PeerID] = true
-			case raft.ResumedHeartbeatObservation:
-				delete(r.unreachable, d.PeerID)
 			}
 			r.mu.Unlock()
 		}
@@ -168,14 +142,12 @@ func (r *Replica) observe() {
 
 // publishGateways records the URLs of the initial members in the catalog, so
 // that gateways that join later can forward requests to them.
-func (r *Replica) publishGateways() {
-	ctx, cancel := r.untilClosed()
-	defer cancel()
-	if r.raft.Barrier(r.options.ChangeTimeout).Error() != nil {
+func (r *Replica) publishGateways(ctx context.Context) {
+	if _, err := r.barrier(ctx); err != nil {
 		return // there is another leader by now, which does this
 	}
 	for _, p := range r.options.InitialMembers {
-		if _, known := r.fsm.current.Load().state.Gateway(p.Name); known || p.URL == "" || !r.isMember(p.Name) {
+		if _, known := r.fsm.state().Gateway(p.Name); known || p.URL == "" || !r.isMember(p.Name) {
 			continue
 		}
 		_, err := r.Change(ctx, Command{Who: "gateway " + r.options.Self.Name, Change: SetGateway{Gateway{p.Name, p.URL}}})
@@ -187,50 +159,28 @@ func (r *Replica) publishGateways() {
 	}
 }
 
-// untilClosed returns a context that is cancelled when the replica is closed.
-func (r *Replica) untilClosed() (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(context.Background())
-	stop := make(chan struct{})
-	r.tasks.Go(func() {
-		select {
-		case <-r.closing:
-			cancel()
-		case <-stop:
-		}
-	})
-	return ctx, sync.OnceFunc(func() { cancel(); close(stop) })
-}
-
 // Close stops the replica after answering the requests in flight. If it is the
 // leader, the other gateways elect a new one. Close may be called more than
 // once.
 func (r *Replica) Close() error {
 	r.closeOnce.Do(func() {
-		r.mu.Lock()
-		r.stopped = true
-		r.mu.Unlock()
-		close(r.closing)
-		// Raft may leave waiting calls without an answer when it shuts down.
-		// While it runs, none waits for long, as a leader without followers
-		// steps down.
-		r.inFlight.Wait()
-		r.raft.DeregisterObserver(r.observer)
-		err := r.raft.Shutdown().Error()
+		r.end()
+		r.exclusive <- struct{}{}
+		err := r.stopRaft()
 		r.tasks.Wait()
-		r.closeErr = errors.Join(err, r.transport.Close(), r.stores.close())
+		r.closeErr = errors.Join(err, r.closeTransport(), r.stores.close())
 	})
 	return r.closeErr
 }
 
-// beginRequest adds a call to inFlight, or returns false if the replica is
-// closed.
+// beginRequest adds a call to inFlight, or returns false if raft does not run.
 func (r *Replica) beginRequest() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if !r.stopped {
+	if r.running {
 		r.inFlight.Add(1)
 	}
-	return !r.stopped
+	return r.running
 }
 
 // await calls answer, which blocks on raft, and returns its error. If ctx is

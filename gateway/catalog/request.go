@@ -14,14 +14,21 @@ import (
 // A request is sent by a replica to the leader.
 type request struct {
 	Format  int    `json:"format"`
-	Op      string `json:"op"` // "change", "join", "leave", opHasData or opLevel
+	Op      string `json:"op"` // "change", "join", "leave", opBarrier, opHasData or opLevel
 	Command []byte `json:"command,omitempty"`
 	Peer    Peer   `json:"peer,omitzero"`
 	Who     string `json:"who,omitempty"`
+	// Cluster is that of the sender. It is left out for older releases, which
+	// refuse unknown fields.
+	Cluster string `json:"cluster,omitempty"`
 }
 
-// opHasData asks a replica, whether it is the leader or not, if it has any data.
+// opHasData asks a replica, whether it is the leader or not, if it has any data,
+// and for its report.
 const opHasData = "has data"
+
+// opBarrier asks the leader for an index that follows all acknowledged changes.
+const opBarrier = "barrier"
 
 // requestFormat is the version of the encoding of requests and replies.
 const requestFormat = 1
@@ -33,8 +40,11 @@ type reply struct {
 	// Failure is empty if the request succeeded, otherwise Reason explains it.
 	Failure failure `json:"fault,omitempty"`
 	Reason  string  `json:"reason,omitempty"`
-	// HasData answers opHasData.
-	HasData *bool `json:"hasData,omitempty"`
+	// HasData and Report answer opHasData.
+	HasData *bool  `json:"hasData,omitempty"`
+	Report  report `json:"report,omitzero"`
+	// Index answers opBarrier.
+	Index uint64 `json:"index,omitempty"`
 	// Level answers opLevel.
 	Level int `json:"level,omitempty"`
 }
@@ -54,6 +64,17 @@ func failed(f failure, err error) reply {
 	return reply{Format: requestFormat, Failure: f, Reason: refusalReason(err)}
 }
 
+// err returns the failure of a reply as an error, or nil.
+func (rep reply) err() error {
+	switch rep.Failure {
+	case "":
+		return nil
+	case failureRefused:
+		return refused("%s", rep.Reason)
+	}
+	return errors.New(rep.Reason)
+}
+
 // Change makes one change through the leader, whichever gateway that is, and
 // returns when this replica's State includes it. It sets the ID, BaseSeq and At of
 // c if they are empty.
@@ -66,7 +87,7 @@ func (r *Replica) Change(ctx context.Context, c Command) (Result, error) {
 		c.ID = rand.Text()
 	}
 	if c.BaseSeq == 0 {
-		c.BaseSeq = r.fsm.current.Load().state.Seq()
+		c.BaseSeq = r.fsm.state().Seq()
 	}
 	if c.At == 0 {
 		c.At = time.Now().UnixNano()
@@ -75,9 +96,10 @@ func (r *Replica) Change(ctx context.Context, c Command) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	res, err := r.request(ctx, request{Format: requestFormat, Op: "change", Command: b}, func() (Result, bool, error) {
-		return r.fsm.current.Load().state.Receipt(c.ID)
+	rep, err := r.request(ctx, request{Format: requestFormat, Op: "change", Command: b}, func() (Result, bool, error) {
+		return r.fsm.state().Receipt(c.ID)
 	})
+	res := rep.Result
 	if errors.Is(err, ErrOutcomeUnknown) {
 		err = &OutcomeUnknownError{c, err}
 	}
@@ -95,9 +117,10 @@ func (r *Replica) Change(ctx context.Context, c Command) (Result, error) {
 // request sends q to the leader until it succeeds, is refused or times out.
 // Before each retry it calls known, which reports whether this replica has
 // meanwhile seen the result.
-func (r *Replica) request(ctx context.Context, q request, known func() (Result, bool, error)) (Result, error) {
+func (r *Replica) request(ctx context.Context, q request, known func() (Result, bool, error)) (reply, error) {
 	caller := ctx
-	ctx, cancel := context.WithTimeout(ctx, r.options.ChangeTimeout)
+	// The command travels to the leader, and from there to the others.
+	ctx, cancel := context.WithTimeout(ctx, r.options.ChangeTimeout+2*transferTime(len(q.Command)))
 	defer cancel()
 	began := time.Now()
 	maybeDone, lastReason := false, "no leader"
@@ -105,16 +128,16 @@ func (r *Replica) request(ctx context.Context, q request, known func() (Result, 
 		rep := r.requestOnce(ctx, q)
 		switch rep.Failure {
 		case "":
-			return rep.Result, nil
+			return rep, nil
 		case failureRefused:
-			return rep.Result, refused("%s", rep.Reason)
+			return rep, refused("%s", rep.Reason)
 		case failureUnknown:
 			maybeDone = true
 		}
 		lastReason = rep.Reason
 		r.awaitLeaderChange(ctx)
 		if res, ok, err := known(); ok {
-			return res, err
+			return reply{Result: res}, err
 		}
 		if r.closed() || ctx.Err() != nil {
 			break
@@ -130,25 +153,34 @@ func (r *Replica) request(ctx context.Context, q request, known func() (Result, 
 	case caller.Err() != nil:
 		err = errors.Join(err, context.Cause(caller))
 	}
-	return Result{}, fmt.Errorf("after %v (%s): %w", time.Since(began).Round(time.Millisecond), lastReason, err)
+	return reply{}, fmt.Errorf("after %v (%s): %w", time.Since(began).Round(time.Millisecond), lastReason, err)
 }
 
 // requestOnce sends q to the gateway that this replica takes for the leader.
 func (r *Replica) requestOnce(ctx context.Context, q request) reply {
-	address, id := r.raft.LeaderWithID()
+	address, id := r.raft().LeaderWithID()
 	switch {
+	case r.affiliation.Load().Newcomer:
+		return failed(failureNotDone, errors.New("this gateway does not have the catalog yet"))
 	case id == "":
 		return failed(failureNotDone, errors.New("no leader"))
 	case string(id) == r.options.Self.Name:
 		return r.serveAsLeader(ctx, q)
+	}
+	if last := r.received().leader; last.From == string(id) {
+		q.Cluster = last.Cluster
 	}
 	b, err := json.Marshal(q)
 	if err != nil {
 		return failed(failureRefused, err)
 	}
 	// A leader that does not respond is given up early, to leave time for
-	// finding the next one.
-	ctx, cancel := context.WithTimeout(ctx, 4*r.options.Heartbeat)
+	// finding the next one. To change the members, it has to wait for others itself.
+	patience := 4*r.options.Heartbeat + 2*transferTime(len(q.Command))
+	if q.Peer.Name != "" {
+		patience *= 2
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	got, err := r.options.Forwarder.Forward(ctx, r.peer(raft.Server{ID: id, Address: address}), b)
 	switch {
@@ -173,8 +205,9 @@ func (r *Replica) Serve(ctx context.Context, b []byte) []byte {
 	if q, err := decodeStrictly[request](b); err != nil {
 		rep = failed(failureRefused, fmt.Errorf("cannot decode the request: %w", err))
 	} else if q.Format == requestFormat && q.Op == opHasData {
-		hasData := r.raft.LastIndex() > 1 // the first entry has the initial members
-		rep = reply{Format: requestFormat, HasData: &hasData}
+		// The first entry only has the initial members. A gateway that has given way knows that there is a cluster.
+		hasData := r.raft().LastIndex() > 1 || r.affiliation.Load().Former != ""
+		rep = reply{Format: requestFormat, HasData: &hasData, Report: r.report()}
 	} else if q.Format == requestFormat && q.Op == opLevel {
 		rep = reply{Format: requestFormat, Level: knownLevel}
 	} else if q.Format == requestFormat {
@@ -192,19 +225,25 @@ func (r *Replica) serveAsLeader(ctx context.Context, q request) reply {
 	// A majority must confirm the leader before it appends anything to the log.
 	// Otherwise a leader that was cut off could only answer that the outcome is
 	// unknown.
-	if r.raft.State() != raft.Leader {
+	if r.raft().State() != raft.Leader || q.Cluster != "" && q.Cluster != r.identity().Cluster {
 		return failed(failureNotDone, ErrNotLeader)
 	}
-	if err, _ := r.await(ctx, func() error { return r.raft.VerifyLeader().Error() }); err != nil {
+	if err, _ := r.await(ctx, func() error { return r.raft().VerifyLeader().Error() }); err != nil {
 		return failed(failureNotDone, fmt.Errorf("%w: %w", ErrNotLeader, err))
 	}
 	switch q.Op {
 	case "change":
 		return r.propose(ctx, q.Command)
 	case "join":
-		return r.join(ctx, q.Peer, q.Who)
+		return r.changeMembers(ctx, func() error { return r.join(ctx, q.Peer, q.Who) })
 	case "leave":
-		return r.leave(ctx, q.Peer.Name, q.Who)
+		return r.changeMembers(ctx, func() error { return r.leave(ctx, q.Peer.Name, q.Who) })
+	case opBarrier:
+		index, err := r.barrier(ctx)
+		if err != nil {
+			return failed(failureNotDone, err)
+		}
+		return reply{Format: requestFormat, Index: index}
 	}
 	return failed(failureRefused, fmt.Errorf("unknown request %q; is this gateway older than the others?", q.Op))
 }
@@ -221,7 +260,7 @@ func (r *Replica) propose(ctx context.Context, command []byte) reply {
 	}
 	var f raft.ApplyFuture
 	err, done := r.await(ctx, func() error {
-		f = r.raft.Apply(command, r.options.Heartbeat)
+		f = r.raft().Apply(command, r.options.Heartbeat)
 		return f.Error()
 	})
 	if !done || err != nil {
@@ -242,7 +281,7 @@ func (r *Replica) propose(ctx context.Context, command []byte) reply {
 // classifyRaftError distinguishes errors after which raft certainly did nothing
 // from the others.
 func classifyRaftError(err error) failure {
-	for _, never := range [...]error{ErrClosed, raft.ErrNotLeader, raft.ErrEnqueueTimeout,
+	for _, never := range [...]error{ErrClosed, ErrNotLeader, raft.ErrNotLeader, raft.ErrEnqueueTimeout,
 		raft.ErrLeadershipTransferInProgress} {
 		if errors.Is(err, never) {
 			return failureNotDone
@@ -251,11 +290,4 @@ func classifyRaftError(err error) failure {
 	return failureUnknown
 }
 
-func (r *Replica) closed() bool {
-	select {
-	case <-r.closing:
-		return true
-	default:
-		return false
-	}
-}
+func (r *Replica) closed() bool { return r.lifetime.Err() != nil }

@@ -61,6 +61,8 @@ type State struct {
 	lastGeneration uint64
 	// level is the highest level of the commands that were applied.
 	level int
+	// replacements is local to a process, and not in snapshots. See Key.
+	replacements uint64
 
 	regions     list[Region]
 	gateways    list[Gateway]
@@ -113,6 +115,11 @@ func New() *State { return &State{} }
 
 // Version returns the number of changes made so far.
 func (s *State) Version() uint64 { return s.version }
+
+// Key identifies the content of the catalog within one process, for caches. The
+// version is not enough: it begins again when a gateway gives way to its former
+// cluster.
+func (s *State) Key() uint64 { return s.replacements<<48 | s.version }
 
 // Seq returns the number of commands applied so far, including those that were
 // refused or changed nothing. See Command.BaseSeq.

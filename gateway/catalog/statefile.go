@@ -27,19 +27,21 @@ func (r *Replica) loadSavedState() error {
 	if err != nil {
 		return err
 	}
-	if r.saved, err = Restore(bytes.NewReader(b)); err != nil {
+	s, err := Restore(bytes.NewReader(b))
+	if err != nil {
 		// It was truncated by a crash, or written by a newer version.
 		r.options.Log.Warn("catalog: cannot read the saved state; the catalog is empty until there is a leader", "err",
 			err)
-		r.saved = nil
+		return nil
 	}
+	r.saved.Store(newPublished(s, 0))
 	return nil
 }
 
 // saveState writes a State that is about to become visible, unless the file has
 // a newer one.
 func (r *Replica) saveState(s *State) {
-	if r.options.Dir == "" || r.saved != nil && s.Version() <= r.saved.Version() {
+	if saved := r.saved.Load(); r.options.Dir == "" || saved != nil && s.Version() <= saved.state.Version() {
 		return
 	}
 	var b bytes.Buffer
@@ -57,12 +59,22 @@ func (r *Replica) saveState(s *State) {
 	}
 }
 
-// newestState returns the saved State until raft has applied its log that far,
-// and raft's State from then on.
-func (r *Replica) newestState() *State {
-	s := r.fsm.current.Load().state
-	if r.saved != nil && s.Version() < r.saved.Version() {
-		return r.saved
+// noCatalog is what a newcomer shows. The versions that it passes as it catches
+// up may be years old, and lack policies.
+var noCatalog = newPublished(New(), 0)
+
+// shown returns what readers see: the saved State until raft has applied its log
+// that far, and raft's State from then on.
+func (r *Replica) shown() *published {
+	if r.affiliation.Load().Newcomer {
+		return noCatalog
 	}
-	return s
+	current := r.fsm.current.Load()
+	if saved := r.saved.Load(); saved != nil && current.state.Version() < saved.state.Version() {
+		return saved
+	}
+	return current
 }
+
+// newestState returns the State that readers see.
+func (r *Replica) newestState() *State { return r.shown().state }

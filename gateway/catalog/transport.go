@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -32,48 +33,21 @@ func openTransport(o *Options, l hclog.Logger) (raft.Transport, io.Closer, error
 	if o.TLS != nil {
 		listener = tls.NewListener(listener, o.TLS)
 	}
-	t := newNetworkTransport(listener, o, l)
-	return t, t, nil
-}
-
-// A networkTransport is raft's, with a Close that waits for the heartbeats in
-// flight. Raft handles those on the transport's goroutines, and does not wait
-// for them when it shuts down. One with a new term writes to the stores, and
-// panics if they have been closed.
-type networkTransport struct {
-	*raft.NetworkTransport
-
-	// mu guards closed. It is held for reading while a heartbeat is handled.
-	mu     sync.RWMutex
-	closed bool
-}
-
-func newNetworkTransport(listener net.Listener, o *Options, l hclog.Logger) *networkTransport {
-	return &networkTransport{NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+	t := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream:  &streamLayer{Listener: listener, tls: o.TLS, self: o.Self.Address, open: map[*trackedConn]bool{}},
 		MaxPool: 3,
 		Timeout: 4 * o.Heartbeat,
 		Logger:  l,
-	})}
-}
-
-func (t *networkTransport) SetHeartbeatHandler(handle func(raft.RPC)) {
-	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
-		t.mu.RLock()
-		defer t.mu.RUnlock()
-		if !t.closed {
-			handle(rpc)
-		}
 	})
+	return t, t, nil
 }
 
-func (t *networkTransport) Close() error {
-	err := t.NetworkTransport.Close()
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.closed = true
-	return err
-}
+// slowestLink is the rate in bytes a second at which gateways must be able to
+// send to each other: 1 Mbit/s.
+const slowestLink = 128 << 10
+
+// transferTime returns how long the slowest link takes for n bytes.
+func transferTime(n int) time.Duration { return time.Duration(n) * time.Second / slowestLink }
 
 // A streamLayer makes raft's connections. It implements raft.StreamLayer and
 // tracks the connections, because raft does not close the incoming ones when it
@@ -95,6 +69,32 @@ type trackedConn struct {
 
 	handshake    sync.Once
 	handshakeErr error
+	// deadline is that of the request in flight. One goroutine at a time sends.
+	deadline time.Time
+}
+
+func (c *trackedConn) SetDeadline(t time.Time) error {
+	c.deadline = t
+	return c.Conn.SetDeadline(t)
+}
+
+// Write extends the deadline for each part that it sends. Raft allows the same
+// time for a heartbeat as for entries of many megabytes, which a slow link would
+// never deliver.
+func (c *trackedConn) Write(b []byte) (written int, err error) {
+	for part := range slices.Chunk(b, slowestLink) {
+		if !c.deadline.IsZero() {
+			if err := c.SetDeadline(c.deadline.Add(transferTime(len(part)))); err != nil {
+				return written, err
+			}
+		}
+		n, err := c.Conn.Write(part)
+		written += n
+		if err != nil {
+			return written, err
+		}
+	}
+	return written, nil
 }
 
 // handshakeTimeout is how long a client may take to authenticate. Raft sets no

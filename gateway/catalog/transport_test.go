@@ -1,51 +1,41 @@
 package catalog
 
 import (
+	"errors"
+	"io"
 	"net"
-	"sync/atomic"
+	"os"
 	"testing"
+	"testing/synctest"
 	"time"
-
-	"github.com/hashicorp/go-hclog"
-	"github.com/hashicorp/raft"
 )
 
-func TestClosingTheTransportWaitsForHeartbeats(t *testing.T) {
-	open := func() (*networkTransport, raft.ServerAddress) {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
+func TestLargeEntriesGetMoreTimeWhileTheyMove(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		near, far := net.Pipe()
+		defer near.Close()
+		conn := &trackedConn{Conn: near}
+		send := func() (time.Duration, error) {
+			began := time.Now()
+			if err := conn.SetDeadline(began.Add(2 * time.Second)); err != nil {
+				t.Fatal(err)
+			}
+			_, err := conn.Write(make([]byte, MaxCommand))
+			return time.Since(began), err
 		}
-		return newNetworkTransport(listener, &Options{Heartbeat: time.Minute}, hclog.NewNullLogger()),
-			raft.ServerAddress(listener.Addr().String())
-	}
-	leader, from := open()
-	defer leader.Close()
-	follower, to := open()
 
-	// The handler goes on until the leader has seen that the connection is
-	// closed, which is the first thing that Close does.
-	arrived, refused := make(chan struct{}), make(chan struct{})
-	var handled atomic.Bool
-	follower.SetHeartbeatHandler(func(raft.RPC) {
-		close(arrived)
-		<-refused
-		handled.Store(true)
+		// The receiver reads one command at 2 Mbit/s, and then stands still.
+		go func() {
+			for range MaxCommand / (256 << 10) {
+				time.Sleep(time.Second)
+				_, _ = io.CopyN(io.Discard, far, 256<<10)
+			}
+		}()
+		if took, err := send(); err != nil {
+			t.Errorf("over a slow link, after %v: %v", took, err)
+		}
+		if took, err := send(); !errors.Is(err, os.ErrDeadlineExceeded) || took > 3*time.Second {
+			t.Errorf("to a receiver that stands still, after %v: %v", took, err)
+		}
 	})
-	go func() {
-		defer close(refused)
-		heartbeat := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte(from)}, Term: 2}
-		if leader.AppendEntries("follower", to, heartbeat, &raft.AppendEntriesResponse{}) == nil {
-			t.Error("the heartbeat got an answer")
-		}
-	}()
-
-	<-arrived
-	if err := follower.Close(); err != nil {
-		t.Error(err)
-	}
-	if !handled.Load() {
-		t.Error("Close returned while a heartbeat was being handled")
-	}
-	<-refused
 }

@@ -2,6 +2,7 @@
 // slow and faulty. Tests run in synctest bubbles, so that hours pass in seconds and each run is the same.
 //
 //	TestStories    runs testdata/stories, one step after the other  story_test.go, steps_test.go
+//	history        random changes of members, and lost disks        membership_test.go
 //	cluster        the gateways and regions                         cluster_test.go
 //	testRegion     a region, whose disk survives a crash            testregion_test.go
 //	network, conn  hosts and the connections between them           network_test.go, conn_test.go

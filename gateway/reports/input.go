@@ -93,7 +93,7 @@ func (in *Input) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 			return nil, ctx.Err()
 		}
 	}
-	began, version := time.Now(), s.catalogState().Version()
+	began, version := time.Now(), s.catalogState().Key()
 	var marks map[string]graph.Mark
 	if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
 		marks = maps.Clone(v.Marks())

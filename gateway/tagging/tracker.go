@@ -72,7 +72,7 @@ type Tracker struct {
 type published struct {
 	index    *tags.Index
 	settings settings
-	// version is that of the catalog, and marks are those of the regions, when the round began.
+	// version is the key of the catalog, and marks are those of the regions, when the round began.
 	version uint64
 	marks   map[string]graph.Mark
 	roots   []graph.ID
@@ -115,7 +115,7 @@ func (t *Tracker) Await(ctx context.Context, marks map[string]graph.Mark) (*tags
 		return nil, nil
 	}
 	state, _ := t.options.Catalog.Now()
-	if p := t.published.Load(); p.index != nil && marks != nil && p.version == state.Version() && graph.SameRevisions(p.marks, marks) {
+	if p := t.published.Load(); p.index != nil && marks != nil && p.version == state.Key() && graph.SameRevisions(p.marks, marks) {
 		return p.index, nil
 	}
 	t.mu.Lock()
@@ -178,7 +178,7 @@ func (t *Tracker) update(ctx context.Context) error {
 		return nil
 	}
 	next := *last
-	if next.version = state.Version(); next.version != last.version {
+	if next.version = state.Key(); next.version != last.version {
 		next.settings = settingsOf(state)
 		t.dirty = t.dirty || !next.settings.equal(&last.settings)
 	}

@@ -74,7 +74,7 @@ func newCuration(state *catalog.State, expired func(catalog.Notice) bool) (c cur
 	if len(c.filters)+len(c.notices) > 0 {
 		c.filterSet, c.noticeSet = pattern.NewSet(filters...), pattern.NewSet(notices...)
 		// The notices of a version expire in a fixed order, so their number tells which are left.
-		c.stamp = fmt.Sprint(state.Version(), len(c.notices))
+		c.stamp = fmt.Sprint(state.Key(), len(c.notices))
 	}
 	return c
 }

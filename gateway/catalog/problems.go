@@ -1,0 +1,135 @@
+package catalog
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// A Cluster describes the gateways' cluster as one replica sees it.
+type Cluster struct {
+	// Identity is empty until the replica has joined a cluster, or an upgraded cluster has got one.
+	Identity string
+	// Hash sums up the replica's catalog. It is the same at all gateways that have the same version.
+	Hash string
+	// Problems of other gateways are a few heartbeats old.
+	Problems []Problem
+	// Kept are the changes that this gateway accepted in a cluster of its own after it had lost its disk, and that
+	// are not in effect because they conflict with the catalog of this cluster.
+	Kept []AuditEntry
+}
+
+// A Problem is something about a gateway that operators should know.
+type Problem struct {
+	Kind ProblemKind
+	// Gateway is the name of the gateway that it is about. Message also says what to do.
+	Gateway, Message string
+}
+
+// A ProblemKind classifies problems for programs.
+type ProblemKind string
+
+// The kinds of problems. The GraphQL schema describes them.
+const (
+	Unreachable      ProblemKind = "UNREACHABLE"
+	NoVote           ProblemKind = "NO_VOTE"
+	OtherCluster     ProblemKind = "OTHER_CLUSTER"
+	DifferentCatalog ProblemKind = "DIFFERENT_CATALOG"
+	KeptChanges      ProblemKind = "KEPT_CHANGES"
+)
+
+func problem(kind ProblemKind, gateway, format string, args ...any) Problem {
+	return Problem{kind, gateway, fmt.Sprintf("gateway %s ", gateway) + fmt.Sprintf(format, args...)}
+}
+
+func keptProblem(gateway string, n int) Problem {
+	return problem(KeptChanges, gateway, "accepted changes while it was alone after the loss of its disk, and %d of "+
+		"them could not be repeated in the cluster; run `headwater admin gateway kept` at that gateway", n)
+}
+
+// strangerHeartbeats is for how long a message of another cluster is a problem. A candidate repeats its request
+// within two heartbeats.
+const strangerHeartbeats = 10
+
+// Cluster describes the replica's cluster. It does not wait for other gateways.
+func (r *Replica) Cluster() Cluster {
+	m, in, name := r.affiliation.Load(), r.received(), r.options.Self.Name
+	c := Cluster{Identity: m.Cluster, Hash: r.shown().hash(), Kept: m.Kept}
+	switch {
+	case m.Newcomer:
+		c.Problems = append(c.Problems, problem(NoVote, name, "has started without data, and has no vote until a "+
+			"leader has sent it the catalog; it must be a member, and most gateways must run with their data"))
+	case !r.isMember(name):
+		c.Problems = append(c.Problems, problem(NoVote, name, "has been removed, or has not finished joining"))
+	}
+	if len(m.Kept) > 0 {
+		c.Problems = append(c.Problems, keptProblem(name, len(m.Kept)))
+	}
+	if time.Since(in.strangerAt) < strangerHeartbeats*r.options.Heartbeat {
+		c.Problems = append(c.Problems, problem(OtherCluster, in.stranger, "belongs to another cluster, which lists "+
+			"gateway %s as a member; stop the gateways of the wrong cluster, and empty their folders", name))
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, p := range r.problems {
+		if !slices.ContainsFunc(c.Problems, p.isLike) {
+			c.Problems = append(c.Problems, p)
+		}
+	}
+	return c
+}
+
+// isLike reports whether two problems differ at most in their details.
+func (p Problem) isLike(q Problem) bool { return p.Kind == q.Kind && p.Gateway == q.Gateway }
+
+// compareWithOthers asks the other members for their reports, and notes their problems. It reports whether all have
+// answered.
+func (r *Replica) compareWithOthers(ctx context.Context) (allAnswer bool) {
+	var answers []answer
+	if !r.affiliation.Load().Newcomer {
+		answers = r.askAll(ctx, r.peers(r.servers()))
+	}
+	self, voters := r.report(), r.Members()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var found []Problem
+	for _, a := range answers {
+		found = append(found, problemsOf(a, self, slices.Contains(voters, a.peer), r.problems)...)
+	}
+	r.problems = found
+	return !slices.ContainsFunc(answers, func(a answer) bool { return a.err != nil })
+}
+
+// problemsOf compares the answer of a member with this replica's report. earlier has the problems of the last round.
+func problemsOf(a answer, self report, isVoter bool, earlier []Problem) (found []Problem) {
+	name := a.peer.Name
+	switch {
+	case a.err != nil:
+		return []Problem{problem(Unreachable, name, "does not answer: %v", a.err)}
+	case a.isOlder():
+		return nil
+	case a.isForeign(self.Cluster):
+		return []Problem{problem(OtherCluster, name, "belongs to another cluster, %s; stop the gateways of the "+
+			"wrong cluster, and empty their folders", a.Cluster)}
+	case a.Newcomer || !isVoter:
+		return []Problem{problem(NoVote, name, "has no vote until a leader has sent it the catalog")}
+	case a.Leader == name && !slices.Contains(a.Members, self.Name):
+		return []Problem{problem(NoVote, self.Name, "has been removed from the cluster, and should be stopped")}
+	case a.Leader == "" && self.Leader == self.Name:
+		found = append(found, problem(Unreachable, name, "runs, but does not hear the leader at its raft address %s",
+			a.peer.Address))
+	}
+	if a.Kept > 0 {
+		found = append(found, keptProblem(name, a.Kept))
+	}
+
+	// Catalogs can only be compared at the same position. Until the next chance, the last result stands.
+	differs := problem(DifferentCatalog, name, "has another catalog than gateway %s after the same changes; back up "+
+		"both, and start the one that is wrong on an empty folder", self.Name)
+	comparable := a.Applied == self.Applied || a.Seq == self.Seq
+	if comparable && a.Hash != self.Hash || !comparable && slices.Contains(earlier, differs) {
+		found = append(found, differs)
+	}
+	return found
+}
