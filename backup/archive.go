@@ -63,6 +63,8 @@ type Header struct {
 	Last uint64     `json:"last,omitempty"`
 	// CatalogVersion is set for the gateways' catalog.
 	CatalogVersion uint64 `json:"catalogVersion,omitempty"`
+	// Stale is set if the catalog was saved without a quorum, so that it may lack the newest changes.
+	Stale bool `json:"stale,omitempty"`
 }
 
 // A Writer writes an archive. After an error it must not be used any more, except for Fail.

@@ -36,7 +36,28 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has no leader: the catalog cannot be changed, and may be stale."
-          runbook: docs/operators.md#most-gateways-are-down
+          runbook: docs/gateways.md#most-gateways-are-down
+      - alert: HeadwaterCatalogsDiffer
+        expr: headwater_cluster_problems{kind=~"different_catalog|other_cluster"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} and another gateway have different catalogs, so their answers and policies may differ."
+          runbook: docs/gateways.md#gateways-have-different-catalogs
+      - alert: HeadwaterCatalogChangesKept
+        expr: headwater_cluster_problems{kind="kept_changes"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A gateway accepted changes after the loss of its disk that are not in effect. The status of {{ $labels.instance }} names it."
+          runbook: docs/gateways.md#a-gateway-has-lost-its-disk
+      - alert: HeadwaterGatewayWithoutVote
+        expr: headwater_cluster_problems{kind=~"no_vote|unreachable"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A gateway is down or has no vote, so the cluster tolerates fewer failures. The status of {{ $labels.instance }} names it."
+          runbook: docs/gateways.md#checking-the-gateways
       - alert: HeadwaterApplyLag
         expr: headwater_apply_lag_seconds > 60
         for: 5m

@@ -2,25 +2,22 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
+	"strconv"
 	"time"
 
 	"headwater/backup"
-	"headwater/gateway/catalog"
 	"headwater/graph"
-	"headwater/internal/retry"
 )
 
 // BackupPath answers with an archive of the region, or of the gateways' catalog.
 const BackupPath = "/api/v1/backup"
 
 const archiveType = "application/vnd.headwater.backup"
-
-// catalogPatience is how long a backup waits for a gateway's catalog to be current.
-const catalogPatience = 5 * time.Second
 
 // serveBackup sends an archive of the region.
 func (s *Region) serveBackup(w http.ResponseWriter, r *http.Request) {
@@ -48,15 +45,28 @@ func (s *Region) serveBackup(w http.ResponseWriter, r *http.Request) {
 	s.logger.Info("sent a backup", "to", authorOf(r), "position", snapshot.Header.Last, "took", time.Since(began).Round(time.Millisecond))
 }
 
-// serveBackup sends an archive of the catalog, unless this gateway's may be out of date.
+// serveBackup sends an archive of the catalog. If this gateway's may be out of date, the request must allow that.
 func (s *Gateway) serveBackup(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), catalogPatience)
-	defer cancel()
-	state, ok := currentCatalog(ctx, s.Gateway.Catalog.Now)
-	if !ok {
-		refuse(w, r, fmt.Errorf("%w: this gateway's catalog may be out of date; does a majority of the gateways run?", graph.ErrUnavailable))
+	allowStale, err := strconv.ParseBool(cmp.Or(r.URL.Query().Get("allowStale"), "false"))
+	if err != nil {
+		writeJSON(w, http.StatusBadRequest, map[string]string{"error": "allowStale must be true or false"})
 		return
 	}
+	state, err := s.Gateway.Catalog.Latest(r.Context())
+	stale := err != nil
+	if stale {
+		state, _ = s.Gateway.Catalog.Now()
+	}
+	switch {
+	case stale && state.Version() == 0:
+		refuse(w, r, fmt.Errorf("%w: this gateway has not received the catalog; back up another one", graph.ErrUnavailable))
+		return
+	case stale && !allowStale:
+		refuse(w, r, fmt.Errorf("%w: this gateway's catalog may be out of date; does a majority of the gateways run? "+
+			"To save it anyway, use --allow-stale", graph.ErrUnavailable))
+		return
+	}
+
 	var snapshot bytes.Buffer
 	if err := state.Snapshot(&snapshot); err != nil {
 		refuse(w, r, fmt.Errorf("%w: %w", graph.ErrUnavailable, err))
@@ -64,23 +74,8 @@ func (s *Gateway) serveBackup(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", archiveType)
 	// After an error the client has gone, or finds the archive cut.
-	archive, err := backup.NewWriter(w, backup.Header{Created: time.Now().UTC(), CatalogVersion: state.Version()})
+	archive, err := backup.NewWriter(w, backup.Header{Created: time.Now().UTC(), CatalogVersion: state.Version(), Stale: stale})
 	if err == nil && archive.Add(backup.Catalog, snapshot.Bytes()) == nil {
 		_ = archive.Close()
-	}
-}
-
-// currentCatalog returns the catalog with every change that this gateway had received when it was asked. It waits for those that are not applied yet, and
-// for a leader, and reports false if ctx is done first.
-func currentCatalog(ctx context.Context, now func() (*catalog.State, catalog.Age)) (*catalog.State, bool) {
-	_, asked := now()
-	for {
-		// A new leader may drop entries of the last one, so the log can be shorter than it was.
-		if state, age := now(); state.Version() > 0 && age.Leader != "" && age.Applied >= min(asked.Last, age.Last) {
-			return state, true
-		}
-		if !retry.Sleep(ctx, 5*time.Millisecond) {
-			return nil, false
-		}
 	}
 }

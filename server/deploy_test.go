@@ -28,9 +28,9 @@ func TestAlertsAndDashboard(t *testing.T) {
 	if !json.Valid([]byte(dashboard)) {
 		t.Error("deploy/grafana-dashboard.json is not JSON")
 	}
-	source := read("server/metrics.go") + read("server/standby.go") + read("server/forward.go") + read("server/notify.go")
+	reference := read("docs/reference/metrics.md")
 	for _, name := range regexp.MustCompile(`headwater_\w+`).FindAllString(alerts+dashboard, -1) {
-		if name = strings.TrimSuffix(strings.TrimSuffix(name, "_bucket"), "_count"); !strings.Contains(source, `"`+name+`"`) {
+		if name = strings.TrimSuffix(strings.TrimSuffix(name, "_bucket"), "_count"); !strings.Contains(reference, "`"+name+"`") {
 			t.Errorf("there is no metric %s", name)
 		}
 	}

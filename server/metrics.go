@@ -111,6 +111,7 @@ func newGatewayMetrics(g *gateway.Gateway, answers *cache.Cache) *metrics {
 		}
 		return -1
 	})
+	m.addClusterProblems(g.Catalog)
 	m.gauge("headwater_catalog_leads", "Whether this gateway is the leader.", func() float64 {
 		if g.Catalog.Leads() {
 			return 1

@@ -308,6 +308,11 @@ paths:
       summary: Take a backup of the region, or of the gateways' catalog
       tags: [Operations]
       x-role: admin
+      parameters:
+        - name: allowStale
+          in: query
+          description: A gateway without a quorum sends the catalog that it has, marked as stale, instead of status 503.
+          schema: {type: boolean, default: false}
       responses:
         "200":
           description: An archive for `headwater restore`, whose `--verify` tells whether it is whole.

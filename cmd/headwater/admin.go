@@ -60,6 +60,7 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 		f.String("reason", "", "filter: the same `text` as --why")
 		f.String("text", "", "notice: its `text`")
 		f.String("owner", "", "filters and notices: `who` is responsible")
+		f.String("without", "", "gateway recover: the `gateways` that do not answer and whose data are lost, separated by commas")
 		until := futureTimeFlag(f, "until", "notice: `time` at which it ends")
 		limit := f.Int("limit", 100, "audit: maximum `number` of entries")
 		return func(ctx context.Context, args []string) error {
@@ -162,34 +163,4 @@ func regionalName(m []string) apiclient.RegionalName {
 // pattern returns the nodes that a filter or notice applies to.
 func (a *admin) pattern() apiclient.NodePattern {
 	return apiclient.NodePattern{Namespace: a.flag("namespace"), Name: a.flag("name"), Tag: a.flag("tag")}
-}
-
-// status prints how current the gateway's copy of the catalog is, and which regions are healthy.
-func (a *admin) status(ctx context.Context) error {
-	status, err := apiclient.Status(ctx, a)
-	if err != nil {
-		return err
-	}
-	if a.isSet("json") {
-		return printJSON(a.out, a.Data)
-	}
-	c := status.Catalog
-	leader := "no leader, so changes are refused"
-	if c.Leader != "" {
-		leader = "leader " + c.Leader
-	}
-	heard := "no contact with a leader since the start"
-	if c.AgeSeconds != nil {
-		heard = fmt.Sprintf("last contact with a leader %.1f s ago", *c.AgeSeconds)
-	}
-	text := fmt.Sprintf("version %d, %s, %s\n", c.Version, leader, heard)
-	for _, r := range status.Regions {
-		if r.Problem != nil {
-			text += fmt.Sprintf("region %s: %s\n", r.Name, *r.Problem)
-		} else {
-			text += fmt.Sprintf("region %s: healthy\n", r.Name)
-		}
-	}
-	_, err = io.WriteString(a.out, text)
-	return err
 }

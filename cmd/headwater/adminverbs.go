@@ -157,6 +157,15 @@ func adminVerbs() []adminVerb {
 			r, err := apiclient.LeaveGateway(ctx, a, args[0])
 			return a.changed(r.Answer, err)
 		}},
+		{"gateway recover NAME [--without NAME,...]", "without", 1, 1, recoverGateway},
+		{"gateway kept", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
+			r, err := apiclient.KeptChanges(ctx, a)
+			return a.list(r.Catalog.Cluster.KeptChanges, err, "AT at, WHO who, WHAT what, OF of, VALUE after")
+		}},
+		{"gateway dismiss", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
+			r, err := apiclient.DismissKeptChanges(ctx, a)
+			return a.changed(r.Answer, err)
+		}},
 
 		{"duplicates [TEXT]", "", 0, 1, listDuplicates},
 		{"suspects", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {

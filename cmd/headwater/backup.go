@@ -21,15 +21,20 @@ func backupCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
 		asJSON := f.Bool("json", false, archiveAsJSON)
+		allowStale := f.Bool("allow-stale", false, "save a gateway's catalog even without a quorum, marked as stale")
 		return func(ctx context.Context, args []string) error {
 			if len(args) != 1 {
 				return errUsage
 			} else if *asJSON && args[0] == "-" {
 				return wrongFlags("--json needs a file, since - writes the archive to standard output")
 			}
+			path := server.BackupPath
+			if *allowStale {
+				path += "?allowStale=true"
+			}
 			var h backup.Header
 			download := func(to io.Writer) error {
-				res, err := connect().send(ctx, http.MethodGet, server.BackupPath, nil)
+				res, err := connect().send(ctx, http.MethodGet, path, nil)
 				if err != nil {
 					return err
 				}
@@ -45,7 +50,11 @@ func backupCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return err
 			}
 			if args[0] == "-" {
-				return download(out)
+				err := download(out)
+				if err == nil && h.Stale {
+					fmt.Fprintln(log, "the archive has", describeArchive(h))
+				}
+				return err
 			}
 			if err := replaceFile(args[0], download); err != nil {
 				return err
@@ -88,7 +97,11 @@ func describeArchive(h backup.Header) string {
 	if h.Region == "" {
 		what = fmt.Sprintf("version %d of the gateways' catalog", h.CatalogVersion)
 	}
-	return what + ", as of " + h.Created.Format(time.RFC3339)
+	what += ", as of " + h.Created.Format(time.RFC3339)
+	if h.Stale {
+		what += "; STALE: it was saved without a quorum, and may lack the newest changes"
+	}
+	return what
 }
 
 func restoreCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {

@@ -492,6 +492,96 @@ type ChangeGlobalTableMembersResponse struct {
 // GetAnswer returns ChangeGlobalTableMembersResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ChangeGlobalTableMembersResponse) GetAnswer() Change { return v.Answer }
 
+// ClusterCatalog includes the requested fields of the GraphQL type Catalog.
+// The GraphQL type's documentation follows.
+//
+// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+type ClusterCatalog struct {
+	// The identity and the problems of the gateways' cluster. It is null at `headwater serve`.
+	Cluster *ClusterStatus `json:"cluster"`
+}
+
+// GetCluster returns ClusterCatalog.Cluster, and is useful for accessing the field via an interface.
+func (v *ClusterCatalog) GetCluster() *ClusterStatus { return v.Cluster }
+
+// The kinds of problems of a cluster.
+type ClusterProblemKind string
+
+const (
+	// The gateway does not answer.
+	ClusterProblemKindUnreachable ClusterProblemKind = "UNREACHABLE"
+	// The gateway has not received the whole catalog yet, or has been removed.
+	ClusterProblemKindNoVote ClusterProblemKind = "NO_VOTE"
+	// The gateway belongs to another cluster, although one of the two clusters lists both gateways.
+	ClusterProblemKindOtherCluster ClusterProblemKind = "OTHER_CLUSTER"
+	// The gateway has another catalog after the same changes.
+	ClusterProblemKindDifferentCatalog ClusterProblemKind = "DIFFERENT_CATALOG"
+	// The gateway has `Cluster.keptChanges`.
+	ClusterProblemKindKeptChanges ClusterProblemKind = "KEPT_CHANGES"
+)
+
+var AllClusterProblemKind = []ClusterProblemKind{
+	ClusterProblemKindUnreachable,
+	ClusterProblemKindNoVote,
+	ClusterProblemKindOtherCluster,
+	ClusterProblemKindDifferentCatalog,
+	ClusterProblemKindKeptChanges,
+}
+
+// ClusterResponse is returned by Cluster on success.
+type ClusterResponse struct {
+	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
+	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	Catalog ClusterCatalog `json:"catalog"`
+}
+
+// GetCatalog returns ClusterResponse.Catalog, and is useful for accessing the field via an interface.
+func (v *ClusterResponse) GetCatalog() ClusterCatalog { return v.Catalog }
+
+// ClusterStatus includes the requested fields of the GraphQL type Cluster.
+// The GraphQL type's documentation follows.
+//
+// The gateways' cluster, as the gateway that answers sees it.
+type ClusterStatus struct {
+	// The identity of the cluster. It is empty until the gateway has joined one, or an upgraded cluster has got one.
+	Identity string `json:"identity"`
+	// A hash of this gateway's catalog. Gateways with the same version of the catalog have the same hash.
+	Hash string `json:"hash"`
+	// What is wrong with this gateway or with other members. Gateways ask each other every two seconds.
+	Problems []ClusterStatusProblemsClusterProblem `json:"problems"`
+}
+
+// GetIdentity returns ClusterStatus.Identity, and is useful for accessing the field via an interface.
+func (v *ClusterStatus) GetIdentity() string { return v.Identity }
+
+// GetHash returns ClusterStatus.Hash, and is useful for accessing the field via an interface.
+func (v *ClusterStatus) GetHash() string { return v.Hash }
+
+// GetProblems returns ClusterStatus.Problems, and is useful for accessing the field via an interface.
+func (v *ClusterStatus) GetProblems() []ClusterStatusProblemsClusterProblem { return v.Problems }
+
+// ClusterStatusProblemsClusterProblem includes the requested fields of the GraphQL type ClusterProblem.
+// The GraphQL type's documentation follows.
+//
+// Something about a gateway that its operators should know.
+type ClusterStatusProblemsClusterProblem struct {
+	// The kind of problem.
+	Kind ClusterProblemKind `json:"kind"`
+	// The name of the gateway that the problem is about.
+	Gateway string `json:"gateway"`
+	// A description for people, with what to do.
+	Message string `json:"message"`
+}
+
+// GetKind returns ClusterStatusProblemsClusterProblem.Kind, and is useful for accessing the field via an interface.
+func (v *ClusterStatusProblemsClusterProblem) GetKind() ClusterProblemKind { return v.Kind }
+
+// GetGateway returns ClusterStatusProblemsClusterProblem.Gateway, and is useful for accessing the field via an interface.
+func (v *ClusterStatusProblemsClusterProblem) GetGateway() string { return v.Gateway }
+
+// GetMessage returns ClusterStatusProblemsClusterProblem.Message, and is useful for accessing the field via an interface.
+func (v *ClusterStatusProblemsClusterProblem) GetMessage() string { return v.Message }
+
 // ColumnStep includes the requested fields of the GraphQL type SqlChainStep.
 // The GraphQL type's documentation follows.
 //
@@ -1485,6 +1575,15 @@ type DescribeResponse struct {
 // GetNode returns DescribeResponse.Node, and is useful for accessing the field via an interface.
 func (v *DescribeResponse) GetNode() *Node { return v.Node }
 
+// DismissKeptChangesResponse is returned by DismissKeptChanges on success.
+type DismissKeptChangesResponse struct {
+	// Empties `Cluster.keptChanges` at the gateway that receives this request, which ends its problem `KEPT_CHANGES`.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns DismissKeptChangesResponse.Answer, and is useful for accessing the field via an interface.
+func (v *DismissKeptChangesResponse) GetAnswer() Change { return v.Answer }
+
 // DownstreamAnswer includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
@@ -2260,13 +2359,48 @@ func (v *JobsAroundResponse) GetAround() Node { return v.Around }
 
 // JoinGatewayResponse is returned by JoinGateway on success.
 type JoinGatewayResponse struct {
-	// Adds a gateway to the cluster, or changes its addresses. The gateway must be running and configured to join. The
-	// change is refused if too few gateways would respond for a quorum. It is safe to repeat.
+	// Adds a gateway to the cluster, or changes its addresses. It is refused unless the gateway answers at both addresses
+	// and has no other cluster's catalog. The gateway gets its vote once it has the whole catalog. It is safe to repeat.
 	Answer Change `json:"answer"`
 }
 
 // GetAnswer returns JoinGatewayResponse.Answer, and is useful for accessing the field via an interface.
 func (v *JoinGatewayResponse) GetAnswer() Change { return v.Answer }
+
+// KeptChangesCatalog includes the requested fields of the GraphQL type Catalog.
+// The GraphQL type's documentation follows.
+//
+// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+type KeptChangesCatalog struct {
+	// The identity and the problems of the gateways' cluster. It is null at `headwater serve`.
+	Cluster KeptChangesCatalogCluster `json:"cluster"`
+}
+
+// GetCluster returns KeptChangesCatalog.Cluster, and is useful for accessing the field via an interface.
+func (v *KeptChangesCatalog) GetCluster() KeptChangesCatalogCluster { return v.Cluster }
+
+// KeptChangesCatalogCluster includes the requested fields of the GraphQL type Cluster.
+// The GraphQL type's documentation follows.
+//
+// The gateways' cluster, as the gateway that answers sees it.
+type KeptChangesCatalogCluster struct {
+	// Changes that this gateway accepted while it was alone after the loss of its disk, and that are not in effect because
+	// they could not be repeated in the cluster. The oldest is first.
+	KeptChanges []json.RawMessage `json:"keptChanges"`
+}
+
+// GetKeptChanges returns KeptChangesCatalogCluster.KeptChanges, and is useful for accessing the field via an interface.
+func (v *KeptChangesCatalogCluster) GetKeptChanges() []json.RawMessage { return v.KeptChanges }
+
+// KeptChangesResponse is returned by KeptChanges on success.
+type KeptChangesResponse struct {
+	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
+	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	Catalog KeptChangesCatalog `json:"catalog"`
+}
+
+// GetCatalog returns KeptChangesResponse.Catalog, and is useful for accessing the field via an interface.
+func (v *KeptChangesResponse) GetCatalog() KeptChangesCatalog { return v.Catalog }
 
 // LastRunResponse is returned by LastRun on success.
 type LastRunResponse struct {
@@ -3942,6 +4076,17 @@ type RecentChangesResponse struct {
 
 // GetRecentChanges returns RecentChangesResponse.RecentChanges, and is useful for accessing the field via an interface.
 func (v *RecentChangesResponse) GetRecentChanges() RecentChangesRecentChanges { return v.RecentChanges }
+
+// RecoverGatewayResponse is returned by RecoverGateway on success.
+type RecoverGatewayResponse struct {
+	// Ends the loss of a quorum: the gateway that receives this request founds a new cluster with its catalog. Members that
+	// run on an empty folder join it, and all others are removed. Changes that only lost gateways had are lost. It is
+	// refused if there is a quorum, or if another gateway has newer changes.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns RecoverGatewayResponse.Answer, and is useful for accessing the field via an interface.
+func (v *RecoverGatewayResponse) GetAnswer() Change { return v.Answer }
 
 // The name of a data store as one region reports it.
 type RegionalName struct {
@@ -6380,6 +6525,50 @@ type ViewUsageResponse struct {
 // GetAnswer returns ViewUsageResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ViewUsageResponse) GetAnswer() ViewUsageAnswer { return v.Answer }
 
+// VotersCatalog includes the requested fields of the GraphQL type Catalog.
+// The GraphQL type's documentation follows.
+//
+// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+type VotersCatalog struct {
+	// The gateways with a vote, sorted by name.
+	Gateways []VotersCatalogGatewaysCatalogGateway `json:"gateways"`
+}
+
+// GetGateways returns VotersCatalog.Gateways, and is useful for accessing the field via an interface.
+func (v *VotersCatalog) GetGateways() []VotersCatalogGatewaysCatalogGateway { return v.Gateways }
+
+// VotersCatalogGatewaysCatalogGateway includes the requested fields of the GraphQL type CatalogGateway.
+// The GraphQL type's documentation follows.
+//
+// A gateway in the catalog.
+type VotersCatalogGatewaysCatalogGateway struct {
+	// The name of the gateway.
+	Name string `json:"name"`
+	// The Raft address where the other gateways reach it, as host:port.
+	Raft string `json:"raft"`
+	// The URL where the other gateways reach it. It is empty if unknown.
+	Url string `json:"url"`
+}
+
+// GetName returns VotersCatalogGatewaysCatalogGateway.Name, and is useful for accessing the field via an interface.
+func (v *VotersCatalogGatewaysCatalogGateway) GetName() string { return v.Name }
+
+// GetRaft returns VotersCatalogGatewaysCatalogGateway.Raft, and is useful for accessing the field via an interface.
+func (v *VotersCatalogGatewaysCatalogGateway) GetRaft() string { return v.Raft }
+
+// GetUrl returns VotersCatalogGatewaysCatalogGateway.Url, and is useful for accessing the field via an interface.
+func (v *VotersCatalogGatewaysCatalogGateway) GetUrl() string { return v.Url }
+
+// VotersResponse is returned by Voters on success.
+type VotersResponse struct {
+	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
+	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	Catalog VotersCatalog `json:"catalog"`
+}
+
+// GetCatalog returns VotersResponse.Catalog, and is useful for accessing the field via an interface.
+func (v *VotersResponse) GetCatalog() VotersCatalog { return v.Catalog }
+
 // WritersSQLResponse is returned by WritersSQL on success.
 type WritersSQLResponse struct {
 	// Returns one node, or null if there is no node with that name or ID.
@@ -7076,6 +7265,18 @@ type __RecentChangesInput struct {
 
 // GetFirst returns __RecentChangesInput.First, and is useful for accessing the field via an interface.
 func (v *__RecentChangesInput) GetFirst() int { return v.First }
+
+// __RecoverGatewayInput is used internally by genqlient
+type __RecoverGatewayInput struct {
+	Name    string   `json:"name"`
+	Without []string `json:"without"`
+}
+
+// GetName returns __RecoverGatewayInput.Name, and is useful for accessing the field via an interface.
+func (v *__RecoverGatewayInput) GetName() string { return v.Name }
+
+// GetWithout returns __RecoverGatewayInput.Without, and is useful for accessing the field via an interface.
+func (v *__RecoverGatewayInput) GetWithout() []string { return v.Without }
 
 // __RegionsAndTableInput is used internally by genqlient
 type __RegionsAndTableInput struct {
@@ -8501,6 +8702,44 @@ func ChangeGlobalTableMembers(
 	return data_, err_
 }
 
+// The query executed by Cluster.
+const Cluster_Operation = `
+query Cluster {
+	catalog {
+		cluster {
+			identity
+			hash
+			problems {
+				kind
+				gateway
+				message
+			}
+		}
+	}
+}
+`
+
+func Cluster(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *ClusterResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Cluster",
+		Query:  Cluster_Operation,
+	}
+
+	data_ = &ClusterResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by ColumnSteps.
 const ColumnSteps_Operation = `
 query ColumnSteps ($of: NodeRef!, $depth: Int!, $limit: Int!) {
@@ -9195,6 +9434,37 @@ func Describe(
 	}
 
 	data_ = &DescribeResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by DismissKeptChanges.
+const DismissKeptChanges_Operation = `
+mutation DismissKeptChanges {
+	answer: dismissKeptChanges {
+		version
+		changed
+	}
+}
+`
+
+func DismissKeptChanges(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *DismissKeptChangesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "DismissKeptChanges",
+		Query:  DismissKeptChanges_Operation,
+	}
+
+	data_ = &DismissKeptChangesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -10125,6 +10395,45 @@ func JoinGateway(
 	}
 
 	data_ = &JoinGatewayResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by KeptChanges.
+const KeptChanges_Operation = `
+query KeptChanges {
+	catalog {
+		cluster {
+			keptChanges {
+				at
+				who
+				what
+				of
+				before
+				after
+			}
+		}
+	}
+}
+`
+
+func KeptChanges(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *KeptChangesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "KeptChanges",
+		Query:  KeptChanges_Operation,
+	}
+
+	data_ = &KeptChangesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -11356,6 +11665,43 @@ func RecentChanges(
 	}
 
 	data_ = &RecentChangesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by RecoverGateway.
+const RecoverGateway_Operation = `
+mutation RecoverGateway ($name: String!, $without: [String!]!) {
+	answer: recoverGateway(name: $name, without: $without) {
+		version
+		changed
+	}
+}
+`
+
+func RecoverGateway(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	name string,
+	without []string,
+) (data_ *RecoverGatewayResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "RecoverGateway",
+		Query:  RecoverGateway_Operation,
+		Variables: &__RecoverGatewayInput{
+			Name:    name,
+			Without: without,
+		},
+	}
+
+	data_ = &RecoverGatewayResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -13934,6 +14280,40 @@ func ViewUsage(
 	}
 
 	data_ = &ViewUsageResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by Voters.
+const Voters_Operation = `
+query Voters {
+	catalog {
+		gateways {
+			name
+			raft
+			url
+		}
+	}
+}
+`
+
+func Voters(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *VotersResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Voters",
+		Query:  Voters_Operation,
+	}
+
+	data_ = &VotersResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -60,6 +60,8 @@ type MutationResolver interface {
 	RemoveNotificationRule(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	AnnounceChange(ctx context.Context, of NodeRef, text string, due *string, clientMutationID *string) (*CatalogChange, error)
 	JoinGateway(ctx context.Context, name string, raft string, url string) (*GatewaysChange, error)
+	RecoverGateway(ctx context.Context, name string, without []string) (*GatewaysChange, error)
+	DismissKeptChanges(ctx context.Context) (*GatewaysChange, error)
 	LeaveGateway(ctx context.Context, name string) (*GatewaysChange, error)
 	DeleteNode(ctx context.Context, of NodeRef) (*Receipt, error)
 	Declare(ctx context.Context, changes []*DeclarationInput, create bool) (*Receipt, error)
@@ -299,6 +301,7 @@ var objectBindings = []executor.Object{
 		{Name: "ageSeconds", Go: (*catalogState).AgeSeconds},
 		{Name: "regions", Go: (*catalogState).Regions},
 		{Name: "gateways", Go: (*catalogState).Gateways},
+		{Name: "cluster", Go: (*catalogState).Cluster},
 		{Name: "namespaceRules", Go: (*catalogState).NamespaceRules},
 		{Name: "suspects", Go: (*catalogState).Suspects},
 		{Name: "probableDuplicates", Go: (*catalogState).ProbableDuplicates, Args: []string{"query", "first"}},
@@ -381,6 +384,17 @@ var objectBindings = []executor.Object{
 	}},
 	{Name: "Change", Go: (*Change)(nil), Fields: []executor.Field{
 		{Name: "revision", Go: "Revision"},
+	}},
+	{Name: "Cluster", Go: (*cluster)(nil), Fields: []executor.Field{
+		{Name: "identity", Go: "Identity"},
+		{Name: "hash", Go: "Hash"},
+		{Name: "problems", Go: "Problems"},
+		{Name: "keptChanges", Go: (*cluster).KeptChanges},
+	}},
+	{Name: "ClusterProblem", Go: (*catalog.Problem)(nil), Fields: []executor.Field{
+		{Name: "kind", Go: "Kind"},
+		{Name: "gateway", Go: "Gateway"},
+		{Name: "message", Go: "Message"},
 	}},
 	{Name: "Column", Go: (*column)(nil), Fields: []executor.Field{
 		{Name: "id", Go: (*column).ID},
@@ -752,6 +766,8 @@ var objectBindings = []executor.Object{
 		{Name: "removeNotificationRule", Go: MutationResolver.RemoveNotificationRule, Args: []string{"name", "clientMutationId"}},
 		{Name: "announceChange", Go: MutationResolver.AnnounceChange, Args: []string{"of", "text", "due", "clientMutationId"}},
 		{Name: "joinGateway", Go: MutationResolver.JoinGateway, Args: []string{"name", "raft", "url"}},
+		{Name: "recoverGateway", Go: MutationResolver.RecoverGateway, Args: []string{"name", "without"}},
+		{Name: "dismissKeptChanges", Go: MutationResolver.DismissKeptChanges},
 		{Name: "leaveGateway", Go: MutationResolver.LeaveGateway, Args: []string{"name"}},
 		{Name: "deleteNode", Go: MutationResolver.DeleteNode, Args: []string{"of"}},
 		{Name: "declare", Go: MutationResolver.Declare, Args: []string{"changes", "create"}},
@@ -1538,6 +1554,13 @@ var inputBindings = []executor.Input{
 }
 
 var enumBindings = []executor.Enum{
+	{Name: "ClusterProblemKind", Values: map[string]any{
+		"UNREACHABLE":       catalog.Unreachable,
+		"NO_VOTE":           catalog.NoVote,
+		"OTHER_CLUSTER":     catalog.OtherCluster,
+		"DIFFERENT_CATALOG": catalog.DifferentCatalog,
+		"KEPT_CHANGES":      catalog.KeptChanges,
+	}},
 	{Name: "DeclarationAction", Values: map[string]any{
 		"DECLARE":  graph.Declare,
 		"REMOVE":   graph.Remove,
@@ -4225,7 +4248,7 @@ type Query {
 """
 Changes the graph and the catalog. A server that does not accept changes returns UNAVAILABLE errors.
 
-All fields but ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `signDeadline` + "`" + `, ` + "`" + `joinGateway` + "`" + ` and ` + "`" + `leaveGateway` + "`" + ` take a ` + "`" + `clientMutationId` + "`" + `, which makes it
+All fields but ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `signDeadline` + "`" + ` and those about gateways take a ` + "`" + `clientMutationId` + "`" + `, which makes it
 safe to repeat them: if the same person sends a change again with the same ID, it is made only once, and the answer is the same.
 Gateways remember an ID for the next 4096 changes.
 
@@ -4582,8 +4605,8 @@ type Mutation {
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
   """
-  Adds a gateway to the cluster, or changes its addresses. The gateway must be running and configured to join. The
-  change is refused if too few gateways would respond for a quorum. It is safe to repeat.
+  Adds a gateway to the cluster, or changes its addresses. It is refused unless the gateway answers at both addresses
+  and has no other cluster's catalog. The gateway gets its vote once it has the whole catalog. It is safe to repeat.
   """
   joinGateway(
     "The name of the gateway. It has the same form as the name of a region."
@@ -4593,6 +4616,19 @@ type Mutation {
     "The URL where the other gateways reach it."
     url: String!
   ): GatewaysChange! @requires(right: ADMINISTER) @unfiltered
+  """
+  Ends the loss of a quorum: the gateway that receives this request founds a new cluster with its catalog. Members that
+  run on an empty folder join it, and all others are removed. Changes that only lost gateways had are lost. It is
+  refused if there is a quorum, or if another gateway has newer changes.
+  """
+  recoverGateway(
+    "The name of the gateway. Any other gateway refuses the request."
+    name: String!
+    "The members that do not answer, to confirm that their data are lost."
+    without: [String!]! = []
+  ): GatewaysChange! @requires(right: ADMINISTER) @unfiltered
+  "Empties ` + "`" + `Cluster.keptChanges` + "`" + ` at the gateway that receives this request, which ends its problem ` + "`" + `KEPT_CHANGES` + "`" + `."
+  dismissKeptChanges: GatewaysChange! @requires(right: ADMINISTER) @unfiltered
   """
   Removes a gateway from the cluster, even if it no longer runs. The change is refused if the remaining gateways would
   have no quorum. It is safe to repeat.
@@ -5077,6 +5113,8 @@ type Catalog {
   regions: [CatalogRegion!]!
   "The gateways with a vote, sorted by name."
   gateways: [CatalogGateway!]!
+  "The identity and the problems of the gateways' cluster. It is null at ` + "`" + `headwater serve` + "`" + `."
+  cluster: Cluster
   "The rules that decide which region the tables of a namespace belong to, sorted by namespace."
   namespaceRules: [NamespaceRule!]!
   """
@@ -5395,6 +5433,45 @@ type CatalogChange {
   changed: Boolean! @filtered
   "The ID under which the change was made."
   clientMutationId: ID! @filtered
+}
+
+"The gateways' cluster, as the gateway that answers sees it."
+type Cluster {
+  "The identity of the cluster. It is empty until the gateway has joined one, or an upgraded cluster has got one."
+  identity: String!
+  "A hash of this gateway's catalog. Gateways with the same version of the catalog have the same hash."
+  hash: String!
+  "What is wrong with this gateway or with other members. Gateways ask each other every two seconds."
+  problems: [ClusterProblem!]!
+  """
+  Changes that this gateway accepted while it was alone after the loss of its disk, and that are not in effect because
+  they could not be repeated in the cluster. The oldest is first.
+  """
+  keptChanges: [AuditEntry!]!
+}
+
+"Something about a gateway that its operators should know."
+type ClusterProblem {
+  "The kind of problem."
+  kind: ClusterProblemKind!
+  "The name of the gateway that the problem is about."
+  gateway: String!
+  "A description for people, with what to do."
+  message: String!
+}
+
+"The kinds of problems of a cluster."
+enum ClusterProblemKind {
+  "The gateway does not answer."
+  UNREACHABLE
+  "The gateway has not received the whole catalog yet, or has been removed."
+  NO_VOTE
+  "The gateway belongs to another cluster, although one of the two clusters lists both gateways."
+  OTHER_CLUSTER
+  "The gateway has another catalog after the same changes."
+  DIFFERENT_CATALOG
+  "The gateway has ` + "`" + `Cluster.keptChanges` + "`" + `."
+  KEPT_CHANGES
 }
 
 "The result of adding or removing a gateway."

@@ -74,6 +74,7 @@ func (s *testServer) mustChange(mutation string) float64 {
 
 // queryOfEveryCatalogField selects all fields of Catalog.
 const queryOfEveryCatalogField = `{ catalog { version leader ageSeconds regions { name addresses note } gateways { name raft url leads }
+	cluster { identity hash problems { kind gateway message } keptChanges { version } }
 	namespaceRules { namespace region apart why } suspects { namespace regions }
 	probableDuplicates { pairs { from { id } to { id } reason } complete certain doubts { kind } }
 	aliases(first: 2) { nodes { from { id region namespace name } to { region namespace name } why } edges { cursor node { why } } pageInfo { hasNextPage endCursor } }
@@ -94,6 +95,7 @@ const allCatalogMutations = `
 	declareGlobalTable(name: "x", kind: REPLICATED) { version } changeGlobalTableMembers(name: "x") { version } removeGlobalTable(name: "x") { version }
 	setFilter(name: "x", match: {}, reason: "", owner: "") { version } removeFilter(name: "x") { version }
 	setNotice(name: "x", match: {}, text: "", owner: "") { version } removeNotice(name: "x") { version }
+	recoverGateway(name: "x") { version } dismissKeptChanges { version }
 	joinGateway(name: "x", raft: "", url: "") { version changed } leaveGateway(name: "x") { version }`
 
 func TestCatalogMutations(t *testing.T) {

@@ -120,6 +120,16 @@ models:
   CatalogPattern: {model: headwater/gateway/catalog.Pattern}
   NodePattern: {model: headwater/gateway/catalog.Pattern}
   RegionalName: {model: headwater/gateway/catalog.Name}
+  Cluster: {model: headwater/gateway/internal/api.cluster}
+  ClusterProblem: {model: headwater/gateway/catalog.Problem}
+  ClusterProblemKind:
+    model: headwater/gateway/catalog.ProblemKind
+    enum_values:
+      UNREACHABLE: {value: headwater/gateway/catalog.Unreachable}
+      NO_VOTE: {value: headwater/gateway/catalog.NoVote}
+      OTHER_CLUSTER: {value: headwater/gateway/catalog.OtherCluster}
+      DIFFERENT_CATALOG: {value: headwater/gateway/catalog.DifferentCatalog}
+      KEPT_CHANGES: {value: headwater/gateway/catalog.KeptChanges}
   GlobalTableKind:
     model: headwater/gateway/catalog.TableKind
     enum_values:

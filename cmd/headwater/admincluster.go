@@ -1,0 +1,92 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"headwater/internal/apiclient"
+)
+
+// status prints how current the gateway's copy of the catalog is, and which gateways and regions have problems.
+func (a *admin) status(ctx context.Context) error {
+	status, err := apiclient.Status(ctx, a)
+	if err != nil {
+		return err
+	}
+	cluster, err := clusterStatus(ctx, a.Client)
+	if err != nil {
+		return err
+	}
+	if a.isSet("json") {
+		return printJSON(a.out, struct {
+			*apiclient.StatusResponse
+			Cluster *apiclient.ClusterStatus `json:"cluster,omitempty"`
+		}{status, cluster})
+	}
+
+	c := status.Catalog
+	leader := "no leader, so changes are refused"
+	if c.Leader != "" {
+		leader = "leader " + c.Leader
+	}
+	heard := "no contact with a leader since the start"
+	if c.AgeSeconds != nil {
+		heard = fmt.Sprintf("last contact with a leader %.1f s ago", *c.AgeSeconds)
+	}
+	text := fmt.Sprintf("version %d, %s, %s\n", c.Version, leader, heard)
+	if cluster != nil {
+		if cluster.Identity != "" {
+			text += fmt.Sprintf("cluster %s, catalog hash %s\n", cluster.Identity, cluster.Hash)
+		}
+		for _, p := range cluster.Problems {
+			text += escapeControls(p.Message) + "\n"
+		}
+	}
+	for _, r := range status.Regions {
+		if r.Problem != nil {
+			text += fmt.Sprintf("region %s: %s\n", r.Name, *r.Problem)
+		} else {
+			text += fmt.Sprintf("region %s: healthy\n", r.Name)
+		}
+	}
+	_, err = io.WriteString(a.out, text)
+	return err
+}
+
+// clusterStatus returns nil for a server that runs alone, and for a release that does not describe its cluster.
+func clusterStatus(ctx context.Context, client *apiclient.Client) (*apiclient.ClusterStatus, error) {
+	r, err := apiclient.Cluster(ctx, client)
+	if err != nil && strings.Contains(err.Error(), "Cannot query field") {
+		return nil, nil
+	}
+	return r.Catalog.Cluster, err
+}
+
+// recoverGateway makes a new cluster of a gateway's catalog, and says which gateways have yet to join it.
+func recoverGateway(ctx context.Context, a *admin, args []string) error {
+	before, err := apiclient.Voters(ctx, a)
+	if err != nil {
+		return err
+	}
+	without := strings.Fields(strings.ReplaceAll(a.flag("without"), ",", " "))
+	r, err := apiclient.RecoverGateway(ctx, a, args[0], without)
+	if err := a.changed(r.Answer, err); err != nil || a.isSet("json") {
+		return err
+	}
+	after, err := apiclient.Voters(ctx, a)
+	if err != nil {
+		return err
+	}
+	for _, g := range before.Catalog.Gateways {
+		outcome := "is in the new cluster"
+		if !slices.Contains(after.Catalog.Gateways, g) && g.Name != args[0] {
+			outcome = fmt.Sprintf("is left out; start it on an empty folder, and run: "+
+				"headwater admin gateway join %s %s %s", g.Name, g.Raft, g.Url)
+		}
+		fmt.Fprintln(a.out, escapeControls("gateway "+g.Name+" "+outcome))
+	}
+	return nil
+}

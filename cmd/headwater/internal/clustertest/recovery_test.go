@@ -1,0 +1,46 @@
+package clustertest
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"headwater/internal/servertest"
+)
+
+func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
+	dir := t.TempDir()
+	c := startMembers(t, dir)
+	eventually(t, "all gateways follow the region", c.agree)
+	survivor, archive := c.gateways[0], filepath.Join(dir, "catalog.backup")
+	output(t, survivor.url, "admin filter set scratch --name tmp.* --reason scratch --owner ann")
+	if said := output(t, survivor.url, "backup --allow-stale "+archive); strings.Contains(said, "STALE") {
+		t.Errorf("with a quorum: %s", said)
+	}
+
+	for _, g := range c.gateways[1:] {
+		g.kill(t)
+		if err := os.RemoveAll(filepath.Join(dir, g.name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, g := range c.gateways[1:] {
+		g.start(t)
+	}
+	eventually(t, "the survivor reports both", func() bool {
+		return strings.Contains(survivor.get("/metrics"), `headwater_cluster_problems{kind="no_vote"} 2`)
+	})
+	if code, _, log := servertest.Run(t, "backup", "--server", survivor.url, archive); code != 1 {
+		t.Errorf("a plain backup exits with %d: %s", code, log)
+	}
+	wantParts(t, output(t, survivor.url, "backup --allow-stale --json "+archive), "STALE", `"stale": true`)
+	wantParts(t, output(t, survivor.url, "admin status"), "no leader", "catalog hash", "gateway g2 has no vote")
+
+	wantParts(t, output(t, survivor.url, "admin gateway recover g1"), "gateway g3 is in the new cluster")
+	eventually(t, "all gateways follow the region again", c.agree)
+	wantParts(t, output(t, c.gateways[2].url, "admin filter list"), "scratch")
+	output(t, c.gateways[2].url, "admin filter remove scratch")
+	wantParts(t, output(t, survivor.url, "admin gateway kept --json"), "[]")
+	wantParts(t, output(t, survivor.url, "admin gateway dismiss"), "unchanged")
+}
