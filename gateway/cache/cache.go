@@ -28,6 +28,8 @@ type Cache struct {
 	Hits, Stale, Misses atomic.Uint64
 	// inFlight has a channel for each request that is being answered, by key. It is closed when the response is ready.
 	inFlight sync.Map
+	// putting keeps another Put from coming between the two steps of one.
+	putting sync.Mutex
 }
 
 // A Response is the response to one request. It must not be modified after Put.
@@ -119,7 +121,13 @@ func (c *Cache) Put(r *Response) {
 	reads := &r.Reads
 	size := len(r.Request) + len(r.Body) + len(reads.Lists)*int(unsafe.Sizeof(view.ListRead{})) +
 		(len(reads.IDs)+len(reads.Absent))*len(graph.ID{}) + 8*len(reads.Nodes) + 256
-	c.responses.Set(c.key(r.Request, r.MediaType), r, int64(size))
+	key := c.key(r.Request, r.MediaType)
+
+	// ristretto enforces its size only for new keys, so a stale response is removed and not replaced.
+	c.putting.Lock()
+	defer c.putting.Unlock()
+	c.responses.Del(key)
+	c.responses.Set(key, r, int64(size))
 }
 
 // Wait blocks until all previous calls of Put have taken effect.

@@ -55,3 +55,27 @@ func TestNewWithoutSpaceReturnsNil(t *testing.T) {
 	}
 	c.Close()
 }
+
+func TestReplacedResponsesStayWithinTheSize(t *testing.T) {
+	const size, requests = 1 << 20, 20
+	c, err := New(size)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	for _, length := range []int{1, size / 4} {
+		for i := range byte(requests) {
+			c.Put(&Response{Request: []byte{i}, Body: make([]byte, length)})
+			c.Wait()
+		}
+	}
+	held := 0
+	for i := range byte(requests) {
+		if r := c.Get([]byte{i}, "", fakeValidator{}); r != nil {
+			held += len(r.Body)
+		}
+	}
+	if held < size/4 || held > size {
+		t.Errorf("a cache of %d bytes holds %d", size, held)
+	}
+}
