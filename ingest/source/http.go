@@ -129,11 +129,11 @@ func (h *HTTP) writeError(w http.ResponseWriter, r *http.Request, err error) {
 	p := ErrorResponse{Error: err.Error()}
 	retryLater := func(status int, seconds int) {
 		w.Header().Set("Retry-After", strconv.Itoa(seconds))
-		writeJSON(w, status, p)
+		p.Send(w, r, status)
 	}
 	switch {
 	case errors.Is(err, access.ErrForbidden):
-		writeJSON(w, http.StatusForbidden, p)
+		p.Send(w, r, http.StatusForbidden)
 	case errors.Is(err, errBusy):
 		h.Stats.Refused.Add(1)
 		retryLater(http.StatusTooManyRequests, 1)
@@ -145,25 +145,25 @@ func (h *HTTP) writeError(w http.ResponseWriter, r *http.Request, err error) {
 		retryLater(http.StatusServiceUnavailable, 30)
 	case errors.As(err, &tooLarge):
 		p.Error = fmt.Sprintf("the body is larger than %d bytes: a request may have %d MiB, decompressed", tooLarge.Limit, tooLarge.Limit>>20)
-		writeJSON(w, http.StatusRequestEntityTooLarge, p)
+		p.Send(w, r, http.StatusRequestEntityTooLarge)
 	case errors.Is(err, errTooManyEvents), errors.As(err, new(*budget.Error)):
-		writeJSON(w, http.StatusRequestEntityTooLarge, p)
+		p.Send(w, r, http.StatusRequestEntityTooLarge)
 	case errors.As(err, &syntax):
 		h.Stats.Rejected.Add(1)
 		p = ErrorResponse{Error: "not a JSON array of events: " + err.Error(), Path: "$", Offset: syntax.DetectedAt}
-		writeJSON(w, http.StatusBadRequest, p)
+		p.Send(w, r, http.StatusBadRequest)
 	case errors.As(err, &notFound):
-		writeJSON(w, http.StatusNotFound, p)
+		p.Send(w, r, http.StatusNotFound)
 	case errors.Is(err, errEncoding):
 		w.Header().Set("Accept-Encoding", "gzip, identity")
-		writeJSON(w, http.StatusUnsupportedMediaType, p)
+		p.Send(w, r, http.StatusUnsupportedMediaType)
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		writeJSON(w, http.StatusRequestTimeout, p)
+		p.Send(w, r, http.StatusRequestTimeout)
 	case errors.Is(err, errWaitParameter), errors.As(err, &badInput):
-		writeJSON(w, http.StatusBadRequest, p)
+		p.Send(w, r, http.StatusBadRequest)
 	case errors.Is(err, errBody):
 		p.Path = "$"
-		writeJSON(w, http.StatusBadRequest, p)
+		p.Send(w, r, http.StatusBadRequest)
 	case r.Context().Err() != nil:
 		// The client has disconnected, or has only closed its side and would take an empty answer for a 200.
 		retryLater(http.StatusServiceUnavailable, 1)

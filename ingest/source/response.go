@@ -1,9 +1,11 @@
 package source
 
 import (
+	"mime"
 	"net/http"
 
 	"headwater/ingest"
+	"headwater/ingest/internal/otlp"
 )
 
 // An ErrorResponse is the body of a response to a request that failed.
@@ -14,6 +16,26 @@ type ErrorResponse struct {
 	Offset int64  `json:"offset,omitempty"`
 	// Receipt is set if the events were accepted, but are not applied yet.
 	Receipt string `json:"receipt,omitempty"`
+}
+
+// Send answers a request with the error, in JSON. An exporter of traces gets the Status that OTLP prescribes, in the
+// encoding of its request.
+func (e ErrorResponse) Send(w http.ResponseWriter, r *http.Request, status int) {
+	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	switch {
+	case r.URL.Path != otlp.TracesPath:
+		writeJSON(w, status, e)
+	case mediaType == otlp.Protobuf:
+		w.Header().Set("Content-Type", otlp.Protobuf)
+		w.WriteHeader(status)
+		_, _ = w.Write(otlp.Status(e.Error)) // the client may be gone
+	default:
+		// Senders of trace logs read the usual fields, and exporters ignore them.
+		writeJSON(w, status, struct {
+			ErrorResponse
+			Message string `json:"message"`
+		}{e, e.Error})
+	}
 }
 
 // A Warning describes a part of an accepted event that was ignored.

@@ -7,16 +7,19 @@ import (
 	"mime"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"connectrpc.com/connect"
 	"go.opentelemetry.io/collector/pdata/ptrace"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"headwater/ingest/internal/otlp"
 )
 
 // HTTPPath is where exporters send traces over OTLP/HTTP, and GRPCPath over OTLP/gRPC.
 const (
-	HTTPPath = "/v1/traces"
+	HTTPPath = otlp.TracesPath
 	GRPCPath = "/opentelemetry.proto.collector.trace.v1.TraceService/Export"
 )
 
@@ -25,7 +28,7 @@ const maxMessage = 64 << 20
 
 const (
 	contentJSON     = "application/json"
-	contentProtobuf = "application/x-protobuf"
+	contentProtobuf = otlp.Protobuf
 	// contentLines is the type of a trace log.
 	contentLines = "application/x-ndjson"
 )
@@ -65,7 +68,7 @@ func (r *Receiver) ServeHTTP(w http.ResponseWriter, req *http.Request, body []by
 		answer(http.StatusBadRequest, status(contentType, "not an OTLP trace request: "+err.Error()))
 		return
 	}
-	answer(http.StatusOK, response(contentType, r.Add(traces, time.Now())))
+	answer(http.StatusOK, response(contentType, r.add(traces, time.Now())))
 }
 
 // status returns a google.rpc.Status, with which OTLP answers a request that failed.
@@ -74,12 +77,19 @@ func status(contentType, message string) []byte {
 		b, _ := json.Marshal(map[string]string{"message": message}) // a string can be encoded
 		return b
 	}
-	return protowire.AppendString(protowire.AppendTag(nil, 2, protowire.BytesType), message)
+	return otlp.Status(message)
 }
 
 // response returns an ExportTraceServiceResponse. If spans were rejected, it is a partial success.
-func response(contentType string, rejected int) []byte {
-	const reason = "spans without a trace ID or span ID"
+func response(contentType string, spans rejectedSpans) []byte {
+	var reasons []string
+	if spans.withoutID > 0 {
+		reasons = append(reasons, "spans without a trace ID or span ID")
+	}
+	if spans.overLimit > 0 {
+		reasons = append(reasons, fmt.Sprintf("spans beyond the first %d of a trace", maxTraceSpans))
+	}
+	rejected, reason := spans.withoutID+spans.overLimit, strings.Join(reasons, "; ")
 	switch {
 	case contentType == contentJSON && rejected == 0:
 		return []byte("{}")
@@ -100,7 +110,7 @@ func (r *Receiver) GRPC() http.Handler {
 		if err != nil {
 			return nil, connect.NewError(connect.CodeInvalidArgument, fmt.Errorf("not an OTLP trace request: %w", err))
 		}
-		return connect.NewResponse(&message{response(contentProtobuf, r.Add(traces, time.Now()))}), nil
+		return connect.NewResponse(&message{response(contentProtobuf, r.add(traces, time.Now()))}), nil
 	}, connect.WithCodec(codec{}), connect.WithReadMaxBytes(maxMessage))
 }
 

@@ -107,6 +107,14 @@ func NewReceiver(o Options) *Receiver {
 
 // Add accepts the spans of a message. It returns how many it rejects because they belong to no trace.
 func (r *Receiver) Add(t ptrace.Traces, now time.Time) (rejected int) {
+	return r.add(t, now).withoutID
+}
+
+// rejectedSpans counts the spans of a message that belong to no trace, and to one that is too long.
+type rejectedSpans struct{ withoutID, overLimit int }
+
+func (r *Receiver) add(t ptrace.Traces, now time.Time) rejectedSpans {
+	rejected := 0
 	n := t.SpanCount()
 	ids, spans := make([]traceID, 0, n), make([]span, 0, n)
 	for _, resource := range t.ResourceSpans().All() {
@@ -130,7 +138,7 @@ func (r *Receiver) Add(t ptrace.Traces, now time.Time) (rejected int) {
 		r.Stats.Early.Add(uint64(len(t.spans)))
 	}
 	r.evaluate(early, now, true)
-	return rejected
+	return rejectedSpans{withoutID: rejected, overLimit: dropped}
 }
 
 // newService returns the service that a resource describes.
