@@ -92,6 +92,8 @@ type Identity struct {
 	DataStores graph.StoreSet
 	// Program is set if the identity is not a person's. Programs may name the person on whose behalf they act.
 	Program bool
+	// id is the provider's stable ID of a person, and empty for programs.
+	id string
 }
 
 // Check returns an ErrForbidden if the identity does not have a right.
@@ -105,10 +107,20 @@ func (i *Identity) Check(r Right) error {
 	return Refuse(ErrForbidden, "this requires the role %s, which %s does not have", Roles[least], i.Name)
 }
 
-// IsNamed reports whether the identity has a name. A person never has that of a program, whatever their provider lets them enter.
+// idPrefix begins a name that refers to a person by the provider's stable ID.
+const idPrefix = "id "
+
+// IsNamed reports whether the identity has a name. "id ID" names the person with that stable ID at the provider. Whatever their
+// provider lets them enter, a person never has the name of a program, nor another's ID.
 func (i *Identity) IsNamed(name string) bool {
-	ofProgram := name == AnonymousName || name == sharedTokenName || strings.HasPrefix(name, "token ") || strings.HasPrefix(name, "certificate ")
-	return i.Name == name && i.Program == ofProgram
+	if id, ok := strings.CutPrefix(name, idPrefix); ok {
+		return id != "" && id == i.id
+	}
+	return i.Name == name && i.Program == isProgramName(name)
+}
+
+func isProgramName(name string) bool {
+	return name == AnonymousName || name == sharedTokenName || strings.HasPrefix(name, "token ") || strings.HasPrefix(name, "certificate ")
 }
 
 // A refusal is an error for the client.

@@ -31,6 +31,9 @@ type Authenticator struct {
 	CA       *x509.CertPool
 	// SignIn is nil unless people can sign in. Their browsers then present a session in cookies.
 	SignIn *SignIn
+	// MCPResource, unless empty, is the public URL of /mcp. That path, and no other, accepts the provider's tokens with
+	// this audience (RFC 8707).
+	MCPResource string
 	// Log receives the reasons for refused tokens, at level debug. Clients do not learn them.
 	Log *slog.Logger
 }
@@ -83,7 +86,9 @@ func (a *Authenticator) identifyToken(r *http.Request, token string) (*Identity,
 	switch {
 	case errors.Is(err, errUnavailable):
 		a.Log.Warn("can't verify a token", "err", err)
-		return nil, errProviderDown
+		return nil, outageForClient(err)
+	case errors.Is(err, errEntraVersion):
+		return nil, err
 	case err != nil:
 		a.Log.Debug("refused a token", "client", r.RemoteAddr, "err", err)
 		return nil, Refuse(ErrUnauthenticated, "the token is not valid here, or no longer")
@@ -101,7 +106,11 @@ func (a *Authenticator) byToken(r *http.Request, token string) (*Identity, error
 	case a.SharedToken != "" && equal(token, a.SharedToken):
 		return &Identity{Name: sharedTokenName, Roles: []Role{Producer, Editor, Monitor}, Program: true}, nil
 	case strings.Count(token, ".") == 2 && a.Provider != nil:
-		return a.Provider.identify(r.Context(), token)
+		var resource string
+		if r.URL.Path == "/mcp" {
+			resource = a.MCPResource
+		}
+		return a.Provider.identify(r.Context(), token, resource)
 	}
 	return nil, errors.New("unknown token")
 }

@@ -1,19 +1,19 @@
 package access
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/go-jose/go-jose/v4"
 )
 
 // ProviderOptions configure a [Provider]. Issuer is required, and Audience or ClientID.
@@ -39,6 +39,11 @@ type ProviderOptions struct {
 	DefaultRole Role
 	// Domains has such a role for those with a verified e-mail address, by its domain in lower case.
 	Domains map[string]Role
+	// RequireVerifiedEmail keeps an address from giving a role or matching a policy unless email_verified is true. By
+	// default that is only so if the claim is false.
+	RequireVerifiedEmail bool
+	// MaxKeyAge is how long the provider's keys are used while they cannot be fetched again. Default: 24 hours.
+	MaxKeyAge time.Duration
 }
 
 // GoogleIssuer is the issuer of Google's tokens.
@@ -55,15 +60,19 @@ type metadata struct {
 	AuthMethods   []string `json:"token_endpoint_auth_methods_supported"`
 	Revocation    string   `json:"revocation_endpoint"`
 	EndSession    string   `json:"end_session_endpoint"`
-
-	keySet oidc.KeySet
 }
 
-// A Provider verifies tokens of an OpenID Connect provider. It contacts the provider when it sees the first token.
+// A Provider verifies tokens of an OpenID Connect provider. Unless [Provider.RefreshKeys] runs, it contacts the
+// provider only when it sees a token.
 type Provider struct {
 	o ProviderOptions
-	// http is the client for the provider's keys.
+	// entra is set for Microsoft Entra ID.
+	entra bool
+	// http is the client for all requests to the provider.
 	http *http.Client
+	keys keyCache
+	// sawUnverified is set once a valid token has had an address without email_verified.
+	sawUnverified atomic.Bool
 
 	mu       sync.Mutex // guards the fields below
 	metadata *metadata
@@ -83,44 +92,8 @@ func NewProvider(o ProviderOptions) *Provider {
 	if o.GroupsClaim == "" {
 		o.GroupsClaim = "groups"
 	}
-	return &Provider{o: o, http: &http.Client{Transport: &recentResponses{}, Timeout: providerTimeout}}
-}
-
-// recentResponses repeats a response of the provider for some seconds. Anybody can make up tokens with an unknown key,
-// and for each of them the keys are fetched again.
-type recentResponses struct {
-	mu       sync.Mutex // guards the fields below
-	url      string
-	received time.Time
-	response http.Response
-	body     []byte
-}
-
-// refetchKeys is how long a new key of the provider may remain unknown.
-const refetchKeys = 5 * time.Second
-
-// RoundTrip implements http.RoundTripper.
-func (t *recentResponses) RoundTrip(r *http.Request) (*http.Response, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.url != r.URL.String() || time.Since(t.received) > refetchKeys {
-		response, err := http.DefaultTransport.RoundTrip(r)
-		if err != nil {
-			return nil, err
-		}
-		body, err := io.ReadAll(io.LimitReader(response.Body, 1<<20))
-		if err = errors.Join(err, response.Body.Close()); err != nil {
-			return nil, err
-		}
-		if response.StatusCode != http.StatusOK {
-			response.Body = io.NopCloser(bytes.NewReader(body))
-			return response, nil
-		}
-		t.url, t.received, t.response, t.body = r.URL.String(), time.Now(), *response, body
-	}
-	response := t.response
-	response.Body = io.NopCloser(bytes.NewReader(t.body))
-	return &response, nil
+	o.MaxKeyAge = cmp.Or(o.MaxKeyAge, defaultMaxKeyAge)
+	return &Provider{o: o, entra: entraIssuer.MatchString(o.Issuer), http: &http.Client{Timeout: providerTimeout}}
 }
 
 // retryDiscovery is how long requests fail after the provider did not respond.
@@ -136,8 +109,11 @@ func (p *Provider) discover() (*metadata, error) {
 	case p.failedErr != nil && time.Since(p.failed) < retryDiscovery:
 		return nil, p.failedErr
 	}
-	ctx := oidc.ClientContext(context.Background(), p.http) // the keys are fetched again later
+	ctx := oidc.ClientContext(context.Background(), p.http)
 	found, err := oidc.NewProvider(ctx, p.o.Issuer)
+	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok && mismatch.Discovered != "" {
+		err = &issuerError{configured: mismatch.Provided, published: mismatch.Discovered}
+	}
 	m := &metadata{}
 	if err == nil {
 		err = found.Claims(m)
@@ -146,45 +122,48 @@ func (p *Provider) discover() (*metadata, error) {
 		p.failed, p.failedErr = time.Now(), err
 		return nil, err
 	}
-	m.keySet = oidc.NewRemoteKeySet(ctx, m.Keys)
 	p.metadata = m
 	return m, nil
 }
 
 // algorithms are those with public keys.
-var algorithms = []string{oidc.RS256, oidc.RS384, oidc.RS512, oidc.ES256, oidc.ES384, oidc.ES512, oidc.PS256, oidc.PS384, oidc.PS512, oidc.EdDSA}
-
-// A watchedKeySet keeps the error of the last verification, whose cause the verifier drops.
-type watchedKeySet struct {
-	oidc.KeySet
-	err error
+var algorithms = []jose.SignatureAlgorithm{
+	jose.RS256, jose.RS384, jose.RS512, jose.ES256, jose.ES384, jose.ES512, jose.PS256, jose.PS384, jose.PS512, jose.EdDSA,
 }
 
-func (k *watchedKeySet) VerifySignature(ctx context.Context, jwt string) ([]byte, error) {
-	payload, err := k.KeySet.VerifySignature(ctx, jwt)
-	k.err = err
-	return payload, err
-}
+// A signedPayload is the payload of a token whose signature has been checked. As an oidc.KeySet it hands that to the
+// verifier of the claims, which would not tell a bad signature from an outage.
+type signedPayload []byte
 
-func (p *Provider) identify(ctx context.Context, jwt string) (*Identity, error) {
-	_, claims, err := p.verify(ctx, jwt)
+func (p signedPayload) VerifySignature(context.Context, string) ([]byte, error) { return p, nil }
+
+// identify returns the owner of a token. resource, unless empty, is a further audience that the token may have.
+func (p *Provider) identify(ctx context.Context, jwt, resource string) (*Identity, error) {
+	_, claims, err := p.verify(ctx, jwt, resource)
 	if err != nil {
 		return nil, err
 	}
 	return p.identity(claims)
 }
 
-// verify returns a token with its claims, if the provider has signed it for headwater and it has not expired.
-func (p *Provider) verify(ctx context.Context, jwt string) (*oidc.IDToken, map[string]any, error) {
-	m, err := p.discover()
+// verify returns a token with its claims, if the provider has signed it for headwater or for resource, which may be
+// empty, and it has not expired.
+func (p *Provider) verify(ctx context.Context, jwt, resource string) (*oidc.IDToken, map[string]any, error) {
+	signed, err := jose.ParseSignedCompact(jwt, algorithms)
 	if err != nil {
-		return nil, nil, p.unavailable(err)
+		return nil, nil, err
 	}
-	keys := &watchedKeySet{KeySet: m.keySet}
-	token, err := oidc.NewVerifier(p.o.Issuer, keys, &oidc.Config{SkipClientIDCheck: true, SupportedSigningAlgs: algorithms}).Verify(ctx, jwt)
-	if keys.err != nil && strings.HasPrefix(keys.err.Error(), "fetching keys") {
-		return nil, nil, p.unavailable(keys.err)
+	payload := signed.UnsafePayloadWithoutVerification()
+	if p.hasWrongVersion(payload) {
+		return nil, nil, errEntraVersion
 	}
+	if err := p.checkSignature(ctx, signed); err != nil {
+		return nil, nil, err
+	}
+
+	// The library checks the issuer and the times, and isForUs the audience.
+	config := &oidc.Config{SkipClientIDCheck: true, SupportedSigningAlgs: []string{signed.Signatures[0].Header.Algorithm}}
+	token, err := oidc.NewVerifier(p.o.Issuer, signedPayload(payload), config).Verify(ctx, jwt)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -192,32 +171,53 @@ func (p *Provider) verify(ctx context.Context, jwt string) (*oidc.IDToken, map[s
 	if err := token.Claims(&claims); err != nil {
 		return nil, nil, err
 	}
-	if party, _ := claims["azp"].(string); !p.isForUs(token.Audience, party) {
+	if party, _ := claims["azp"].(string); !p.isForUs(token.Audience, party, resource) {
 		return nil, nil, fmt.Errorf("the token is for another service: its audience is %q, and it was issued to %q", token.Audience, party)
 	}
 	return token, claims, nil
 }
 
-// isForUs reports whether a token with an audience, which was issued to a party, is for headwater.
-func (p *Provider) isForUs(audience []string, party string) bool {
+// isForUs reports whether a token with an audience, which was issued to a party, is for headwater or a resource of it.
+func (p *Provider) isForUs(audience []string, party, resource string) bool {
 	has := func(name string) bool { return name != "" && slices.Contains(audience, name) }
 	// Keycloak does not name the client in the audience of its access tokens, but the other clients at which the person has
 	// roles. Its own account console is one of these, unless the client's scope is limited.
 	keycloakDefault := p.o.ClientID != "" && party == p.o.ClientID && (len(audience) == 0 || has("account"))
-	return has(p.o.Audience) || has(p.o.ClientID) || keycloakDefault
+	return has(p.o.Audience) || has(p.o.ClientID) || has(resource) || keycloakDefault
 }
 
 // identity returns the person whom verified claims describe.
 func (p *Provider) identity(claims map[string]any) (*Identity, error) {
-	if fmt.Sprint(claims["email_verified"]) == "false" {
+	verified := fmt.Sprint(claims["email_verified"])
+	if verified == "false" {
 		delete(claims, "email") // anybody can have entered it
 	}
 	subject, _ := claims["sub"].(string)
 	name, _ := claims[p.o.NameClaim].(string)
-	i := &Identity{Name: cmp.Or(name, subject), Groups: texts(claim(claims, p.o.GroupsClaim))}
+	i := &Identity{Name: cmp.Or(name, subject), id: p.stableID(claims)}
 	if i.Name == "" {
 		return nil, errors.New("the token has no subject")
 	}
+
+	// An address that is marked neither way counts, unless the settings say otherwise.
+	if verified != "true" && claims["email"] != nil {
+		p.sawUnverified.Store(true)
+	}
+	unproven := false
+	if verified != "true" && p.o.RequireVerifiedEmail {
+		for _, address := range p.addressClaims() {
+			delete(claims, address)
+		}
+		// The subject of Okta's access tokens is a login, which is usually an address too.
+		unproven = claims[p.o.NameClaim] == nil && i.Name != i.id
+	}
+
+	// A name that proves nothing, or imitates an ID, is shown in brackets after the real ID. No policy matches that.
+	if unproven || strings.HasPrefix(i.Name, idPrefix) {
+		i.Name = idPrefix + i.id + " (" + i.Name + ")"
+	}
+
+	i.Groups = texts(claim(claims, p.o.GroupsClaim))
 	add := func(role Role) {
 		if slices.Contains(Roles, role) && !slices.Contains(i.Roles, role) {
 			i.Roles = append(i.Roles, role)
@@ -264,8 +264,13 @@ func (p *Provider) domain(claims map[string]any) string {
 	return email[at+1:]
 }
 
-// errProviderDown is what clients learn of an outage. The log has the cause.
-var errProviderDown = fmt.Errorf("%w: the OpenID provider does not respond", errUnavailable)
+// outageForClient returns what clients learn of an errUnavailable. The log has the cause.
+func outageForClient(err error) error {
+	if mismatch, ok := errors.AsType[*issuerError](err); ok {
+		return fmt.Errorf("%w: %w", errUnavailable, mismatch)
+	}
+	return fmt.Errorf("%w: the OpenID provider does not respond", errUnavailable)
+}
 
 func (p *Provider) unavailable(err error) error {
 	return fmt.Errorf("%w: the OpenID provider %s does not respond as expected: %w", errUnavailable, p.o.Issuer, err)

@@ -29,9 +29,9 @@ type session struct {
 // newSession verifies a response of the provider's token endpoint. nonce is empty for a refresh.
 func (s *SignIn) newSession(ctx context.Context, response *oauth2.Token, nonce string) (*session, error) {
 	created := &session{Refresh: packedToken(response.RefreshToken)}
-	var subject string
+	var idClaims map[string]any
 	if raw, _ := response.Extra("id_token").(string); raw != "" {
-		id, claims, err := s.provider.verify(ctx, raw)
+		id, claims, err := s.provider.verify(ctx, raw, "")
 		if err != nil {
 			return nil, fmt.Errorf("the ID token: %w", err)
 		}
@@ -41,19 +41,22 @@ func (s *SignIn) newSession(ctx context.Context, response *oauth2.Token, nonce s
 		if hint := s.provider.omittedClaim(claims); hint != "" && nonce != "" {
 			s.log.Warn("a person may lack roles or groups: "+hint, "subject", id.Subject)
 		}
-		created.ID, created.Expires, subject = packedToken(raw), id.Expiry, id.Subject
+		created.ID, created.Expires, idClaims = packedToken(raw), id.Expiry, claims
 	} else if nonce != "" {
 		return nil, errors.New("the provider has sent no ID token")
 	}
-	token, _, err := s.provider.verify(ctx, response.AccessToken)
+	token, claims, err := s.provider.verify(ctx, response.AccessToken, "")
 	switch {
-	case err == nil && (created.ID == "" || token.Subject == subject):
+	case err == nil && (created.ID == "" || s.provider.samePerson(idClaims, claims)):
 		created.Access = packedToken(response.AccessToken)
 		if created.ID == "" || token.Expiry.Before(created.Expires) {
 			created.Expires = token.Expiry
 		}
 	case created.ID == "":
 		return nil, fmt.Errorf("the provider has sent no ID token, and the access token: %w", err)
+	case err == nil && nonce != "":
+		s.log.Warn("a person may lack roles or groups: the access token is ignored, since it has another subject than the ID token",
+			"subject", idClaims["sub"])
 	}
 	return created, nil
 }
@@ -65,18 +68,19 @@ func (s *SignIn) identify(ctx context.Context, current *session) (*Identity, err
 		if raw == "" {
 			continue
 		}
-		token, claims, err := s.provider.verify(ctx, string(raw))
+		_, claims, err := s.provider.verify(ctx, string(raw), "")
 		if err != nil {
 			return nil, err
 		}
-		if subject, ok := all["sub"]; ok && subject != token.Subject {
+		if len(all) > 0 && !s.provider.samePerson(all, claims) {
 			return nil, errors.New("the tokens of the session are those of two people")
 		}
 		if _, ok := claims["email"]; ok {
 			delete(all, "email_verified") // it is about the address in the other token
+		} else {
+			delete(claims, "email_verified") // it says nothing about the address in the other token
 		}
 		maps.Copy(all, claims)
-		all["sub"] = token.Subject
 	}
 	return s.provider.identity(all)
 }
@@ -102,7 +106,7 @@ func (s *SignIn) resume(w http.ResponseWriter, r *http.Request, margin time.Dura
 	}
 	if err = errors.Join(refreshErr, err); errors.Is(err, errUnavailable) {
 		s.log.Warn("can't verify a session", "err", err)
-		return nil, nil, errProviderDown
+		return nil, nil, outageForClient(err)
 	}
 	s.log.Debug("refused a session", "client", r.RemoteAddr, "err", err)
 	return nil, nil, nil

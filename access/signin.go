@@ -50,9 +50,7 @@ type SignIn struct {
 	base *url.URL
 	// cookiePrefix differs between public URLs, because browsers share cookies among the ports of a host.
 	cookiePrefix string
-	// http is for the token and revocation endpoints. The provider's own client repeats responses.
-	http      *http.Client
-	refreshes refreshes
+	refreshes    refreshes
 }
 
 // NewSignIn returns a SignIn for a provider with a ClientID.
@@ -62,14 +60,8 @@ func NewSignIn(p *Provider, o SignInOptions) (*SignIn, error) {
 		return nil, err
 	}
 	s := &SignIn{
-		provider: p, secret: o.ClientSecret, scopes: []string{oidc.ScopeOpenID, "email", "profile"}, log: o.Log, base: base,
-		http: &http.Client{Timeout: providerTimeout}, refreshes: refreshes{recent: map[packedToken]recentRefresh{}},
-	}
-	for _, scope := range o.Scopes {
-		// Entra ID has no scope groups, and refuses the whole sign-in for it.
-		if !slices.Contains(s.scopes, scope) && (scope != "groups" || !entraIssuer.MatchString(p.o.Issuer)) {
-			s.scopes = append(s.scopes, scope)
-		}
+		provider: p, secret: o.ClientSecret, scopes: p.Scopes(o.Scopes), log: o.Log, base: base,
+		refreshes: refreshes{recent: map[packedToken]recentRefresh{}},
 	}
 	// Browsers accept cookies with these prefixes only over HTTPS, and those with __Host- not from other hosts of a domain.
 	switch {
@@ -87,7 +79,7 @@ func NewSignIn(p *Provider, o SignInOptions) (*SignIn, error) {
 func (s *SignIn) url(path string) string { return s.base.String() + strings.TrimPrefix(path, "/") }
 
 func (s *SignIn) clientContext(ctx context.Context) context.Context {
-	return context.WithValue(ctx, oauth2.HTTPClient, s.http)
+	return context.WithValue(ctx, oauth2.HTTPClient, s.provider.http)
 }
 
 func (s *SignIn) config() (*oauth2.Config, error) {
@@ -125,10 +117,6 @@ func (s *SignIn) loginCookie(state string) string { return s.cookiePrefix + "-lo
 // ownPage matches the page and the editor, with a query or a fragment.
 var ownPage = regexp.MustCompile(`^(graphiql)?([?#][!-~]*)?$`)
 
-// entraIssuer matches Microsoft Entra ID. It grants offline access without prompt=consent, and with that locks out people who may not
-// consent themselves.
-var entraIssuer = regexp.MustCompile(`^https://(login\.microsoftonline\.(com|us)|sts\.windows\.net)/`)
-
 // ServeLogin sends the browser to the provider. The parameter next is the page to return to, relative to the public URL.
 func (s *SignIn) ServeLogin(w http.ResponseWriter, r *http.Request) {
 	begun := login{Verifier: oauth2.GenerateVerifier(), Nonce: rand.Text()}
@@ -160,8 +148,9 @@ func (s *SignIn) ServeLogin(w http.ResponseWriter, r *http.Request) {
 	if s.provider.o.Issuer == GoogleIssuer {
 		// Google issues a refresh token only for offline access, and only when it has asked for consent.
 		options = append(options, oauth2.AccessTypeOffline, oauth2.ApprovalForce)
-	} else if slices.Contains(s.scopes, oidc.ScopeOfflineAccess) && !entraIssuer.MatchString(s.provider.o.Issuer) {
-		// Without this, a provider must ignore the scope (OpenID Connect Core, section 11).
+	} else if slices.Contains(s.scopes, oidc.ScopeOfflineAccess) && !s.provider.entra {
+		// Without this, a provider must ignore the scope (OpenID Connect Core, section 11). Entra ID does not, and
+		// with it locks out people who may not consent themselves.
 		options = append(options, oauth2.ApprovalForce)
 	}
 	http.Redirect(w, r, config.AuthCodeURL(state, options...), http.StatusSeeOther)
@@ -215,7 +204,7 @@ func (s *SignIn) fail(w http.ResponseWriter, next string, err error) {
 	s.log.Warn("a sign-in has failed", "err", err)
 	status := http.StatusBadRequest
 	if errors.Is(err, errUnavailable) {
-		status, err = http.StatusServiceUnavailable, errProviderDown
+		status, err = http.StatusServiceUnavailable, outageForClient(err)
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'")
@@ -226,8 +215,8 @@ func (s *SignIn) fail(w http.ResponseWriter, next string, err error) {
 	_ = failurePage.Execute(w, map[string]string{"Reason": err.Error(), "Again": again}) // the client may be gone
 }
 
-// maxHint is the length of the longest ID token that goes into a URL. Providers refuse longer lines, and without the token
-// they ask the person to confirm.
+// maxHint is the length of the longest ID token that goes into a query. Providers refuse longer lines, and Okta
+// requires the token, so a longer one is posted: see ServeLogoutForm.
 const maxHint = 3000
 
 // ServeLogout ends a session. It responds with the URL to open next, which also signs the person out at the provider if
@@ -254,10 +243,13 @@ func (s *SignIn) endSessionURL(m *metadata, current *session) string {
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" {
 		return s.url("")
 	}
+	if len(current.ID) > maxHint {
+		return s.url(LogoutPath) + "#" + string(current.ID)
+	}
 	query := u.Query()
 	query.Set("client_id", s.provider.o.ClientID)
 	query.Set("post_logout_redirect_uri", s.url(""))
-	if current.ID != "" && len(current.ID) <= maxHint {
+	if current.ID != "" {
 		query.Set("id_token_hint", string(current.ID))
 	}
 	u.RawQuery = query.Encode()
@@ -286,7 +278,7 @@ func (s *SignIn) revoke(ctx context.Context, m *metadata, token packedToken) err
 	if basic {
 		request.SetBasicAuth(url.QueryEscape(config.ClientID), url.QueryEscape(s.secret))
 	}
-	response, err := s.http.Do(request)
+	response, err := s.provider.http.Do(request)
 	if err != nil {
 		return err
 	}
@@ -302,6 +294,8 @@ type Account struct {
 	// Name is empty if the client has not been authenticated.
 	Name  string `json:"name,omitempty"`
 	Roles []Role `json:"roles"`
+	// ID is the provider's stable ID of a person, by which a policy can name them.
+	ID string `json:"id,omitempty"`
 	// SignIn is the URL at which a sign-in begins, if the server has one.
 	SignIn string `json:"signIn,omitempty"`
 	// ExpiresIn is for how many seconds the tokens of a session are valid. It is nil without a session.
@@ -339,7 +333,7 @@ func (a *Authenticator) Account(w http.ResponseWriter, r *http.Request) (Account
 	if who != nil {
 		account.Roles = append(account.Roles, who.Roles...)
 		if !who.IsNamed(AnonymousName) {
-			account.Name = who.Name
+			account.Name, account.ID = who.Name, who.id
 		}
 	}
 	return account, nil

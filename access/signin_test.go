@@ -74,7 +74,7 @@ func (m *mockProvider) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, errors.New("connection refused")
 	}
 	w := httptest.NewRecorder()
-	switch r.URL.Path {
+	switch strings.TrimPrefix(r.URL.String(), strings.TrimSuffix(m.issuer, "/")) {
 	case "/.well-known/openid-configuration":
 		writeJSON(w, map[string]string{
 			"issuer": m.issuer, "jwks_uri": m.issuer + "/keys", "authorization_endpoint": m.issuer + "/auth", "token_endpoint": m.issuer + "/token",
@@ -87,7 +87,8 @@ func (m *mockProvider) RoundTrip(r *http.Request) (*http.Response, error) {
 			delete(m.refresh, r.FormValue("token"))
 		}
 	default:
-		(&oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: m.key.Public(), KeyID: "k1", Algorithm: oidc.ES256}}}).ServeHTTP(w, r)
+		(&oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: m.key.Public(), KeyID: "k1", Algorithm: oidc.ES256}}}).
+			ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/keys", nil))
 	}
 	return w.Result(), nil
 }
@@ -132,7 +133,7 @@ func (m *mockProvider) server(o ProviderOptions) *Authenticator {
 	if a.SignIn, err = NewSignIn(a.Provider, SignInOptions{PublicURL: publicURL, ClientSecret: m.secret, Log: a.Log}); err != nil {
 		m.t.Fatal(err)
 	}
-	a.Provider.http.Transport, a.SignIn.http.Transport = m, m
+	a.Provider.http.Transport = m
 	return a
 }
 
