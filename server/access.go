@@ -34,6 +34,10 @@ type AccessConfig struct {
 		Scopes           Words     `yaml:"scopes"`
 		DefaultRole      string    `yaml:"defaultRole"`
 		Domains          RoleNames `yaml:"domains"`
+
+		RequireVerifiedEmail Bool     `yaml:"requireVerifiedEmail"`
+		MaxKeyAge            Duration `yaml:"maxKeyAge"`
+		MCPScopes            Words    `yaml:"mcpScopes"`
 	} `yaml:"oidc"`
 	ClientCA string `yaml:"clientCA"`
 	Insecure Bool   `yaml:"insecure"`
@@ -58,6 +62,9 @@ func (c *AccessConfig) settings() []setting {
 		{"oidc-roles-claim", "`claim` with a person's roles or groups, like groups or realm_access.roles (default: roles)", (*Text)(&c.OIDC.RolesClaim)},
 		{"oidc-roles", "the role of each `group`, as GROUP=ROLE separated by commas (default: the claim has the names of roles)", &c.OIDC.Roles},
 		{"oidc-groups-claim", "`claim` with a person's groups, to which policies give tags (default: groups)", (*Text)(&c.OIDC.GroupsClaim)},
+		{"oidc-require-verified-email", "let an address give a role or match a policy only if the token has email_verified: true", &c.OIDC.RequireVerifiedEmail},
+		{"oidc-max-key-age", "`duration` for which the provider's keys stay valid while it can't be reached, at least 2m; 0 means 24h", &c.OIDC.MaxKeyAge},
+		{"oidc-mcp-scopes", "`scopes` that MCP clients are told to request, separated by commas (default: those of a sign-in, without offline_access)", &c.OIDC.MCPScopes},
 		{"client-ca", "PEM `file` with the CA that issues client certificates to programs; their organization is their role", (*Text)(&c.ClientCA)},
 		{"anonymous", "`roles` of clients without a token or certificate, separated by commas, like reader,monitor", (*Text)(&c.Anonymous)},
 		{"insecure", "if nothing says who may do what, let everybody do everything, also from other machines", &c.Insecure},

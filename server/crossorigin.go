@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"fmt"
 	"mime"
 	"net"
@@ -40,8 +39,8 @@ func (o *Origins) UnmarshalYAML(n *yaml.Node) error { return unmarshalList(n, o.
 // crossOrigin lets the web pages of allowed origins use a server, and refuses what others make a user's browser send:
 //
 //   - Requests that the browser marks as coming from another origin. A link to a page of the server is no such request.
-//   - Bodies with a media type that a page can send anywhere without asking first. curl -d has one as well, so it is
-//     accepted from clients that are no browsers.
+//   - Bodies with a media type that a page can send anywhere without asking first. The defaults of HTTP clients are among
+//     these, and are accepted from clients that are no browsers.
 //   - Requests under a foreign name, if the server is only protected by listening on loopback. A page can let its own
 //     name resolve to 127.0.0.1, and is then of the same origin (DNS rebinding).
 //
@@ -51,9 +50,11 @@ type crossOrigin struct {
 	protection *http.CrossOriginProtection
 	// hosts are the names under which the server may be addressed, beside IP addresses and localhost. It is nil if it may
 	// be under any.
-	hosts   map[string]bool
-	refused func(reason string)
-	next    http.Handler
+	hosts map[string]bool
+	// publicOrigin is the origin of the public URL, or empty.
+	publicOrigin string
+	refused      func(reason string)
+	next         http.Handler
 }
 
 // preflightAge is for how many seconds a browser may remember what a page may send. Browsers limit it to two hours or a day.
@@ -61,8 +62,12 @@ const preflightAge = 2 * 60 * 60
 
 // newCrossOrigin wraps the handler of a server that listens on an address, which was configured as listen. open is set if
 // clients are not authenticated.
-func newCrossOrigin(next http.Handler, listen string, address net.Addr, open bool, allowed Origins, refused func(string)) (*crossOrigin, error) {
+func newCrossOrigin(next http.Handler, listen, publicURL string, address net.Addr, open bool, allowed Origins, refused func(string)) (*crossOrigin, error) {
 	c := &crossOrigin{protection: http.NewCrossOriginProtection(), refused: refused, next: next}
+	if u, err := url.Parse(strings.ToLower(publicURL)); err == nil && u.Host != "" {
+		defaultPort := map[string]string{"http": ":80", "https": ":443"}[u.Scheme]
+		c.publicOrigin = u.Scheme + "://" + strings.TrimSuffix(u.Host, defaultPort)
+	}
 	if slices.Contains(allowed, "*") {
 		c.protection = nil
 	} else if a, ok := address.(*net.TCPAddr); ok && a.IP.IsLoopback() && open {
@@ -91,24 +96,23 @@ func (c *crossOrigin) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	browser := r.Header.Get("Origin") != "" || r.Header.Get("Sec-Fetch-Site") != ""
 	switch {
 	case !c.knownHost(r.Host):
-		c.refuse(w, http.StatusForbidden, "host", fmt.Sprintf(
+		c.refuse(w, r, http.StatusForbidden, "host", fmt.Sprintf(
 			"this server is not known as %q; address it as localhost, or add the name to the setting allow-origin", r.Host))
 	case !c.allowedOrigin(r):
-		c.refuse(w, http.StatusForbidden, "origin",
-			"the request comes from a web page of another origin; if it may use this server, add its origin to the setting allow-origin")
+		c.refuse(w, r, http.StatusForbidden, "origin",
+			"the request comes from a web page of another origin; if it may use this server, add its origin to the setting allow-origin; "+
+				"if it is this server's own page behind a proxy, set public-url")
 	case r.ContentLength != 0 && !allowedMediaType(r.Header.Get("Content-Type"), browser):
-		c.refuse(w, http.StatusUnsupportedMediaType, "media_type",
+		c.refuse(w, r, http.StatusUnsupportedMediaType, "media_type",
 			"the body must have its media type as Content-Type, for example application/json; for a log or other text use application/octet-stream")
 	default:
 		c.next.ServeHTTP(w, r)
 	}
 }
 
-func (c *crossOrigin) refuse(w http.ResponseWriter, status int, reason, message string) {
+func (c *crossOrigin) refuse(w http.ResponseWriter, r *http.Request, status int, reason, message string) {
 	c.refused(reason)
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(source.ErrorResponse{Error: message}) // the client may be gone
+	source.ErrorResponse{Error: message}.Send(w, r, status)
 }
 
 // knownHost reports whether the server may be addressed by the Host header of a request.
@@ -126,6 +130,10 @@ func (c *crossOrigin) knownHost(host string) bool {
 
 // allowedOrigin reports whether a request may come from where the browser says it does.
 func (c *crossOrigin) allowedOrigin(r *http.Request) bool {
+	// Over plain HTTP, browsers send only Origin. It can't be compared with a Host that a proxy has replaced, as nginx does.
+	if c.publicOrigin != "" && r.Header.Get("Origin") == c.publicOrigin && r.Header.Get("Sec-Fetch-Site") == "" {
+		return true
+	}
 	if r.Header.Get("Sec-Fetch-Mode") != "navigate" {
 		// Queries by GET cost as much as others.
 		asPost := *r
@@ -137,12 +145,9 @@ func (c *crossOrigin) allowedOrigin(r *http.Request) bool {
 
 // allowedMediaType reports whether a body may have a Content-Type.
 func allowedMediaType(contentType string, browser bool) bool {
-	mediaType, _, err := mime.ParseMediaType(contentType)
-	switch {
-	case contentType == "", mediaType == "application/x-www-form-urlencoded":
+	if _, ok := defaultContentType(contentType); ok {
 		return !browser
-	case err != nil, strings.HasPrefix(mediaType, "text/"), strings.HasPrefix(mediaType, "multipart/"):
-		return false
 	}
-	return true
+	mediaType, _, err := mime.ParseMediaType(contentType)
+	return err == nil && !strings.HasPrefix(mediaType, "text/") && !strings.HasPrefix(mediaType, "multipart/")
 }

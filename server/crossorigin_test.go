@@ -30,6 +30,12 @@ func TestCrossOrigin(t *testing.T) {
 		{"allowed page", "POST", "localhost:8080", "Content-Type: application/json|Origin: https://tools.example|Sec-Fetch-Site: cross-site", loopback, "", 200},
 		{"text", "POST", "localhost:8080", "Content-Type: text/plain", loopback, "", 415},
 		{"own page, form", "POST", "localhost:8080", "Content-Type: " + form + "|Sec-Fetch-Site: same-origin", loopback, "", 415},
+		{"fetch in Node.js", "POST", "localhost", "Content-Type: text/plain;charset=UTF-8|Sec-Fetch-Mode: cors", loopback, "", 200},
+		{"fetch in a page", "POST", "localhost", "Content-Type: text/plain;charset=UTF-8|Origin: http://localhost", loopback, "", 415},
+		{"unknown charset", "POST", "localhost", "Content-Type: text/plain;charset=koi8-r", loopback, "", 415},
+		{"own page behind a proxy", "POST", "127.0.0.1:8080", "Content-Type: application/json|Origin: http://lineage.example", loopback, "t", 200},
+		{"other port behind a proxy", "POST", "127.0.0.1:8080", "Content-Type: application/json|Origin: http://lineage.example:81", loopback, "t", 403},
+		{"own page past the proxy", "GET", "127.0.0.1:8080", "Origin: http://lineage.example|Sec-Fetch-Site: cross-site", loopback, "", 403},
 		{"rebound name", "GET", "evil.example:8080", "Sec-Fetch-Site: same-origin", loopback, "", 403},
 		{"configured name", "GET", "my-host:8080", "", loopback, "", 200},
 		{"allowed name", "GET", "tools.example", "", loopback, "", 200},
@@ -39,7 +45,7 @@ func TestCrossOrigin(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			refused := 0
 			served := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
-			h, err := newCrossOrigin(served, "my-host:8080", c.listen, c.token == "", Origins{"https://tools.example"}, func(string) { refused++ })
+			h, err := newCrossOrigin(served, "my-host:8080", "http://Lineage.example:80/x", c.listen, c.token == "", Origins{"https://tools.example"}, func(string) { refused++ })
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -91,7 +97,7 @@ func TestPageOfOtherOrigin(t *testing.T) {
 				served++
 				w.WriteHeader(http.StatusUnauthorized)
 			})
-			h, err := newCrossOrigin(next, "", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, true, allowed, func(string) {})
+			h, err := newCrossOrigin(next, "", "", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, true, allowed, func(string) {})
 			if err != nil {
 				t.Fatal(err)
 			}

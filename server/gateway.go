@@ -111,7 +111,7 @@ func (s *Gateway) Open() (err error) {
 	if err != nil {
 		return err
 	}
-	if handler, err = newCrossOrigin(handler, c.Listen, s.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
+	if handler, err = newCrossOrigin(handler, c.Listen, c.PublicURL, s.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
 		return err
 	}
 	s.http = rpc.NewServer(handler, s.tls)
@@ -208,6 +208,7 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 		s.reports.RecordQuality(gctx, s.Gateway.Catalog)
 		return nil
 	})
+	g.Go(func() error { return s.router.watchProvider(gctx) })
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

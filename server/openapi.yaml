@@ -171,7 +171,7 @@ paths:
           description: OTLP's ExportTraceServiceResponse. For a trace log, the numbers `accepted` and `rejected`, and `errors`.
           content: {application/json: *object, application/x-protobuf: *binary}
         default:
-          description: OTLP's Status, the result of a trace log without a valid line, or an Error.
+          description: OTLP's Status in the encoding of the request, or the result of a trace log without a valid line.
           content: {application/json: *object, application/x-protobuf: *binary}
   /api/v1/sources/{source}:
     parameters:
@@ -476,7 +476,29 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Account"}}
         default: *error
+  /api/v1/sign-in/warnings:
+    get:
+      operationId: signInWarnings
+      summary: List what an admin should fix about signing in
+      description: "`headwater doctor` prints these. See docs/operators.md#unverified-addresses."
+      tags: [Sign-in]
+      x-role: admin
+      responses:
+        "200":
+          description: The warnings of this server, as text for people.
+          content:
+            application/json: {schema: {type: object, required: [warnings], properties: {warnings: {type: array, items: {type: string}}}}}
+        default: *error
   /auth/logout:
+    get:
+      operationId: logoutForm
+      summary: Pass a long ID token on to the provider after signing out
+      tags: [Sign-in]
+      security: []
+      responses:
+        "200": {description: A page that posts the token in the fragment of its URL., content: {text/html: *text}}
+        "303": {description: "To the web UI, if the provider can't end sessions."}
+        default: *error
     post:
       operationId: logout
       summary: Sign out
@@ -774,6 +796,7 @@ components:
       properties:
         name: {type: string, description: Missing if the client has not been authenticated.}
         roles: {type: array, items: {type: string, enum: [reader, producer, editor, monitor, auditor, admin]}}
+        id: {type: string, description: "The provider's stable ID of a person, which a policy names as `id ID`."}
         signIn: {type: string, description: "The URL at which a sign-in begins, if the server has one."}
         expiresIn: {type: integer, description: "For how many seconds the tokens of the session are valid, if there is one."}
     AtlasImport:

@@ -263,6 +263,8 @@ func TestOpenAPI(t *testing.T) {
 	gateway.call(303, "GET /auth/login?next=graphiql", "")
 	gateway.call(400, "GET /auth/callback?state=x", "")
 	gateway.call(200, "POST /auth/logout", "")
+	gateway.call(303, "GET /auth/logout", "")
+	gateway.call(200, "GET "+SignInWarningsPath, "")
 	gateway.call(200, "GET /.well-known/oauth-protected-resource/mcp", "")
 
 	answered["callback"] = true // package access has a provider with which it succeeds

@@ -218,7 +218,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if s.listener, err = net.Listen("tcp", c.Listen); err != nil {
 		return nil, err
 	}
-	if handler, err = newCrossOrigin(handler, c.Listen, s.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
+	if handler, err = newCrossOrigin(handler, c.Listen, c.PublicURL, s.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
 		return nil, err
 	}
 	s.http = rpc.NewServer(handler, s.tls)
@@ -340,6 +340,7 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	if len(s.streams.Addresses) > 0 && s.config.ServeGateways {
 		g.Go(func() error { return s.publishToKafka(gctx) })
 	}
+	g.Go(func() error { return s.router.watchProvider(gctx) })
 	g.Go(func() error { return serveOn(s.http, s.listener) })
 	g.Go(func() error {
 		<-gctx.Done()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"net/url"
@@ -17,6 +16,7 @@ import (
 	"headwater/gateway/feed"
 	"headwater/gateway/policy"
 	"headwater/graph"
+	"headwater/ingest/source"
 	"headwater/member"
 )
 
@@ -51,6 +51,10 @@ func checkMembers(a *access.Authenticator, members *tls.Config) error {
 // handle adds a route. The handler finds the client's identity in the context, unless the route is public or for members.
 func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 	s.needs[pattern] = needs
+	// A standby's relay is a public route: the primary's guards must see the request as it was sent.
+	if needs != access.Public && needs != access.Members {
+		h = withClientDefaults(needs, h)
+	}
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if needs != access.Public && r.Header.Get(clientHeader) != "" {
 			relayed, err := asClient(r, s.members)
@@ -88,10 +92,14 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				return
 			}
 			ctx := access.NewContext(r.Context(), who)
-			if r.URL.Path == feed.ChangesPath || strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
+			if r.URL.Path == feed.ChangesPath || strings.Contains(strings.ToLower(r.Header.Get("Accept")), "text/event-stream") {
 				var stop context.CancelFunc
 				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, pattern)
 				defer stop()
+				if r.Method == http.MethodHead {
+					// The response is complete with its header. Going on would block the next request on the connection.
+					w = checkedWriter{w, func() error { stop(); return nil }}
+				}
 			}
 			if r.URL.Path == feed.ChangesPath {
 				w = checkedWriter{w, func() error { return s.checkRestricted(ctx, pattern) }}
@@ -135,7 +143,9 @@ func (s *router) handleFunc(pattern string, needs access.Right, h http.HandlerFu
 	s.handle(pattern, needs, h)
 }
 
-func (s *router) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.mux.ServeHTTP(w, r) }
+func (s *router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.mux.ServeHTTP(w, declineUpgrade(r))
+}
 
 // refuse answers a request that is not allowed, in the form that the client understands.
 func refuse(w http.ResponseWriter, r *http.Request, err error) {
@@ -148,22 +158,19 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 		status, code, grpc = http.StatusServiceUnavailable, "UNAVAILABLE", "14"
 		w.Header().Set("Retry-After", "5")
 	}
-	var body any = map[string]string{"error": err.Error()}
 	switch {
 	case strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc"):
 		w.Header().Set("Content-Type", "application/grpc")
 		w.Header().Set("Grpc-Status", grpc)
 		w.Header().Set("Grpc-Message", url.PathEscape(err.Error()))
-		return
 	case strings.HasPrefix(r.URL.Path, atlasapi.Prefix):
 		atlasapi.WriteError(w, status, err.Error())
-		return
 	case r.URL.Path == "/graphql":
-		body = map[string]any{"errors": []any{map[string]any{"message": err.Error(), "extensions": map[string]string{"code": code}}}, "data": nil}
+		problem := map[string]any{"message": err.Error(), "extensions": map[string]string{"code": code}}
+		writeJSON(w, status, map[string]any{"errors": []any{problem}, "data": nil})
+	default:
+		source.ErrorResponse{Error: err.Error()}.Send(w, r, status)
 	}
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(body) // the client may be gone
 }
 
 // mayUseField returns an error if an identity may not use a field, such as Mutation.setRegion.

@@ -7,18 +7,24 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
+	"time"
 
 	"headwater/access"
 	"headwater/ingest/source"
 )
+
+// minKeyAge is the lowest oidc-max-key-age. Keys must outlast the minute between two refreshes.
+const minKeyAge = 2 * time.Minute
 
 // provider returns the OpenID provider, or nil if there is none.
 func (c *AccessConfig) provider() (*access.Provider, error) {
 	o := c.OIDC
 	forClient := o.ClientSecret+o.ClientSecretFile != "" || len(o.Scopes) > 0
 	if o.Issuer == "" {
-		if o.Audience+o.RolesClaim+o.NameClaim+o.GroupsClaim+o.ClientID+o.DefaultRole != "" || len(o.Roles)+len(o.Domains) > 0 || forClient {
+		if o.Audience+o.RolesClaim+o.NameClaim+o.GroupsClaim+o.ClientID+o.DefaultRole != "" || len(o.Roles)+len(o.Domains) > 0 || forClient ||
+			bool(o.RequireVerifiedEmail) || o.MaxKeyAge != 0 || len(o.MCPScopes) > 0 {
 			return nil, errors.New("oidc-issuer: must be set, as other settings of OpenID Connect are")
 		}
 		return nil, nil
@@ -33,6 +39,8 @@ func (c *AccessConfig) provider() (*access.Provider, error) {
 		return nil, errors.New("oidc-audience: must be set, or oidc-client-id, so that tokens for other services are refused")
 	case o.ClientID == "" && forClient:
 		return nil, errors.New("oidc-client-id: must be set, as the client's secret or scopes are")
+	case o.MaxKeyAge != 0 && time.Duration(o.MaxKeyAge) < minKeyAge:
+		return nil, fmt.Errorf("oidc-max-key-age: must be at least %s, since keys are fetched once a minute", minKeyAge)
 	case o.DefaultRole != "" && o.Issuer == access.GoogleIssuer:
 		return nil, errors.New("oidc-default-role: anybody can get a token from Google; give the role to your domain with oidc-domains")
 	}
@@ -57,6 +65,7 @@ func (c *AccessConfig) provider() (*access.Provider, error) {
 	return access.NewProvider(access.ProviderOptions{
 		Issuer: o.Issuer, Audience: o.Audience, ClientID: o.ClientID, NameClaim: o.NameClaim, RolesClaim: o.RolesClaim, Roles: o.Roles,
 		GroupsClaim: o.GroupsClaim, DefaultRole: access.Role(o.DefaultRole), Domains: domains,
+		RequireVerifiedEmail: bool(o.RequireVerifiedEmail), MaxKeyAge: time.Duration(o.MaxKeyAge),
 	}), nil
 }
 
@@ -93,6 +102,7 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 		"GET " + access.LoginPath:    (*access.SignIn).ServeLogin,
 		"GET " + access.CallbackPath: (*access.SignIn).ServeCallback,
 		"POST " + access.LogoutPath:  (*access.SignIn).ServeLogout,
+		"GET " + access.LogoutPath:   (*access.SignIn).ServeLogoutForm,
 	} {
 		s.handleFunc(pattern, access.Public, func(w http.ResponseWriter, r *http.Request) {
 			if s.auth.SignIn == nil {
@@ -111,10 +121,14 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 		}
 		writeJSON(w, http.StatusOK, account)
 	})
+	s.handleFunc("GET "+SignInWarningsPath, access.Administer, s.serveSignInWarnings)
 
 	base := strings.TrimRight(publicURL, "/")
 	if c.OIDC.Issuer != "" && base != "" {
 		s.mcpMetadata = base + resourceMetadataPath + mcpResource
+		s.auth.MCPResource = base + mcpResource
+	} else if len(c.OIDC.MCPScopes) > 0 && !behindGateways {
+		return errors.New("public-url: must be set with oidc-mcp-scopes, since MCP clients request their tokens for that URL")
 	}
 	s.handleFunc("GET "+resourceMetadataPath+mcpResource, access.Public, func(w http.ResponseWriter, _ *http.Request) {
 		if s.mcpMetadata == "" {
@@ -122,9 +136,18 @@ func (s *router) routeSignIn(c *AccessConfig, publicURL string, behindGateways b
 			return
 		}
 		writeJSON(w, http.StatusOK, map[string]any{
-			"resource": base + mcpResource, "resource_name": "headwater", "authorization_servers": []string{c.OIDC.Issuer},
-			"scopes_supported": append([]string{"openid", "email", "profile"}, c.OIDC.Scopes...), "bearer_methods_supported": []string{"header"},
+			"resource": s.auth.MCPResource, "resource_name": "headwater", "authorization_servers": []string{c.OIDC.Issuer},
+			"scopes_supported": c.mcpScopes(s.auth.Provider), "bearer_methods_supported": []string{"header"},
 		})
 	})
 	return nil
+}
+
+// mcpScopes returns the scopes that MCP clients are told to request.
+func (c *AccessConfig) mcpScopes(p *access.Provider) []string {
+	if len(c.OIDC.MCPScopes) > 0 {
+		return c.OIDC.MCPScopes
+	}
+	// MCP leaves it to the client whether it wants a refresh token.
+	return slices.DeleteFunc(p.Scopes(c.OIDC.Scopes), func(scope string) bool { return scope == "offline_access" })
 }

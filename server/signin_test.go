@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/coreos/go-oidc/v3/oidc/oidctest"
@@ -37,6 +38,8 @@ func TestInvalidSignInSettings(t *testing.T) {
 		client + ", domains: {'@shop.example': reader}":                "is not a domain",
 		client + ", domains: {shop.example: boss}":                     `oidc-domains: shop.example: "boss"`,
 		client + ", clientSecretFile: missing":                         "oidc-client-secret-file: ",
+		client + ", maxKeyAge: 30s":                                    "oidc-max-key-age: must be at least",
+		"requireVerifiedEmail: true":                                   "oidc-issuer: must be set",
 		google:                                                         "Google requires",
 		google + ", clientSecret: s, defaultRole: reader":              "anybody can get a token",
 	} {
@@ -86,4 +89,55 @@ func TestSignInRoutes(t *testing.T) {
 			t.Errorf("%s: %d %s, want %s", tc.path, w.Code, got, tc.want)
 		}
 	}
+}
+
+func TestScopesForMCP(t *testing.T) {
+	const entra, other = "issuer: https://login.microsoftonline.com/t/v2.0", "issuer: https://login.example"
+	for oidc, want := range map[string]string{
+		other:                            `["openid","email","profile","groups"]`,
+		entra:                            `["openid","email","profile"]`,
+		entra + ", mcpScopes: [lineage]": `["lineage"]`,
+	} {
+		s, err := signInRouter(t, oidc+", clientID: h, scopes: [offline_access, groups]", "https://tools.example", false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w := httptest.NewRecorder()
+		s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, resourceMetadataPath+mcpResource, nil))
+		if !strings.Contains(w.Body.String(), `"scopes_supported":`+want) {
+			t.Errorf("%s: %s, want %s", oidc, w.Body, want)
+		}
+	}
+}
+
+// A lineCounter counts the lines of a log that have a text.
+type lineCounter struct {
+	text  string
+	count atomic.Int32
+}
+
+func (c *lineCounter) Write(line []byte) (int, error) {
+	if strings.Contains(string(line), c.text) {
+		c.count.Add(1)
+	}
+	return len(line), nil
+}
+
+func TestServersCheckTheProviderWhenTheyStart(t *testing.T) {
+	warnings := &lineCounter{text: "but the provider calls itself"}
+	logger := slog.New(slog.NewTextHandler(warnings, nil))
+	rc, gc := regionConfigForTest(t), gatewayConfigForTest(t)
+	rc.OIDC.Issuer, rc.OIDC.Audience = discoverableProvider(t)+"/", "h"
+	gc.OIDC, rc.Cluster, gc.Cluster = rc.OIDC, "cluster", "cluster"
+	region, err := OpenRegion(t.Context(), rc, logger)
+	if err != nil {
+		t.Fatal(err)
+	}
+	running(t, region.Run)
+	gateway := &Gateway{Config: gc, Logger: logger}
+	if err := gateway.Open(); err != nil {
+		t.Fatal(err)
+	}
+	running(t, gateway.Run)
+	eventually(t, "both have warned", func() bool { return warnings.count.Load() == 2 })
 }
