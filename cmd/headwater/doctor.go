@@ -6,18 +6,22 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
 
 	"headwater/ingest/pull"
 	"headwater/internal/apiclient"
+	"headwater/server"
 )
 
 // A diagnosis is what doctor prints.
 type diagnosis struct {
 	Regions     []apiclient.SourceStatesRegionsRegion `json:"regions"`
 	Connections *reportAnswer                         `json:"connections"`
+	// SignIn has warnings, which do not change the exit code.
+	SignIn []string `json:"signIn,omitempty"`
 }
 
 func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
@@ -29,7 +33,8 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			if len(args) > 0 {
 				return errUsage
 			}
-			api := connect().api()
+			c := connect()
+			api := c.api()
 			states, err := apiclient.SourceStates(ctx, api)
 			if err != nil {
 				return err
@@ -44,6 +49,9 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			d := diagnosis{Regions: states.Regions}
 			if d.Connections, err = fetchReport(ctx, readPage, log, 0, time.Now()); err != nil {
 				return err
+			}
+			if d.SignIn, err = signInWarnings(ctx, c); err != nil {
+				fmt.Fprintln(log, "sign-in was not checked:", err)
 			}
 			if *asJSON {
 				err = printJSON(out, d)
@@ -61,6 +69,26 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			return nil
 		}
 	}
+}
+
+// signInWarnings returns the server's warnings about signing in. Only admins get them, and older servers have none.
+func signInWarnings(ctx context.Context, c client) ([]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	res, err := c.send(ctx, http.MethodGet, server.SignInWarningsPath, nil)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = res.Body.Close() }()
+	switch res.StatusCode {
+	case http.StatusOK:
+		var answer struct{ Warnings []string }
+		err := json.NewDecoder(res.Body).Decode(&answer)
+		return answer.Warnings, err
+	case http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound:
+		return nil, nil
+	}
+	return nil, fmt.Errorf("the server answers %s", res.Status)
 }
 
 // failing returns how many sources have an error.
@@ -131,9 +159,15 @@ func (d diagnosis) print(out io.Writer) error {
 			}
 		}
 	}
+	if len(d.SignIn) > 0 {
+		fmt.Fprintln(out, "\nSign-in")
+	}
+	for _, warning := range d.SignIn {
+		fmt.Fprintf(out, "  %s\n", escapeControls(warning))
+	}
 	fmt.Fprintln(out)
 	d.Connections.printCaveats(out)
-	if n := d.Connections.FindingCount + d.failing(); n > 0 {
+	if n := d.Connections.FindingCount + d.failing() + len(d.SignIn); n > 0 {
 		fmt.Fprintln(out, plural(n, "thing"), "to mend")
 	} else if d.Connections.Complete && len(d.Connections.Doubts) > 0 {
 		fmt.Fprintln(out, "nothing to mend in the connections; see the doubts above")

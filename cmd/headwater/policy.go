@@ -25,7 +25,7 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			groups = append(groups, s)
 			return nil
 		})
-		f.Func("identity", "set: who else may see it, by their `name` in the audit trail; can be repeated", func(s string) error {
+		f.Func("identity", "set: who else may see it, by their `name` in the audit trail, or as 'id ID' with their ID at the OpenID provider; can be repeated", func(s string) error {
 			identities = append(identities, s)
 			return nil
 		})
