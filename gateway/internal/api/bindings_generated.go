@@ -5173,7 +5173,7 @@ type Policy {
   tag: String!
   "The groups whose members may see the tag."
   groups: [String!]!
-  "Who else may, by their names in the audit trail, such as ` + "`" + `ann@example.com` + "`" + ` or ` + "`" + `token airflow` + "`" + `."
+  "Who else may, by their names in the audit trail, such as ` + "`" + `ann@example.com` + "`" + ` or ` + "`" + `token airflow` + "`" + `, or as ` + "`" + `id ID` + "`" + ` with their ID at the OpenID provider."
   identities: [String!]!
   "The reason for the policy, or an empty string."
   why: String!

@@ -800,7 +800,7 @@ type Policy struct {
 	Tag string `json:"tag"`
 	// The groups whose members may see the tag.
 	Groups []string `json:"groups"`
-	// Who else may, by their names in the audit trail, such as `ann@example.com` or `token airflow`.
+	// Who else may, by their names in the audit trail, such as `ann@example.com` or `token airflow`, or as `id ID` with their ID at the OpenID provider.
 	Identities []string `json:"identities"`
 	// The reason for the policy, or an empty string.
 	Why string `json:"why"`
