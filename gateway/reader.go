@@ -23,7 +23,7 @@ func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
 // checkCatalog returns an error until a catalog is known.
 func (g *Gateway) checkCatalog() error {
 	g.mu.Lock()
-	applied := g.catalogApplied
+	applied := g.catalogApplied && g.index.Catalog().Version() > 0
 	g.mu.Unlock()
 	if state, _ := g.Catalog.Now(); !applied || state.Version() == 0 {
 		return fmt.Errorf("%w: gateway %q has not received the catalog yet; does a majority of the gateways run?",

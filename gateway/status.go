@@ -131,6 +131,9 @@ func (g *Gateway) NotReadyReason() string {
 	if state, age := g.Catalog.Now(); state.Version() == 0 && age.Leader == "" {
 		return "the catalog has not been received, and no leader is known"
 	}
+	if g.checkCatalog() != nil {
+		return "the catalog is being applied"
+	}
 	if region := g.firstUnindexed(false); region != "" {
 		return fmt.Sprintf("the names of region %q are being read", region)
 	}

@@ -56,10 +56,10 @@ func (a *admin) status(ctx context.Context) error {
 	return err
 }
 
-// clusterStatus returns nil for a server that runs alone, and for a release that does not describe its cluster.
+// clusterStatus returns nil for a server that is no gateway, and for a release that does not describe its cluster.
 func clusterStatus(ctx context.Context, client *apiclient.Client) (*apiclient.ClusterStatus, error) {
 	r, err := apiclient.Cluster(ctx, client)
-	if err != nil && strings.Contains(err.Error(), "Cannot query field") {
+	if reason := fmt.Sprint(err); strings.Contains(reason, "Cannot query") || strings.Contains(reason, "no catalog") {
 		return nil, nil
 	}
 	return r.Catalog.Cluster, err

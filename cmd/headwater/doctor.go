@@ -20,8 +20,9 @@ import (
 type diagnosis struct {
 	Regions     []apiclient.SourceStatesRegionsRegion `json:"regions"`
 	Connections *reportAnswer                         `json:"connections"`
-	// SignIn has warnings, which do not change the exit code.
-	SignIn []string `json:"signIn,omitempty"`
+	// Gateways and SignIn have warnings, which do not change the exit code.
+	Gateways []string `json:"gateways,omitempty"`
+	SignIn   []string `json:"signIn,omitempty"`
 }
 
 func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
@@ -52,6 +53,13 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			}
 			if d.SignIn, err = signInWarnings(ctx, c); err != nil {
 				fmt.Fprintln(log, "sign-in was not checked:", err)
+			}
+			if cluster, err := clusterStatus(ctx, api); err != nil {
+				fmt.Fprintln(log, "the gateways were not checked:", err)
+			} else if cluster != nil {
+				for _, p := range cluster.Problems {
+					d.Gateways = append(d.Gateways, p.Message)
+				}
 			}
 			if *asJSON {
 				err = printJSON(out, d)
@@ -159,15 +167,11 @@ func (d diagnosis) print(out io.Writer) error {
 			}
 		}
 	}
-	if len(d.SignIn) > 0 {
-		fmt.Fprintln(out, "\nSign-in")
-	}
-	for _, warning := range d.SignIn {
-		fmt.Fprintf(out, "  %s\n", escapeControls(warning))
-	}
+	printWarnings(out, "Gateways", d.Gateways)
+	printWarnings(out, "Sign-in", d.SignIn)
 	fmt.Fprintln(out)
 	d.Connections.printCaveats(out)
-	if n := d.Connections.FindingCount + d.failing() + len(d.SignIn); n > 0 {
+	if n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn); n > 0 {
 		fmt.Fprintln(out, plural(n, "thing"), "to mend")
 	} else if d.Connections.Complete && len(d.Connections.Doubts) > 0 {
 		fmt.Fprintln(out, "nothing to mend in the connections; see the doubts above")
@@ -175,4 +179,14 @@ func (d diagnosis) print(out io.Writer) error {
 		fmt.Fprintln(out, "nothing to mend")
 	}
 	return nil
+}
+
+// printWarnings prints a section, unless it is empty.
+func printWarnings(out io.Writer, title string, warnings []string) {
+	if len(warnings) > 0 {
+		fmt.Fprintln(out, "\n"+title)
+	}
+	for _, warning := range warnings {
+		fmt.Fprintf(out, "  %s\n", escapeControls(warning))
+	}
 }

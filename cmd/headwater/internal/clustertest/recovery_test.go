@@ -36,6 +36,10 @@ func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
 	}
 	wantParts(t, output(t, survivor.url, "backup --allow-stale --json "+archive), "STALE", `"stale": true`)
 	wantParts(t, output(t, survivor.url, "admin status"), "no leader", "catalog hash", "gateway g2 has no vote")
+	wantParts(t, output(t, survivor.url, "doctor"), "gateway g2 has no vote")
+	if said := output(t, c.region.url, "doctor"); strings.Contains(said, "not checked") {
+		t.Errorf("doctor at a region: %s", said)
+	}
 
 	wantParts(t, output(t, survivor.url, "admin gateway recover g1"), "gateway g3 is in the new cluster")
 	eventually(t, "all gateways follow the region again", c.agree)
