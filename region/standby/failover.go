@@ -21,8 +21,16 @@ type Failover struct {
 	After time.Duration
 }
 
+// size returns the number of copies, or 0 if f is nil.
+func (f *Failover) size() int {
+	if f == nil {
+		return 0
+	}
+	return len(f.Copies)
+}
+
 const (
-	// probeInterval is how often a standby with a Failover asks each copy for its status.
+	// probeInterval is how often a primary, or a standby with a Failover, asks each copy for its status.
 	probeInterval = pollTime / 4
 	// campaignInterval is how often it decides what to do about the answers.
 	campaignInterval = probeInterval / 4
@@ -242,7 +250,7 @@ func (e *election) decideTakeover(own term.Status, silence time.Duration, wanted
 	for _, address := range slices.Sorted(maps.Keys(e.answers)) {
 		answers = append(answers, e.answers[address])
 	}
-	voters, _, err := elect(own, answers, Takeover{})
+	voters, _, err := elect(own, answers, Takeover{}, e.size())
 	if err != nil {
 		e.waiting = err
 		return d

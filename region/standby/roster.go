@@ -24,7 +24,7 @@ type follower struct {
 	counts bool
 }
 
-func (f *follower) connected() bool { return f != nil && time.Since(f.polled) < lease }
+func (f *follower) connected() bool { return f != nil && time.Since(f.polled) < contactTime }
 
 // heard notes a request of a standby. One that asks for the log has the graph, and could take the region's place.
 func (s *Source) heard(r *http.Request, q *request) error {
@@ -52,6 +52,7 @@ func (s *Source) heard(r *http.Request, q *request) error {
 			return err
 		}
 	}
+	s.lease.expect(q.Standby)
 	f.polled, f.confirmed, f.state = f.seen, q.After.Offset, q.From
 	for id, f := range s.standbys {
 		// A standby of a version without terms can't be listed, and counts at once.
@@ -88,8 +89,11 @@ func (s *Source) enlist(p term.Peer, dialed string) error {
 		switch f := s.standbys[other.ID]; {
 		case other.ID == p.ID:
 			standbys = append(standbys, p)
-		case f == nil, other.Address == p.Address && !f.connected():
+		case f == nil:
+		case other.Address == p.Address && (!f.connected() || !s.displaced[other.ID] && !s.displaced[p.ID]):
+			// The machine has returned with another folder. The new floor covers what the old one has confirmed.
 			delete(s.standbys, other.ID)
+			s.displaced[other.ID] = true
 		case time.Since(f.seen) > absence:
 			f.counts = false
 		default:

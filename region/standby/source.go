@@ -21,8 +21,8 @@ import (
 var ErrNotCopied = fmt.Errorf("%w: no standby has confirmed that it has a copy", graph.ErrUnavailable)
 
 const (
-	// lease is how long a standby counts as connected after it was last heard from.
-	lease = 5 * pollTime
+	// contactTime is how long a standby counts as connected after it was last heard from.
+	contactTime = 5 * pollTime
 	// retention is how long log entries are kept for a standby that is not connected. After that it has to copy the graph.
 	retention = time.Hour
 	// absence is after how long without contact a standby leaves the roster, if another one is connected. Until then no takeover
@@ -44,9 +44,15 @@ type Source struct {
 	sender sender
 	log    *log.Log
 	term   *term.File
+	lease  *lease
 
 	mu       sync.Mutex // guards the fields below
 	standbys map[string]*follower
+	// displaced has the IDs of standbys whose address another has taken. If one returns, both run and report the same
+	// address, and they must not displace each other in turn.
+	displaced map[string]bool
+	// grantorSeen is when a gateway that can grant terms last asked for the region's status.
+	grantorSeen time.Time
 	// acknowledged is the offset up to which a standby has confirmed the log, or may have before the region started.
 	acknowledged uint64
 	progress     chan struct{} // closed and replaced whenever a standby confirms entries
@@ -72,7 +78,10 @@ func NewSource(region, dir string, l *log.Log, g Graph, logger *slog.Logger) (*S
 	if err != nil {
 		return nil, err
 	}
-	s := &Source{log: l, term: t, standbys: map[string]*follower{}, acknowledged: last, progress: make(chan struct{})}
+	s := &Source{
+		log: l, term: t, lease: newLease(), standbys: map[string]*follower{}, displaced: map[string]bool{},
+		acknowledged: last, progress: make(chan struct{}),
+	}
 	s.sender = sender{
 		region: region, dir: dir, term: t, log: func() *log.Log { return l }, backup: g.Backup, admit: s.heard, logger: logger,
 	}
@@ -115,11 +124,15 @@ func (s *Source) Announce(ctx context.Context, c term.Client) error {
 	return s.Superseded()
 }
 
-// Watch goes on exchanging rosters until ctx ends, or the region is superseded, which it returns as an error.
+// Watch goes on exchanging rosters, which renews the lease, until ctx ends or the region is superseded, which it
+// returns as an error.
 func (s *Source) Watch(ctx context.Context, c term.Client) error {
 	next := func() ([]string, term.Request) { return greeting(s.sender.region, s.term) }
-	return c.Watch(ctx, pollTime, next, func(a term.Answer) error {
-		return errors.Join(s.term.Learn(a.State), s.Superseded())
+	return c.Watch(ctx, probeInterval, next, func(a term.Answer) error {
+		roster := s.Roster() // the answer may bring that of a successor
+		err := errors.Join(s.term.Learn(a.State), s.Superseded())
+		s.lease.observe(a, roster)
+		return err
 	})
 }
 
@@ -165,7 +178,7 @@ func (s *Source) Wait(ctx context.Context, offset uint64) error {
 		}
 		select {
 		case <-progress:
-		case <-time.After(lease):
+		case <-time.After(contactTime):
 		case <-ctx.Done():
 			return fmt.Errorf("%w: %w", ErrNotCopied, ctx.Err())
 		}
@@ -193,6 +206,11 @@ func (s *Source) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	serveJSON(w, r, func(q term.Request) (term.Status, error) {
 		if err := checkRegion(s.sender.region, q.Region); err != nil {
 			return term.Status{}, err
+		}
+		if q.From.ID == "" && q.Granted.To != "" {
+			s.mu.Lock()
+			s.grantorSeen = time.Now()
+			s.mu.Unlock()
 		}
 		err := s.term.Learn(q.From)
 		return term.Status{State: s.term.State(), End: s.log.End().Offset}, err

@@ -12,13 +12,16 @@
 //  1. A confirmation counts only if the standby is in the roster (see package term), and has stored that roster, as have
 //     all other standbys that are connected.
 //  2. A takeover needs a promise of every standby in the newest roster. After its promise a standby stores no entry of an
-//     earlier term, so the old primary gets no more confirmations.
+//     earlier term, so the old primary gets no more confirmations. With a [Failover], a primary that has stepped down
+//     can take the place of one standby; see elect.
 //  3. The new primary first copies the longest of their logs, which has all that any of them has confirmed.
 //  4. That log must reach the roster's floor, which covers what standbys of earlier rosters have confirmed.
 //  5. No copy is ever deleted. One that a later term does not continue is moved aside. With a [Failover], which
 //     implies that the region waits for its standbys, only the last of those is kept.
 //
 // A standby that was away while another one joined learns of it from that one, or from the operator (Takeover.Ask).
+//
+// The same promises tell a primary that it has not been replaced; see [Source.CheckLease].
 //
 // A standby with a [Failover] makes the same takeover by itself, once the gateways have granted it the term.
 package standby
@@ -169,6 +172,9 @@ func (s *Standby) load() (err error) {
 	_, noGraph := os.Stat(filepath.Join(s.o.Dir, graphDir))
 	s.hasBase, s.base.Position = noGraph == nil && (position != nil || last > 0), max(copied, first-1)
 	err = s.term.Update(func(t *term.State) {
+		if !t.Standby && !t.Primary() {
+			t.FormerID = t.ID
+		}
 		if !t.Standby { // a new ID, because the folder may be a backup of the primary's
 			t.ID, t.Standby = rand.Text(), true
 		}

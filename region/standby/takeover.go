@@ -104,7 +104,7 @@ func (s *Standby) takeOver(ctx context.Context, q takeoverRequest) (none term.Ro
 	if err != nil {
 		return none, err
 	}
-	voters, _, err := elect(s.termStatus(), answers, q.Takeover)
+	voters, _, err := elect(s.termStatus(), answers, q.Takeover, s.o.Failover.size())
 	if err != nil {
 		return none, err
 	}
@@ -132,7 +132,7 @@ func (s *Standby) beginTerm(
 	if err != nil {
 		return none, err
 	}
-	voters, furthest, err := elect(s.termStatus(), answers, q.Takeover)
+	voters, furthest, err := elect(s.termStatus(), answers, q.Takeover, s.o.Failover.size())
 	if err == nil {
 		err = s.catchUp(ctx, furthest, number)
 	}
@@ -179,71 +179,6 @@ func (s *Standby) ask(ctx context.Context, addresses []string, q term.Request) (
 	return answers, ctx.Err()
 }
 
-// elect returns the other standbys that take part in a takeover, and the one to copy from, which is nil if own is the
-// furthest. It returns an error if an acknowledged event could be lost. own has the newest roster of all.
-func elect(own term.Status, answers []term.Answer, t Takeover) (voters []term.Answer, furthest *term.Answer, err error) {
-	roster := own.Roster
-	// The logs of these copies are prefixes of the last primary's, so the longest contains the others.
-	current := func(s term.State) bool {
-		_, listed := roster.Standby(s.ID)
-		return listed || s.LogTerm == roster.Term
-	}
-	answered := map[string]bool{own.ID: true}
-	failed := map[string]error{}
-	for _, a := range answers {
-		switch {
-		case a.Err != nil:
-			failed[a.Address] = a.Err
-		case a.Roster.Group != roster.Group || answered[a.ID]:
-		case a.Primary() && a.ID == roster.Primary.ID:
-			return nil, nil, fmt.Errorf("the primary at %s is running; stop it first", a.Address)
-		case a.Standby && current(a.State):
-			answered[a.ID], voters = true, append(voters, a)
-		}
-	}
-
-	var missing []error
-	require := func(address string, why error) {
-		if why != nil && !slices.Contains(t.Without, address) {
-			missing = append(missing, fmt.Errorf("the standby at %s may have acknowledged events that no other has: %w. "+
-				"Start it on its folder; or, if that is lost and stays off, give up such events with `headwater takeover --without %[1]s`", address, why))
-		}
-		delete(failed, address)
-	}
-	for _, p := range roster.Standbys {
-		if !answered[p.ID] {
-			require(p.Address, cmp.Or(failed[p.Address], errors.New("what runs there has another folder")))
-		}
-	}
-	for _, address := range t.Ask {
-		if address != roster.Primary.Address {
-			require(address, failed[address])
-		}
-	}
-	if len(missing) > 0 {
-		return nil, nil, errors.Join(missing...)
-	}
-
-	if !current(own.State) && len(voters) > 0 {
-		return nil, nil, fmt.Errorf("this copy is from an earlier term; take over at %s instead", voters[0].Address)
-	}
-	// Offsets of a copy that is not current say nothing: its entries may be others.
-	var end uint64
-	if current(own.State) {
-		end = own.End
-	}
-	for i, v := range voters {
-		if v.End > end {
-			furthest, end = &voters[i], v.End
-		}
-	}
-	if end < roster.Floor && !slices.Contains(t.Without, roster.Primary.Address) {
-		return nil, nil, fmt.Errorf("events up to position %d may have been acknowledged, but the standbys have them only up to %d. "+
-			"Start the primary at %s; or, if it is lost, give up the rest with `headwater takeover --without %[3]s`", roster.Floor, end, roster.Primary.Address)
-	}
-	return voters, furthest, nil
-}
-
 // catchUp copies what another standby has beyond this one.
 func (s *Standby) catchUp(ctx context.Context, furthest *term.Answer, number uint64) error {
 	if furthest == nil {
@@ -288,5 +223,6 @@ func (s *Standby) promote(number uint64, address string, voters []term.Answer) (
 // becomePrimary makes a copy whose log goes up to end the primary.
 func becomePrimary(t *term.State, number uint64, address string, standbys []term.Peer, end uint64) {
 	t.Roster = t.Roster.With(term.Peer{ID: t.ID, Address: address}, standbys, end)
+	t.Roster.BaseTerm, t.Roster.BaseEnd, t.FormerID = t.LogTerm, end, ""
 	t.Roster.Term, t.LogTerm, t.Standby, t.GraphEnd = number, number, false, 0
 }

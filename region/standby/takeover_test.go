@@ -176,7 +176,7 @@ func TestElect(t *testing.T) {
 		"floor_given_up":                {[]term.Answer{at("a:1", "a", 2, 9)}, Takeover{Without: []string{"b:1", "p:1"}}, "itself"},
 	} {
 		got := "itself"
-		if _, furthest, err := elect(c.copies[0].Status, c.copies[1:], c.Takeover); err != nil {
+		if _, furthest, err := elect(c.copies[0].Status, c.copies[1:], c.Takeover, 0); err != nil {
 			got = err.Error()
 		} else if furthest != nil {
 			got = "from " + furthest.Address

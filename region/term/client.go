@@ -89,13 +89,15 @@ type Answer struct {
 	Status
 	Address string
 	Err     error
+	// Sent is when the request was sent. The status is not older than that.
+	Sent time.Time
 }
 
 // Ask asks one copy, for at most two seconds.
 func (c Client) Ask(ctx context.Context, address string, q Request) Answer {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	a := Answer{Address: address}
+	a := Answer{Address: address, Sent: time.Now()}
 	a.Err = c.Call(ctx, address, Path, q, &a.Status)
 	return a
 }

@@ -31,11 +31,15 @@ type Roster struct {
 	Standbys []Peer `json:"standbys"`
 	// Floor is the offset of the log up to which events may have been acknowledged under earlier rosters.
 	Floor uint64 `json:"floor"`
+	// BaseTerm and BaseEnd say which log the term began with: that of the primary of BaseTerm, up to BaseEnd. Earlier
+	// releases leave both 0.
+	BaseTerm uint64 `json:"baseTerm,omitzero"`
+	BaseEnd  uint64 `json:"baseEnd,omitzero"`
 	// Former has the addresses of earlier copies, newest first. They are sent the roster in case they return.
 	Former []string `json:"former"`
 }
 
-// maxFormer limits Roster.Former, since each address costs a connection attempt a second.
+// maxFormer limits Roster.Former, since each address costs several connection attempts a second.
 const maxFormer = 8
 
 // Compare orders rosters of one group from old to new. Two primaries have the same term only if each was forced to take
@@ -79,6 +83,8 @@ func (r Roster) With(primary Peer, standbys []Peer, floor uint64) Roster {
 // A State is what one copy knows about itself and the others.
 type State struct {
 	ID string `json:"id"`
+	// FormerID is the ID that a standby had as the primary, if it has stepped down for a takeover.
+	FormerID string `json:"formerId,omitzero"`
 	// Standby is set from when a standby opens the folder until it takes over.
 	Standby bool   `json:"standby"`
 	Roster  Roster `json:"roster"`
