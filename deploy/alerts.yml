@@ -23,6 +23,13 @@ groups:
         annotations:
           summary: "The standby {{ $labels.instance }} does not hear from its region, and could lose events if it took over."
           runbook: docs/operators.md#a-region-has-lost-its-machine
+      - alert: HeadwaterFailoverNotReady
+        expr: headwater_failover_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The region would not survive the loss of its primary {{ $labels.instance }}. /readyz?for=failover says why."
+          runbook: docs/backup.md#checking-that-a-takeover-would-work
       - alert: HeadwaterDiskAlmostFull
         expr: headwater_disk_free_bytes < 5e9
         for: 5m

@@ -24,7 +24,7 @@ func (s *Region) atlasFormats() ingest.Formats {
 func (s *Region) routeAtlas(catalog api.Catalog) {
 	s.expiries = append(s.expiries, atlas.Expire)
 	s.router.handle(atlasapi.Prefix, access.Read, atlasapi.New(atlasapi.Options{
-		Reader: s.router.guard.Reader(s.Node.Doubted(s.doubt)), Catalog: catalog, Clusters: atlas.Clusters(s.config.AtlasClusters),
+		Reader: s.router.guard.Reader(checkedReader{s}), Catalog: catalog, Clusters: atlas.Clusters(s.config.AtlasClusters),
 		Timeout: time.Duration(s.config.Timeout), Incomplete: s.metrics.incomplete, Log: s.logger,
 	}))
 	s.router.handle(http.MethodPost+" "+atlasImportPath, access.Produce, &atlasImport{region: s, turn: make(chan struct{}, 1)})

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
+	"errors"
 	"io"
 	"log/slog"
 	"net"
@@ -19,6 +20,7 @@ import (
 	"headwater/ingest/source"
 	"headwater/ingest/trace"
 	"headwater/region/standby"
+	"headwater/region/term"
 )
 
 // A regionCopy is one of the copies of a region with failover.
@@ -209,5 +211,56 @@ func TestInvalidFailoverSettings(t *testing.T) {
 		if err := c.check(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
+	}
+}
+
+// The other standby lacks an event, and has either only promised the successor's term or also stored its roster.
+func TestFormerPrimaryMakesUpForLostSuccessor(t *testing.T) {
+	t.Parallel()
+	for name, heard := range map[string]bool{"promised": false, "heard_of_roster": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			copies := startCopies(t, regionConfigForTest(t), 3)
+			old, successor, other := copies[0], copies[1], copies[2]
+			client := person{t, http.DefaultClient, ""}
+			awaitReadyz(t, old.config.Listen, "for=failover", "503 [primary] no gateway")
+			other.stop()
+			status, body := client.post("http://"+old.config.Listen+"/api/v1/lineage", eventOf("j", "a", "b"))
+			if status != http.StatusCreated {
+				t.Fatal(status, body)
+			}
+			old.stop()
+			successor.stop()
+
+			takeOver := func(c RegionConfig) (term.Roster, error) {
+				return standby.TakeOver(t.Context(), standby.Options{
+					Region: c.Region, URL: "http://", Address: c.Listen, Dir: c.Data, Log: slog.New(slog.DiscardHandler),
+				}, standby.Takeover{})
+			}
+			other.start(t)
+			awaitReadyz(t, other.config.Listen, "", "503 [standby]")
+			roster, err := takeOver(successor.config)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if heard {
+				q := term.Request{Region: roster.Region, From: term.State{Roster: roster}}
+				term.Client{HTTP: http.DefaultClient, Scheme: "http://"}.Ask(t.Context(), other.config.Listen, q)
+			}
+			other.stop() // so that it does not give the successor time to start
+			other.start(t)
+			awaitReadyz(t, other.config.Listen, "", "503 [standby]")
+			old.start(t)
+			awaitReadyz(t, old.config.Listen, "", "503 [standby]")
+
+			if _, err := takeOver(other.config); !errors.Is(err, standby.ErrContinues) {
+				t.Fatal(err)
+			}
+			awaitReadyz(t, other.config.Listen, "", "200 [primary]")
+			_, body = client.graphql("http://"+other.config.Listen, `{ node(of: {name: "b"}) { name } }`)
+			if !strings.Contains(body, `"name":"b"`) {
+				t.Errorf("the acknowledged event is missing: %s", body)
+			}
+		})
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/access"
+	"headwater/gateway/federation"
 	"headwater/gateway/feed"
 	"headwater/region/cdc"
 )
@@ -71,16 +72,13 @@ func routeFeed(serving context.Context, r *router, m *metrics, f *feed.Feed) {
 	m.gauge("headwater_feed_followers", "Clients that follow the change feed, including the publisher for Kafka.", func() float64 { return float64(st.Followers.Load()) })
 }
 
-// feedGraph returns the region's own graph. It is a feed.Feed's Graph, and never fails.
-func (s *Region) feedGraph() (*feed.Graph, error) {
-	own := &feed.Graph{
-		Reader:  s.Node.Background(),
-		Regions: map[string]feed.Region{s.config.Region: {Source: cdc.Region{Store: s.Store, Node: s.Node}}},
-	}
-	if s.config.ServeGateways {
-		own.Reader = s.Node.Doubted(s.doubt) // a standby may have taken over
-	}
-	return own, nil
+// feedGraph returns the region's own graph as clients read it. It is a feed.Feed's Graph, and never fails.
+func (s *Region) feedGraph() (*feed.Graph, error) { return s.ownGraph(checkedNames{s}), nil }
+
+// ownGraph returns the region's own graph. names, unless nil, says when it is a gap.
+func (s *Region) ownGraph(names federation.Names) *feed.Graph {
+	own := feed.Region{Source: cdc.Region{Store: s.Store, Node: s.Node}, Names: names}
+	return &feed.Graph{Reader: s.Node.Background(), Regions: map[string]feed.Region{s.config.Region: own}}
 }
 
 // openFeed serves exports and the change feed of the region's own graph, and its changes to gateways.
@@ -88,7 +86,7 @@ func (s *Region) openFeed() error {
 	f := &feed.Feed{Graph: s.feedGraph}
 	routeFeed(s.serving, s.router, s.metrics, f)
 	if s.config.ServeGateways {
-		changes := cdc.Handler(cdc.Region{Store: s.Store, Node: s.Node})
+		changes := s.whileComplete(cdc.Handler(cdc.Region{Store: s.Store, Node: s.Node}))
 		s.router.handleFunc("POST "+cdc.Path, access.Members, func(w http.ResponseWriter, r *http.Request) {
 			ctx, cancel := context.WithCancel(r.Context())
 			defer cancel()

@@ -174,14 +174,14 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.router.handle("/metrics", access.Observe, s.metrics.handler())
 	s.router.handleFunc("GET "+openAPIPath, access.Public, serveOpenAPI)
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
-	s.router.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, _ *http.Request) {
+	s.router.handleFunc("/readyz", access.Public, withGatewayPurposes(func(w http.ResponseWriter, _ *http.Request) {
 		if why := cmp.Or(s.Gateway.NotReadyReason(), s.loadingReason()); why != "" {
 			http.Error(w, why, http.StatusServiceUnavailable)
 			return
 		}
 		_, age := s.Gateway.Catalog.Now()
 		_, _ = fmt.Fprintf(w, "ok %s, leader %q\n", s.Config.Name, age.Leader)
-	})
+	}))
 	s.router.handle("/{$}", access.Public, web.Page())
 	s.router.handle("/assets/", access.Public, web.Page())
 	if s.Fallback != nil {

@@ -1,36 +1,35 @@
 package server
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sync/errgroup"
+	"headwater/graph"
+	"headwater/graph/plan"
 )
 
 // readiness says whether a server has caught up with its log, whether gateways know its term, and whether it is stopping.
 type readiness struct {
-	caughtUp, announced, stopping atomic.Bool
-	// ruled is closed once the aliases of the naming rules are in the log.
-	ruled chan struct{}
+	announced, stopping atomic.Bool
+	// caughtUp is closed once readers see all that the log had at the start, and the aliases of the naming rules.
+	caughtUp chan struct{}
+	// opened is when the region began to listen.
+	opened time.Time
 }
 
-// applyRules applies the naming rules to the names that are stored. The region is ready once readers see the result.
-func (s *Region) applyRules(ctx context.Context, g *errgroup.Group) {
-	if err := s.Node.ApplyRules(ctx); err != nil {
-		s.logger.Error("apply naming rules", "err", err)
+func (r *readiness) hasCaughtUp() bool {
+	select {
+	case <-r.caughtUp:
+		return true
+	default:
+		return false
 	}
-	close(s.readiness.ruled)
-	end := s.Node.Receipt()
-	s.readiness.caughtUp.Store(s.Node.Status().Mark.Position >= end.Offset)
-	g.Go(func() error {
-		if err := s.Node.WaitApplied(ctx, end); err == nil {
-			s.readiness.caughtUp.Store(true)
-		}
-		return nil
-	})
 }
 
 // healthz reports that the process runs.
@@ -59,31 +58,115 @@ func checkRole(w http.ResponseWriter, r *http.Request, role string) bool {
 	return false
 }
 
+// The values of the parameter "for" of /readyz.
+const (
+	eventsPurpose   = "events"
+	queriesPurpose  = "queries"
+	failoverPurpose = "failover"
+)
+
+// parsePurpose returns what a request to /readyz asks about, which may be empty. If the value is unknown, it answers
+// the request and returns false.
+func parsePurpose(w http.ResponseWriter, r *http.Request) (purpose string, ok bool) {
+	purpose = strings.Join(r.URL.Query()["for"], ",") // a second value must not be ignored
+	switch purpose {
+	case "", eventsPurpose, queriesPurpose, failoverPurpose:
+		return purpose, true
+	}
+	http.Error(w, fmt.Sprintf("for: %.40q is not one of events, queries and failover", purpose), http.StatusBadRequest)
+	return "", false
+}
+
 // maxReadyLag is how far the graph of a ready region may be behind its log.
 const maxReadyLag = time.Minute
 
 // readyz reports whether the region should receive requests, and otherwise why not.
 func (s *Region) readyz(w http.ResponseWriter, r *http.Request) {
-	if !checkRole(w, r, primaryRole) {
+	purpose, ok := parsePurpose(w, r)
+	if !ok || !checkRole(w, r, primaryRole) {
 		return
 	}
 	st := s.Node.Status()
-	var why string
-	switch {
-	case !s.readiness.caughtUp.Load():
-		why = "starting"
-	case s.readiness.stopping.Load():
-		why = "stopping"
-	case st.ApplyError != nil:
-		why = st.ApplyError.Error()
-	case st.AppendError != nil:
-		why = st.AppendError.Error()
-	case st.Lag > maxReadyLag:
-		why = fmt.Sprintf("%s behind the log", st.Lag.Round(time.Second))
+	var err, lagging error
+	if st.Lag > maxReadyLag {
+		lagging = fmt.Errorf("%s behind the log", st.Lag.Round(time.Second))
 	}
-	if why != "" {
-		http.Error(w, why, http.StatusServiceUnavailable)
+	switch {
+	case s.readiness.stopping.Load():
+		err = errors.New("stopping")
+	case purpose == eventsPurpose:
+		err = st.AppendError
+	case purpose == failoverPurpose:
+		err = s.checkFailoverReady()
+	case !s.readiness.hasCaughtUp():
+		err = errors.New("starting")
+	case purpose == queriesPurpose:
+		if err = cmp.Or(st.ApplyError, lagging); err == nil {
+			err = cmp.Or(s.checkComplete(forClients), s.probeNebula(r.Context()))
+		}
+	default:
+		err = cmp.Or(st.ApplyError, st.AppendError, lagging)
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	}
 	fmt.Fprintf(w, "ok %s@%d\n", st.Region, st.Mark.Position)
+}
+
+// probeTimeout is how long NebulaGraph may take to answer for /readyz.
+const probeTimeout = 2 * time.Second
+
+// probeNebula returns an error if the graph is in NebulaGraph, and can't be read. While no events arrive, applying the
+// log does not reveal that.
+func (s *Region) probeNebula(ctx context.Context) error {
+	if s.nebula == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	// The writers of a data store are never cached, so this is one small statement.
+	table := graph.Name{Kind: graph.DataStoreKind, Region: s.config.Region, Name: "readyz"}
+	return s.Store.Load(ctx, plan.Need{Writers: []graph.ID{table.ID()}}, plan.NewState())
+}
+
+// checkFailoverReady returns nil if the region would survive the loss of this copy, its primary.
+func (s *Region) checkFailoverReady() error {
+	switch {
+	case s.standbys == nil:
+		return errors.New("only `headwater region` can have standbys")
+	case s.config.Durability != replicatedDurability:
+		return errors.New("a takeover could lose events, since --durability is not replicated")
+	}
+	return cmp.Or(s.standbys.Superseded(), s.standbys.CheckTakeover(len(s.config.Failover)))
+}
+
+// answerForPrimary answers a request to /readyz that has a purpose, at a standby. One that passes the requests of
+// clients on is as ready for them as its primary. relay is nil if it does not.
+func answerForPrimary(w http.ResponseWriter, r *http.Request, purpose string, relay http.Handler) {
+	switch {
+	case relay != nil:
+		r = r.Clone(r.Context())
+		r.URL.RawQuery = "for=" + purpose // the role is that of this copy
+		relay.ServeHTTP(w, r)
+	case purpose == failoverPurpose:
+		http.Error(w, "for: ask the primary about failover", http.StatusBadRequest)
+	default:
+		http.Error(w, "this is a standby; send "+purpose+" to its primary", http.StatusServiceUnavailable)
+	}
+}
+
+// withGatewayPurposes adds the parameter "for" to the handler that says whether a gateway is ready for queries.
+func withGatewayPurposes(ready http.HandlerFunc) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		switch purpose, ok := parsePurpose(w, r); {
+		case !ok:
+		case purpose == eventsPurpose:
+			http.Error(w, "this is a gateway; send events to a region", http.StatusServiceUnavailable)
+		case purpose == failoverPurpose:
+			http.Error(w, "for: ask a region about failover", http.StatusBadRequest)
+		default:
+			ready(w, r)
+		}
+	}
 }

@@ -25,9 +25,7 @@ type indexes struct {
 // openIndexes prepares the region's indexes.
 func (s *Region) openIndexes() {
 	own := func() (*feed.Graph, error) {
-		g, err := s.feedGraph()
-		g.Reader = s.Node.Background() // they are of this copy, whether or not another has taken over
-		return g, err
+		return s.ownGraph(nil), nil // they are of this copy, whether or not another has taken over
 	}
 	dir := filepath.Join(s.config.Data, "graph")
 	x := indexes{newWords(own, s.metrics, s.logger), tagging.NewFirstTags(&feed.Feed{Graph: own}, filepath.Join(dir, firstTagsFile), s.logger)}

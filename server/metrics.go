@@ -171,6 +171,14 @@ func newMetrics(s *Region) *metrics {
 			return float64(confirmed)
 		})
 	}
+	if s.standbys != nil && s.config.Durability == replicatedDurability {
+		gauge("headwater_failover_ready", "Whether the region would survive the loss of its primary. Only a primary that waits for standbys has it.", func() float64 {
+			if s.checkFailoverReady() == nil {
+				return 1
+			}
+			return 0
+		})
+	}
 	if len(s.streams.Addresses) > 0 && s.config.ServeGateways {
 		gauge("headwater_kafka_publishing", "Whether Kafka accepts the region's change stream.", func() float64 {
 			if m.publishing.Load() {

@@ -157,8 +157,8 @@ func (s *Region) openNotifier(c api.Catalog) (*notify.Notifier, error) {
 	}
 	d := &notify.Detector{Reader: s.Node.Background(), Runs: s.Runs, Tags: s.tags, Doubts: s.doubts}
 	detect := func(ctx context.Context, q notify.Query) (notify.Findings, error) {
-		if !s.readiness.caughtUp.Load() {
-			return notify.Findings{}, fmt.Errorf("%w: the server is still applying its log after a restart", graph.ErrUnavailable)
+		if err := s.checkComplete(forClients); err != nil {
+			return notify.Findings{}, fmt.Errorf("%w: the server %w", graph.ErrUnavailable, err)
 		}
 		return d.Detect(ctx, q)
 	}

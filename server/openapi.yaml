@@ -425,9 +425,13 @@ paths:
           in: query
           description: At a region or a standby, the role that it must have. The header Headwater-Role of the response names the one that it has.
           schema: {type: string, enum: [primary, standby]}
+        - name: for
+          in: query
+          description: Check only whether the server accepts events, whether it answers queries, or whether the region would survive the loss of its primary.
+          schema: {type: string, enum: [events, queries, failover]}
       responses:
         "200": {description: It is ready., content: *plain}
-        "400": {description: The role is unknown., content: *plain}
+        "400": {description: "A value is unknown, or this kind of server can't answer for it.", content: *plain}
         "503": {description: Why it is not., content: *plain}
   /openapi.json:
     get:

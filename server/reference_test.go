@@ -168,7 +168,7 @@ func TestReferenceOfMetrics(t *testing.T) {
 		c := regionConfigForTest(t)
 		c.Forward, c.ServeGateways = "http://"+unused, command == "region"
 		if c.ServeGateways {
-			c.Kafka = unused
+			c.Kafka, c.Durability = unused, replicatedDurability
 		} else {
 			c.FeedKafka, c.Notify = unused+"/changes", receivers
 		}

@@ -16,12 +16,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"headwater/access"
 	"headwater/analysis/health"
 	"headwater/broker"
-	"headwater/gateway"
 	"headwater/gateway/api"
 	"headwater/gateway/cache"
 	"headwater/gateway/reports"
@@ -38,11 +35,8 @@ import (
 	"headwater/ingest/source"
 	"headwater/ingest/temporary"
 	"headwater/ingest/trace"
-	"headwater/internal/retry"
 	"headwater/member"
 	"headwater/region"
-	"headwater/region/bus/embedded"
-	"headwater/region/bus/kafka"
 	"headwater/region/log"
 	"headwater/region/rpc"
 	"headwater/region/standby"
@@ -107,7 +101,7 @@ type Region struct {
 // Run is called, which also closes it.
 func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opened *Region, err error) {
 	s := &Region{config: c, logger: logger}
-	s.readiness.ruled = make(chan struct{})
+	s.readiness.caughtUp = make(chan struct{})
 	s.serving, s.stopServing = context.WithCancel(context.Background())
 	defer func() {
 		if err != nil {
@@ -232,6 +226,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 		logger.Warn("gateways can't query this region", "why", err)
 	}
 	s.listener = member.Listener(s.http, s.listener, s.members)
+	s.readiness.opened = time.Now()
 	return s, nil
 }
 
@@ -276,35 +271,6 @@ func (s *Region) close() error {
 	return errors.Join(errs...)
 }
 
-// publishToKafka publishes the change stream to Kafka until ctx ends. Errors are logged and retried. Events and queries
-// are not affected.
-func (s *Region) publishToKafka(ctx context.Context) error {
-	o := gateway.KafkaOptions(s.streams, s.config.Topic, s.config.Region)
-	o.Replicas = int16(s.config.Replicas)
-	p := kafka.Publisher{Options: o, From: embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head, MarkInterval: 100 * time.Millisecond})}
-	p.Published = func() {
-		if !s.metrics.publishing.Swap(true) {
-			s.logger.Info("publishing the change stream to Kafka", "topic", o.Topic)
-		}
-	}
-	for backoff := retry.New(100*time.Millisecond, 30*time.Second); ; {
-		began := time.Now()
-		err := p.Run(ctx)
-		s.metrics.publishing.Store(false)
-		if ctx.Err() != nil {
-			return nil
-		}
-		if time.Since(began) > time.Minute {
-			backoff.Reset()
-		}
-		wait := backoff.Next()
-		s.logger.Warn("publishing the change stream to Kafka failed; retrying", "err", err, "after", wait)
-		if !retry.Sleep(ctx, wait) {
-			return nil
-		}
-	}
-}
-
 // problem returns why a region does not accept or apply events, or an empty string if it does.
 func problem(s region.Status) string {
 	if err := cmp.Or(s.ApplyError, s.AppendError); err != nil {
@@ -319,83 +285,6 @@ func (s *Region) regions(context.Context) []api.RegionStatus {
 		Name: st.Region, Problem: problem(st), Position: st.Mark.Position, Revision: st.Mark.Revision, Settled: st.Settled, Lag: st.Lag,
 		Sources: new(s.sourceStatuses()),
 	}}
-}
-
-// Run serves until ctx ends, and calls up as soon as it does. It then stops accepting events, applies everything that
-// was acknowledged, and closes the region.
-func (s *Region) Run(ctx context.Context, up func(url string)) error {
-	g, gctx := errgroup.WithContext(ctx)
-	applying, stopApplying := context.WithCancel(context.WithoutCancel(ctx))
-	defer stopApplying()
-	receiving, stopTraces := context.WithCancel(context.WithoutCancel(ctx))
-	defer stopTraces()
-	tracesReported := make(chan struct{})
-	g.Go(func() error { return s.Node.Run(applying) })
-	g.Go(func() error { return s.Node.Sweep(gctx) })
-	g.Go(func() error { return s.stopWhenFenced(gctx) })
-	g.Go(func() error {
-		s.Node.ExpireState(gctx, s.expiries...)
-		return nil
-	})
-	if len(s.streams.Addresses) > 0 && s.config.ServeGateways {
-		g.Go(func() error { return s.publishToKafka(gctx) })
-	}
-	g.Go(func() error { return s.router.watchProvider(gctx) })
-	g.Go(func() error { return serveOn(s.http, s.listener) })
-	g.Go(func() error {
-		<-gctx.Done()
-		s.readiness.stopping.Store(true)
-		s.logger.Info("stopping: finishing requests, applying what was acknowledged")
-		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), 15*time.Second)
-		defer cancel()
-		s.stopServing()
-		err := s.http.Shutdown(stop)
-		stopTraces()
-		<-tracesReported
-		stopApplying()
-		return err
-	})
-	if s.standbys != nil {
-		g.Go(func() error { return s.standbys.Watch(gctx, s.peers) })
-		s.awaitGateways(gctx)
-	}
-	// After a crash the graph is behind its log. Rules have to see all names, so the region catches up first.
-	start := s.Node.Receipt()
-	if s.Node.Status().Mark.Position >= start.Offset {
-		s.applyRules(gctx, g)
-	} else {
-		g.Go(func() error {
-			if err := s.Node.WaitApplied(gctx, start); err == nil {
-				s.applyRules(gctx, g)
-			}
-			return nil
-		})
-	}
-	g.Go(func() error {
-		defer close(tracesReported)
-		if err := s.Node.WaitApplied(receiving, start); err != nil {
-			return nil // the region stops before it has caught up
-		}
-		return s.Traces.Run(receiving)
-	})
-	for _, topic := range s.topics {
-		g.Go(func() error { return topic.Run(gctx) })
-	}
-	for _, run := range append(s.pulls, s.senders...) {
-		g.Go(func() error {
-			run(gctx)
-			return nil
-		})
-	}
-	if len(s.traceBrokers.Addresses) > 0 {
-		g.Go(func() error { return s.Traces.Consume(gctx, s.traceBrokers, s.config.TraceTopic) })
-	}
-	up(scheme(s.tls) + s.listener.Addr().String())
-	err := g.Wait()
-	if cerr := s.close(); err == nil || errors.Is(err, context.Canceled) {
-		err = cerr
-	}
-	return err
 }
 
 // Address returns the host and port at which the region serves.

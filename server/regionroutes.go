@@ -43,7 +43,7 @@ func (s *Region) routes() (http.Handler, error) {
 	}
 	graphql, err := api.New(api.Options{
 		Notifier: notifier, Reports: s.reports, Words: s.indexes.words, Tags: s.tags, Policy: guard, Doubts: s.doubts, Settle: s.settle,
-		Reader: s.Node.Doubted(s.doubt), SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
+		Reader: checkedReader{s}, SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
@@ -105,24 +105,13 @@ func (s *Region) routeGateways() (err error) {
 	if err != nil {
 		return err
 	}
-	stream := embedded.Handler(embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s.logger)
-	// After a crash the graph is behind the log. Until it has caught up, the region must be a gap rather than give a
-	// short answer.
-	onceCaughtUp := func(next http.Handler) http.HandlerFunc {
-		return func(w http.ResponseWriter, r *http.Request) {
-			if !s.readiness.caughtUp.Load() {
-				http.Error(w, "the region is still applying its log after a restart", http.StatusServiceUnavailable)
-				return
-			}
-			next.ServeHTTP(w, r)
-		}
-	}
+	stream := embedded.Handler(checkedStream{embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s}, s.logger)
 	calls := &call.Server{Region: s.config.Region}
 	s.Node.Share(calls)
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)
-	s.router.handle(rpc.Prefix, access.Members, onceCaughtUp(s.partialWalks))
-	s.router.handle(call.Prefix, access.Members, onceCaughtUp(calls))
+	s.router.handle(rpc.Prefix, access.Members, s.whileComplete(s.partialWalks))
+	s.router.handle(call.Prefix, access.Members, s.whileComplete(calls))
 	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)
 	s.router.handle(term.Path, access.Members, s.standbys)
 	s.router.handle(standby.LogPath, access.Members, s.standbys)

@@ -38,6 +38,10 @@ const relayConnections = 64
 // newRelay returns the handler with which a standby passes the requests of clients on to the primary, which authenticates them.
 func newRelay(s *standby.Standby, peers term.Client, logger *slog.Logger) http.Handler {
 	unavailable := func(w http.ResponseWriter, r *http.Request, err error) {
+		if r.URL.Path == "/readyz" { // it answers in plain text
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+			return
+		}
 		refuse(w, r, fmt.Errorf("%w: %w", graph.ErrUnavailable, err))
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -59,6 +63,10 @@ func newRelay(s *standby.Standby, peers term.Client, logger *slog.Logger) http.H
 			Rewrite: func(p *httputil.ProxyRequest) {
 				p.Out.URL.Scheme, p.Out.URL.Host = strings.TrimSuffix(peers.Scheme, "://"), address
 				p.Out.Header.Set(clientHeader, describeClient(p.In))
+			},
+			ModifyResponse: func(response *http.Response) error {
+				response.Header.Del(roleHeader) // the standby has named its own
+				return nil
 			},
 			ErrorHandler: func(w http.ResponseWriter, r *http.Request, err error) {
 				unavailable(w, r, fmt.Errorf("the primary at %s has not answered, and may or may not have the request: %w", address, err))

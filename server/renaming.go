@@ -28,7 +28,7 @@ func renamedJobs(rules []jobname.Rule) region.Renaming {
 type recoveredStore struct{ region *Region }
 
 func (r recoveredStore) View(ctx context.Context, at view.At) (view.View, error) {
-	if node := r.region.Node; !r.region.readiness.caughtUp.Load() {
+	if node := r.region.Node; !r.region.readiness.hasCaughtUp() {
 		if err := node.WaitApplied(ctx, node.Receipt()); err != nil {
 			return nil, err
 		}

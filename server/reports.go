@@ -23,7 +23,7 @@ func (s *Region) openReports(c api.Catalog) {
 	s.reports = newReports(reports.Sources{
 		Scan:     reports.Resuming(f, filepath.Join(s.config.Data, "graph", snapshotFile), s.logger),
 		Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
-		Doubts: s.doubts,
+		Doubts: s.doubts, AnyBack: f.AnyBack,
 	}, c, s.metrics)
 	if local, ok := c.(reports.Recorder); ok {
 		s.senders = append(s.senders, func(ctx context.Context) { s.reports.RecordQuality(ctx, local) })

@@ -41,9 +41,10 @@ func (s *Region) answerRuns(ctx context.Context, q health.Question) (a health.An
 
 // Runs is the health.Source of the region.
 func (s *Region) Runs(ctx context.Context, q health.Question) (health.Answer, []view.Gap, error) {
+	gaps := s.ownGaps()
 	a, err := s.answerRuns(ctx, q)
 	if errors.Is(err, health.ErrExpired) {
 		return a, []view.Gap{{Region: s.config.Region, Reason: err.Error()}}, nil
 	}
-	return a, nil, err
+	return a, gaps, err
 }

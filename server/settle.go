@@ -24,8 +24,9 @@ type settlingSink struct {
 
 // WaitSettled replaces that of the node.
 func (s settlingSink) WaitSettled(ctx context.Context, receipt ingest.Receipt) error {
+	starting := !s.region.readiness.hasCaughtUp()
 	return s.region.waitSettled(ctx, func(ctx context.Context) error {
-		if !s.region.readiness.caughtUp.Load() { // the aliases of the naming rules may be behind the receipt
+		if starting { // the aliases of the naming rules may be behind the receipt
 			receipt = s.Receipt()
 		}
 		return s.Node.WaitSettled(ctx, receipt)
@@ -36,7 +37,7 @@ func (s settlingSink) WaitSettled(ctx context.Context, receipt ingest.Receipt) e
 // just started, and afterwards for the tags.
 func (s *Region) waitSettled(ctx context.Context, waitForNode func(context.Context) error) error {
 	select {
-	case <-s.readiness.ruled:
+	case <-s.readiness.caughtUp:
 	case <-ctx.Done():
 		return fmt.Errorf("nothing is settled yet, since the region has just started: %w", ctx.Err())
 	}
@@ -53,7 +54,7 @@ func (s *Region) settle(ctx context.Context) []view.Gap {
 		reason := strings.TrimSuffix(err.Error(), ": "+context.DeadlineExceeded.Error())
 		return []view.Gap{{Region: s.config.Region, Reason: reason}}
 	}
-	return nil
+	return s.ownGaps()
 }
 
 // loadingReason returns why the gateway is not ready while Loaded is open, and otherwise an empty string.

@@ -152,7 +152,12 @@ func standbyRoutes(s *standby.Standby, region string, relay http.Handler, auth *
 	})
 	r.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	r.handleFunc("/readyz", access.Public, func(w http.ResponseWriter, req *http.Request) {
-		if !checkRole(w, req, standbyRole) {
+		purpose, ok := parsePurpose(w, req)
+		if !ok || !checkRole(w, req, standbyRole) {
+			return
+		}
+		if purpose != "" {
+			answerForPrimary(w, req, purpose, relay)
 			return
 		}
 		st := s.Status()

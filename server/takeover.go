@@ -59,7 +59,7 @@ func (s *Region) takeOver(ctx context.Context) error {
 
 var errAnnouncing = fmt.Errorf("%w: the region waits for gateways to notice its term", graph.ErrUnavailable)
 
-// refuseEvents returns an error unless the region is the primary, and gateways have had the time to learn that.
+// refuseEvents returns an error unless the region is the primary, and awaitLeases has returned.
 func (s *Region) refuseEvents() error {
 	if s.standbys.Roster().Term > 0 && !s.readiness.announced.Load() {
 		return errAnnouncing
@@ -67,26 +67,15 @@ func (s *Region) refuseEvents() error {
 	return s.standbys.Superseded()
 }
 
-// awaitGateways waits until no gateway that reaches this region, or a standby, answers from the primary of an earlier term.
-func (s *Region) awaitGateways(ctx context.Context) {
+// awaitLeases waits until the primary of an earlier term has lost its lease, and no gateway that reaches this region, or
+// a standby, answers from it.
+func (s *Region) awaitLeases(ctx context.Context) {
 	if s.standbys.Roster().Term > 0 {
 		select {
-		case <-time.After(gateway.DefaultLease):
+		case <-time.After(max(gateway.DefaultLease, standby.TakeoverDelay)):
 		case <-ctx.Done():
 			return
 		}
 	}
 	s.readiness.announced.Store(true)
-}
-
-// doubt returns why the region's own answers may be stale, or an empty string. Gateways need not doubt: they ask the standbys.
-func (s *Region) doubt() string {
-	switch {
-	case s.standbys == nil:
-	case s.standbys.Superseded() != nil:
-		return "another copy has taken over"
-	case s.config.Durability == replicatedDurability && len(s.standbys.Roster().Standbys) > 0 && s.standbys.Err() != nil:
-		return "has lost contact with its standbys, one of which may have taken over"
-	}
-	return ""
 }

@@ -116,6 +116,7 @@ func (s *Region) usage(ctx context.Context, q usage.Question) (a usage.Answer, e
 
 // usageForClient is usage for a client of the region itself.
 func (s *Region) usageForClient(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error) {
+	gaps := s.ownGaps()
 	a, err := s.usage(ctx, q)
-	return a, nil, err
+	return a, gaps, err
 }

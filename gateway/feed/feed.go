@@ -69,7 +69,8 @@ type Graph struct {
 type Region struct {
 	// Source is nil if the region can't be reached.
 	Source cdc.Source
-	// Names says whether the Index has the region's names. It is nil if there is no Index.
+	// Names says whether the Index has the region's names. Without an Index it says whether the region itself has
+	// all of them, and may be nil.
 	Names federation.Names
 }
 

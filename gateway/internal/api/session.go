@@ -193,6 +193,9 @@ func (v *sharedView) open(ctx context.Context, s *session, at view.At) error {
 	if s.reads != nil && current {
 		v.View = view.Track(opened, s.reads)
 	}
+	if doubted, ok := opened.(interface{ Gaps() []view.Gap }); ok {
+		v.gaps = append(v.gaps, doubted.Gaps()...)
+	}
 	marks := opened.Marks()
 	for _, region := range slices.Sorted(maps.Keys(at.AtLeast)) {
 		want := at.AtLeast[region]

@@ -91,10 +91,20 @@ func TestIngestWithoutNebulaGraph(t *testing.T) {
 	if code, nodes := lineage(); code != "" || nodes != 41 {
 		t.Errorf("before: %q, %d nodes", code, nodes)
 	}
+	ready := func(purpose string, want int) {
+		t.Helper()
+		if status, text := get(t, url+"/readyz?for="+purpose); status != want {
+			t.Errorf("/readyz?for=%s: %d %s, want %d", purpose, status, text, want)
+		}
+	}
 	for round := range longtest.Size(2, 1) {
+		ready("queries", http.StatusOK)
 		nebula.Stop()
+		ready("queries", http.StatusServiceUnavailable) // although no event has failed yet
 		send("")
 		<-retrying // from now on the status has the error
+		ready("queries", http.StatusServiceUnavailable)
+		ready("events", http.StatusOK)
 		if status, text := get(t, url+"/readyz"); status != http.StatusServiceUnavailable || !strings.Contains(text, nebula.Addr()) {
 			t.Errorf("round %d: /readyz: %d %s", round, status, text)
 		}
