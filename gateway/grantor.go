@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,6 +21,34 @@ type grantor struct {
 	// busy is set while a command is in flight. It guards logged, which is set once a failure has been logged.
 	busy   atomic.Bool
 	logged bool
+
+	mu sync.Mutex // guards rosters
+	// rosters has the last roster that each standby has reported, by its ID.
+	rosters map[string]term.Roster
+}
+
+// isOutdated notes the roster of a copy, and reports whether a standby has had a newer one. A copy that was away while
+// another joined takes itself for the only standby, and can't know that it lacks acknowledged events.
+func (r *grantor) isOutdated(s term.Status) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s.Primary() {
+		// Forget the standbys that are gone. Those that run report again.
+		maps.DeleteFunc(r.rosters, func(id string, _ term.Roster) bool {
+			_, listed := s.Roster.Standby(id)
+			return !listed
+		})
+		return false
+	}
+	r.rosters[s.ID] = s.Roster
+	for id, other := range r.rosters {
+		// It accounts for the copies that it knows itself.
+		_, known := s.Roster.Standby(id)
+		if !known && other.Group == s.Roster.Group && other.Compare(s.Roster) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // grantRetry is the pause after a grant has failed.
@@ -36,7 +65,7 @@ func (r *grantor) newest() term.Grant {
 func (r *grantor) consider(ctx context.Context, a term.Answer) {
 	grant := catalog.GrantTerm{Region: r.region, Term: a.Wants, To: a.ID, Address: a.Address}
 	switch newest := r.newest(); {
-	case a.Err != nil || !a.Failover:
+	case a.Err != nil || r.isOutdated(a.Status) || !a.Failover:
 		return
 	case a.Wants > newest.Term:
 	case newest.To == "" && a.Roster.Primary.Address != "":

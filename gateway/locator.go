@@ -88,12 +88,14 @@ func (l *locator) run(ctx context.Context, region string) {
 	if l.g.o.TLS != nil {
 		client.Scheme = "https://"
 	}
-	grants := &grantor{g: l.g, region: region}
+	grants := &grantor{g: l.g, region: region, rosters: map[string]term.Roster{}}
 	defer grants.running.Wait()
 	next := func() ([]string, term.Request) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return slices.Concat(l.region.Addresses, l.copies), term.Request{Region: l.region.Name, Granted: grants.newest()}
+		_, age := l.g.Catalog.Now()
+		q := term.Request{Region: l.region.Name, Granted: grants.newest(), NoQuorum: age.Leader == ""}
+		return slices.Concat(l.region.Addresses, l.copies), q
 	}
 	_ = client.Watch(ctx, l.g.o.Lease/probesPerLease, next, func(a term.Answer) error {
 		grants.consider(ctx, a)

@@ -62,6 +62,11 @@ func TestReadyForFailover(t *testing.T) {
 	awaitReadyz(t, other, "for=failover", "503 [standby] no gateway")
 
 	gateway := term.Client{HTTP: http.DefaultClient, Scheme: "http://"}
+	gateway.Ask(t.Context(), primary, term.Request{Region: c.Region, Granted: term.Grant{To: "p"}, NoQuorum: true})
+	_, text := person{t, http.DefaultClient, ""}.post("http://"+primary+"/readyz?for=failover", "")
+	if strings.HasPrefix(text, "ok") {
+		t.Errorf("with gateways that have no quorum: %s", text)
+	}
 	eventually(t, "the metric is 1", func() bool {
 		gateway.Ask(t.Context(), primary, term.Request{Region: c.Region, Granted: term.Grant{To: "primary"}})
 		_, metrics := person{t, http.DefaultClient, ""}.post("http://"+primary+"/metrics", "")

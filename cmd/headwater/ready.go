@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 )
@@ -19,11 +20,14 @@ func readyCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, 
 		connect := clientFlags(f)
 		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer; with --settled the default is 10m")
 		settled := f.Bool("settled", false, "instead wait until all that follows from the acknowledged events can be queried, in all regions; needs a reader's token")
+		purpose := f.String("for", "", "ask only about one `purpose`: events, queries or failover")
 		return func(ctx context.Context, args []string) error {
 			if len(args) > 0 {
 				return errUsage
 			} else if *timeout <= 0 {
 				return wrongFlags("--timeout must be positive")
+			} else if *settled && *purpose != "" {
+				return wrongFlags("use either --settled or --for")
 			}
 			if *settled && !isSet(f, "timeout") {
 				*timeout = settleTimeout
@@ -34,7 +38,11 @@ func readyCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, 
 			if *settled {
 				return waitSettled(ctx, c, out, log)
 			}
-			res, err := client{server: c.server}.send(ctx, http.MethodGet, "/readyz", nil)
+			path := "/readyz"
+			if *purpose != "" {
+				path += "?for=" + url.QueryEscape(*purpose)
+			}
+			res, err := client{server: c.server}.send(ctx, http.MethodGet, path, nil)
 			if err != nil {
 				return err
 			}

@@ -158,7 +158,7 @@ func (s *Source) CheckTakeover(copies int) error {
 	case copies > 2 && connected < 2:
 		return errors.New("only one standby is connected, which could not accept events alone")
 	case time.Since(s.grantorSeen) > contactTime:
-		return errors.New("no gateway that could grant a term is in contact with the region")
+		return errors.New("no gateway with a quorum is in contact with the region, so no term could be granted")
 	}
 	return nil
 }

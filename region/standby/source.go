@@ -207,7 +207,7 @@ func (s *Source) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		if err := checkRegion(s.sender.region, q.Region); err != nil {
 			return term.Status{}, err
 		}
-		if q.From.ID == "" && q.Granted.To != "" {
+		if q.From.ID == "" && q.Granted.To != "" && !q.NoQuorum {
 			s.mu.Lock()
 			s.grantorSeen = time.Now()
 			s.mu.Unlock()

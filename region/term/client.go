@@ -25,6 +25,8 @@ type Request struct {
 	Promise uint64 `json:"promise,omitzero"`
 	// Granted is the newest term that the gateways have granted, as far as the sender knows.
 	Granted Grant `json:"granted,omitzero"`
+	// NoQuorum is set by a gateway that has no leader, and so could not grant a term.
+	NoQuorum bool `json:"noQuorum,omitzero"`
 }
 
 // A Grant lets the copy with the ID To begin a term without an operator.
