@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"headwater/graph"
@@ -78,6 +79,10 @@ func dial(ctx context.Context, o *Options) (*pool, error) {
 	s, _, end, err := p.get(ctx)
 	if err != nil {
 		p.close()
+		// A later reset gets no such hint: once a graphd has answered, it more likely means that one was killed.
+		if o.TLS == nil && errors.Is(err, syscall.ECONNRESET) {
+			err = fmt.Errorf("%w (if graphd has TLS, set --store-tls)", err)
+		}
 		return nil, err
 	}
 	end()

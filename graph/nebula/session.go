@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"syscall"
 	"time"
 
 	"github.com/vesoft-inc/fbthrift/thrift/lib/go/thrift"
@@ -76,9 +75,6 @@ func handshake(ctx context.Context, address string, o *Options) (*session, error
 			thrift.NewHeaderProtocolFactory())}
 	if err := s.checkVersion(ctx); err != nil {
 		_ = conn.Close()
-		if o.TLS == nil && errors.Is(err, syscall.ECONNRESET) {
-			err = fmt.Errorf("%w (if graphd has TLS, set --store-tls)", err)
-		}
 		return nil, err
 	}
 	return s, nil
