@@ -96,6 +96,12 @@ func (c *Change) Nodes() []graph.ID {
 	for i := range c.Facts {
 		ids = append(ids, c.Facts[i].Node)
 	}
+	for i := range c.Columns {
+		// A column can change without a flow, if a person has removed that.
+		if id := c.Columns[i].Column.Base(); id != ids[len(ids)-1] {
+			ids = append(ids, id)
+		}
+	}
 	for i := range c.Aliases {
 		ids = append(ids, c.Aliases[i].From, c.Aliases[i].To)
 	}
