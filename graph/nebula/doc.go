@@ -23,6 +23,8 @@
 //	journal.go     the directory's rows in the space, and their checkpoints
 //	health.go      noticing lost writes and newer writers; redo.go repairs the former
 //	model.go       the model's schema and rounds; modelupdate.go compares and writes its rows
+//	modelqueue.go  which nodes of the model are stale
+//	modelstate.go  the model's progress, and its recovery after failures and upgrades
 //	modeldrop.go   switching the model off
 //	background.go  what runs beside the batches
 //	migrate.go     spaces of layout 1

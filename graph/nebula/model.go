@@ -3,7 +3,6 @@ package nebula
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -17,19 +16,25 @@ import (
 // The model is the current graph as users read it with NebulaGraph's own tools: one vertex for each node, with merged facts, and
 // edges between resolved nodes. The engine never reads it for an answer, and it follows the batches in the background.
 //
-// It is updated in rounds. A round takes the nodes from the change log, and for each of them compares what the newest view has
-// with what is stored. So a round can be repeated. That does not find all that a failure or a power cut can leave, such as one
-// of the two records of an edge. Statements therefore go to a redo log first, which is replayed after either.
+// The rows of a node are its vertex, its columns, and the edges that enter them. Stale nodes wait in a queue. A round
+// passes through the queue once, in steps, and each step makes the rows of some nodes equal to the newest view.
+//
+//  1. With all steps of the redo log applied, a node that is not in the queue has the rows of revision state.Queued.
+//  2. A step first brings the queue up to the revision of its view. Otherwise it could write an edge for an alias that
+//     is withdrawn before the queue has seen it, and nothing would remove that edge.
+//  3. A step is in the redo log before it is sent, and is followed by the progress in every partition. A round first
+//     replays the steps that a partition lacks, since a failure can leave one of the two records of an edge.
+//  4. If the first invariant is in doubt, all nodes are queued, and revision is 0 until this rebuild is complete.
 type model struct {
 	revision atomic.Uint64
 	// notBefore is when the next step may begin, unless it is nil; see standBack.
 	notBefore atomic.Pointer[time.Time]
-	// known is set if revision is the stored one, and failures was pool.failures then. These and the rest are used by
-	// updateModel only.
+	// known is set if the last round has succeeded, and failures was pool.failures when it began. These and the rest
+	// are used by updateModel only.
 	known    bool
 	failures uint64
 	redo     redoLog
-	written  uint64 // ordinal of the last entry of redo
+	state    modelState
 }
 
 // Indexes in modelTables.
@@ -47,8 +52,8 @@ const (
 )
 
 // modelTables are the tags and the edge types of the model; docs/storage.md explains them. The last one has, at each anchor,
-// the revision up to which the partition has all changes, the last entry of the redo log then, and whether a round has been
-// begun since.
+// the revision up to which the partition has all changes, the last entry of the redo log that it has, and whether a round
+// has been begun since that revision.
 var modelTables = []table{
 	{"data_store", false, append(texts("namespace", "name", "type", "platform", "owners", "aliases"), column{"deleted", "bool"})},
 	{"column", false, append(texts("namespace", "data_store", "name", "type"), column{"deleted", "bool"})},
@@ -74,152 +79,74 @@ func texts(names ...string) (columns []column) {
 	return columns
 }
 
-const (
-	// roundNodes is about the number of nodes from which on a round takes no further changes.
-	roundNodes = 200_000
-	// stepNodes is the number of nodes that are updated together.
-	stepNodes = 500
-)
-
 // updateModel runs a round, unless the model is current.
 func (e *engine) updateModel(ctx context.Context, s *pebble.Store) error {
 	m := &e.model
 	mark, err := s.Applied(ctx)
+	if err != nil {
+		return err
+	}
 	failures := e.pool.failures.Load()
-	if err != nil || m.known && m.failures == failures && m.revision.Load() == mark.Revision {
+	if m.known && m.failures == failures && m.revision.Load() == mark.Revision && len(e.settledNodes()) == 0 {
+		return nil
+	}
+	m.failures = failures
+	err = e.runRound(ctx, s)
+	m.known = err == nil
+	if errors.Is(err, errRoundInDoubt) {
+		return nil // the next round finds out
+	}
+	return err
+}
+
+// settledNodes returns the nodes of interrupted steps, once no statement of those can take effect any more.
+func (e *engine) settledNodes() []graph.ID {
+	if !e.unsettledUntil().IsZero() {
+		return nil
+	}
+	return e.model.state.Unsettled
+}
+
+// runRound brings the model up to the revision that the graph has when the round begins, or a later one.
+func (e *engine) runRound(ctx context.Context, s *pebble.Store) error {
+	m := &e.model
+	if err := e.recoverModel(ctx); err != nil {
 		return err
 	}
-	m.known = false
-	from, err := e.readModelProgress(ctx)
+
+	// Undo what late statements may have done.
+	settled := e.settledNodes()
+	for ids := range slices.Chunk(settled, e.opts.stepNodes) {
+		if _, err := e.runStep(ctx, s, true, func() ([]graph.ID, error) { return ids, nil }); err != nil {
+			return err
+		}
+		m.state.Unsettled = m.state.Unsettled[len(ids):]
+	}
+
+	// Pass through the queue in the order of IDs. Nodes that are added behind the cursor are left to the next round, so
+	// this one reaches the revision of its first step.
+	var cursor graph.ID
+	next := func() ([]graph.ID, error) { return e.queuedAfter(cursor) }
+	ids, err := e.runStep(ctx, s, m.state.Distrust, next)
+	reached := m.state.Queued
+	for err == nil && len(ids) == e.opts.stepNodes {
+		cursor = ids[len(ids)-1]
+		ids, err = e.runStep(ctx, s, m.state.Distrust, next)
+	}
 	if err != nil {
 		return err
 	}
-	if from.revision > mark.Revision { // the model has changes that a takeover has undone
-		from.revision, from.begun = 0, true
+
+	state := m.state
+	state.Complete, state.Distrust = reached, false
+	if err := e.saveModelState(state); err != nil {
+		return err
 	}
-	m.revision.Store(from.revision)
-	if from.revision < mark.Revision || from.begun {
-		if err := e.beginRound(ctx, from); err != nil {
-			return err
-		}
-		to, err := e.runRound(ctx, s, from.revision, mark.Revision, from.begun)
-		if err != nil {
-			return err
-		}
-		if e.pool.failures.Load() != failures {
-			return nil // storaged may have restarted, and lost a part of the round
-		}
-		if err := e.writeModelProgress(ctx, modelProgress{revision: to, redo: m.written}); err != nil {
-			return err
-		}
-		m.revision.Store(to)
+	if err := e.writeModelProgress(ctx, false); err != nil {
+		return err
 	}
-	m.known, m.failures = true, failures
+	m.revision.Store(reached)
 	return nil
-}
-
-// A modelProgress is a row of the last of modelTables.
-type modelProgress struct {
-	revision, redo uint64
-	begun          bool
-}
-
-// readModelProgress returns what all partitions have. A round counts as begun if they differ.
-func (e *engine) readModelProgress(ctx context.Context) (least modelProgress, err error) {
-	rs, err := e.read(ctx, modelTables[modelProgressEdge].probe(e.pool.anchors), nil)
-	if err != nil {
-		return least, err
-	}
-	all := make([]modelProgress, len(e.pool.anchors)) // the zero value stays for a partition without a row
-	for i, row := range rs.GetRows()[:min(len(all), len(rs.GetRows()))] {
-		all[i] = modelProgress{uint64(row.Values[3].GetIVal()), uint64(row.Values[4].GetIVal()), row.Values[5].GetBVal()}
-	}
-	least = all[0]
-	for _, p := range all {
-		least = modelProgress{min(least.revision, p.revision), min(least.redo, p.redo), least.begun || p != all[0]}
-		e.model.written = max(e.model.written, p.redo)
-	}
-	return least, nil
-}
-
-func (e *engine) writeModelProgress(ctx context.Context, p modelProgress) error {
-	var w statementWriter
-	for _, anchor := range e.pool.anchors {
-		w.row(modelInsertHeads[modelProgressEdge], edgeText(anchor, anchor, 0), number(int64(p.revision)), number(int64(p.redo)), boolean(p.begun))
-	}
-	return e.pool.sendOnce(ctx, w.statements()...)
-}
-
-// beginRound records that a round begins, and writes again what partitions may lack of earlier ones.
-func (e *engine) beginRound(ctx context.Context, from modelProgress) error {
-	m := &e.model
-	if m.redo.prefix == "" {
-		var redo redoLog
-		if err := redo.load(e.dir, privateModelRedo); err != nil {
-			return err
-		}
-		if m.redo = redo; len(redo.batches) > 0 {
-			m.written = max(m.written, redo.batches[len(redo.batches)-1].ordinal)
-		}
-	}
-	if err := e.writeModelProgress(ctx, modelProgress{from.revision, from.redo, true}); err != nil {
-		return err
-	}
-	return e.replay(ctx, privateModelRedo, from.redo+1)
-}
-
-// writeModel stores statements in the redo log, and sends them.
-func (e *engine) writeModel(ctx context.Context, statements []statement) error {
-	m := &e.model
-	redo, entries, err := m.redo.with(m.written+1, statements, time.Now(), e.opts)
-	if err == nil {
-		err = e.dir.SetPrivate(entries)
-	}
-	if err != nil {
-		return err
-	}
-	m.redo = redo
-	m.written++
-	return e.pool.sendOnce(ctx, statements...)
-}
-
-// runRound updates the nodes that have changed after a revision, up to about another one, and returns the revision that it has
-// reached. With distrust it assumes that an earlier round has written any part of that, as the redo log may be gone.
-func (e *engine) runRound(ctx context.Context, s *pebble.Store, from, to uint64, distrust bool) (reached uint64, err error) {
-	changed := map[graph.ID]bool{}
-	reached = from
-	for c, err := range s.Changes(ctx, from) {
-		if err != nil {
-			return from, err
-		}
-		// An interrupted round may have touched any node that has changed since.
-		if c.Revision != reached+1 || c.Revision > to || len(changed) > roundNodes && !distrust {
-			break
-		}
-		reached++
-		for _, id := range c.Nodes {
-			changed[id] = true
-		}
-	}
-	if reached > from || from == to {
-		for ids := range slices.Chunk(slices.SortedFunc(maps.Keys(changed), graph.ID.Compare), stepNodes) {
-			if err := e.runStep(ctx, s, ids, distrust); err != nil {
-				return from, err
-			}
-		}
-		return reached, nil
-	}
-	// The change log does not go back far enough.
-	var ids []graph.ID
-	for name, err := range s.Names(ctx) {
-		if ids = append(ids, name.ID()); err == nil && len(ids) == stepNodes {
-			err, ids = e.runStep(ctx, s, ids, distrust), ids[:0]
-		}
-		if err != nil {
-			return from, err
-		}
-	}
-	return to, e.runStep(ctx, s, ids, distrust)
 }
 
 const (
@@ -251,26 +178,32 @@ func (m *model) waitForTurn(ctx context.Context) bool {
 	return true
 }
 
-// runStep updates some data stores and processes.
-func (e *engine) runStep(ctx context.Context, s *pebble.Store, ids []graph.ID, distrust bool) error {
+// runStep brings the queue up to date, and then updates the nodes that choose selects. It returns them.
+func (e *engine) runStep(ctx context.Context, s *pebble.Store, distrust bool,
+	choose func() ([]graph.ID, error)) ([]graph.ID, error) {
 	if !e.model.waitForTurn(ctx) {
-		return waitError(ctx)
+		return nil, waitError(ctx)
 	}
 	began, before := time.Now(), e.rowsWritten.Load()
 	v, err := s.View(ctx, view.At{})
 	if err != nil {
-		return err
+		return nil, err
 	}
-	u := modelUpdate{e: e, view: v, distrust: distrust, leaving: map[graph.ID][]modelEdge{}}
-	if err := errors.Join(u.run(ctx, ids), v.Close()); err != nil {
-		return err
+	u := modelUpdate{e: e, view: view.JoinJobs(v), distrust: distrust}
+	var ids []graph.ID
+	if err = e.enqueueChanges(ctx, s, u.view.(aliasView)); err == nil {
+		ids, err = choose()
+	}
+	if err == nil && len(ids) > 0 {
+		err = u.run(ctx, ids)
+	}
+	if err := errors.Join(err, v.Close()); err != nil {
+		return nil, err
 	}
 	// The region counts as busy if it has written more rows during the step than the step has nodes.
-	if len(ids) == stepNodes && e.rowsWritten.Load()-before > stepNodes {
-		if !retry.Sleep(ctx, yieldFactor*time.Since(began)) {
-			return waitError(ctx)
-		}
-		return nil
+	busy := len(ids) == e.opts.stepNodes && e.rowsWritten.Load()-before > uint64(len(ids))
+	if busy && !retry.Sleep(ctx, yieldFactor*time.Since(began)) {
+		return nil, waitError(ctx)
 	}
-	return nil
+	return ids, nil
 }

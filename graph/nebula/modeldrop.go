@@ -33,19 +33,11 @@ func (p *pool) findUnwantedModel(ctx context.Context) error {
 	return nil
 }
 
-// dropModel drops the model. Its redo log and its progress go first, so that whatever an interruption leaves is compared with the
-// graph from the first revision on if the model is switched on again.
+// dropModel drops the model. Its entries in the directory go first, so that whatever an interruption leaves is rebuilt
+// if the model is switched on again.
 func (e *engine) dropModel(ctx context.Context) error {
 	e.opts.Log.Info("dropping the tags and edges for users", "region", e.opts.Region, "space", e.opts.Space)
-	var redo redoLog
-	if err := redo.load(e.dir, privateModelRedo); err != nil {
-		return err
-	}
-	var deleted []pebble.LocalEntry
-	for _, b := range redo.batches {
-		deleted = append(deleted, pebble.LocalEntry{Key: redo.key(b.ordinal)})
-	}
-	if err := e.dir.SetPrivate(deleted); err != nil {
+	if err := e.deletePrivate(privateModelState, privateModelRedo, privateModelQueue, privateResolution); err != nil {
 		return err
 	}
 
@@ -76,4 +68,18 @@ func (e *engine) dropModel(ctx context.Context) error {
 			}
 		}
 	})
+}
+
+// deletePrivate atomically deletes the private entries of the directory that have one of some prefixes.
+func (e *engine) deletePrivate(prefixes ...string) error {
+	var deleted []pebble.LocalEntry
+	for _, prefix := range prefixes {
+		for entry, err := range e.dir.Private([]byte(prefix), nil) {
+			if err != nil {
+				return err
+			}
+			deleted = append(deleted, pebble.LocalEntry{Key: append([]byte(prefix), entry.Key...)})
+		}
+	}
+	return e.dir.SetPrivate(deleted)
 }

@@ -3,7 +3,6 @@ package nebula
 import (
 	"context"
 	"encoding/base64"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -22,12 +21,6 @@ func modelVID(id graph.ID) string {
 	return (id.Base().String() + "." + base64.RawURLEncoding.EncodeToString(id[16:]))[:vidBytes]
 }
 
-// modelBase returns the data store or process of a vertex of the model.
-func modelBase(vid string) (graph.ID, error) {
-	base, _, _ := strings.Cut(vid, ".")
-	return graph.ParseID(base)
-}
-
 // A modelEdge identifies an edge of the model. Its rank is a hash of its values, and for has_column of the column's.
 type modelEdge struct {
 	table    int
@@ -36,73 +29,21 @@ type modelEdge struct {
 }
 
 // A modelUpdate makes the model equal to a view for some nodes: their vertices and columns, and the edges that enter them.
-//
-// A change lists both ends of each flow that it affects, so that is enough, with three exceptions. The outputs of a process have
-// new inputs through a hub. A name that becomes an alias, or ceases to be one, moves flows of whatever it feeds. And an edge is two
-// records, of which an interrupted round may have left only the one at the source.
 type modelUpdate struct {
-	e        *engine
-	view     view.View
+	e    *engine
+	view view.View
+	// distrust is set if the space may have edges without their vertices, or with only one of their two records. Then
+	// all rows are written, and wrong edges are also looked for at their sources.
 	distrust bool
-	// leaving has edges that were found at their sources, by the node that they enter, until that is updated.
-	leaving map[graph.ID][]modelEdge
 
-	// The other fields belong to one call of update.
 	nodes map[graph.ID]view.Node
 	// wanted and stored are edges. Those that are wanted have their values, has_column also the values of the column.
 	wanted map[modelEdge][]value
 	stored map[modelEdge]bool
 }
 
+// run updates data stores and processes, and removes those that are none. ids must be sorted.
 func (u *modelUpdate) run(ctx context.Context, ids []graph.ID) error {
-	ids, err := u.withNodes(ctx, ids)
-	if err != nil {
-		return err
-	}
-	done := map[graph.ID]bool{}
-	for queue, first := ids, true; len(queue) > 0; first = false {
-		n := len(queue)
-		if !first {
-			n = min(n, stepNodes)
-		}
-		some := slices.DeleteFunc(slices.Clone(queue[:n]), func(id graph.ID) bool { return done[id] && len(u.leaving[id]) == 0 })
-		slices.SortFunc(some, graph.ID.Compare)
-		if some, queue = slices.Compact(some), queue[n:]; len(some) == 0 {
-			continue
-		}
-		affected, err := u.update(ctx, some, first && u.distrust)
-		if err != nil {
-			return err
-		}
-		for _, id := range some {
-			done[id] = true
-		}
-		queue = append(queue, affected...)
-	}
-	return nil
-}
-
-// withNodes adds to names the nodes that they resolve to, and all other names of these.
-func (u *modelUpdate) withNodes(ctx context.Context, names []graph.ID) ([]graph.ID, error) {
-	all := slices.Clone(names)
-	for _, id := range names {
-		node, err := u.view.Resolve(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		others, err := view.NodeNamesOf(ctx, u.view, node)
-		if err != nil {
-			return nil, err
-		}
-		all = append(append(all, node), others.Names...)
-	}
-	slices.SortFunc(all, graph.ID.Compare)
-	return slices.Compact(all), nil
-}
-
-// update updates data stores and processes, and removes those that are none. It returns other nodes whose edges may be affected:
-// with allTargets, all that these feed.
-func (u *modelUpdate) update(ctx context.Context, ids []graph.ID, allTargets bool) (affected []graph.ID, err error) {
 	u.nodes, u.wanted, u.stored = map[graph.ID]view.Node{}, map[modelEdge][]value{}, map[modelEdge]bool{}
 	if _, err := u.view.Nodes(ctx, ids, view.WantColumns, func(n view.Node) error {
 		if _, ok := slices.BinarySearchFunc(ids, n.ID, graph.ID.Compare); ok {
@@ -110,49 +51,67 @@ func (u *modelUpdate) update(ctx context.Context, ids []graph.ID, allTargets boo
 		}
 		return nil
 	}); err != nil {
-		return nil, err
-	}
-	nodes := slices.SortedFunc(maps.Keys(u.nodes), graph.ID.Compare)
-	if err := u.wantEdges(ctx, nodes); err != nil {
-		return nil, err
-	}
-	existing, moved, err := u.readVertices(ctx, ids)
-	if err != nil {
-		return nil, err
-	}
-	if err := u.readStoredEdges(ctx, existing, true, u.stored); err != nil {
-		return nil, err
-	}
-	// The edges that leave a node are compared when their targets are updated.
-	if allTargets {
-		moved = ids
-	}
-	if affected, err = u.targets(ctx, moved, nodes); err != nil {
-		return nil, err
-	}
-	for _, id := range ids {
-		for _, edge := range u.leaving[id] {
-			u.stored[edge] = true
-		}
-		delete(u.leaving, id)
-	}
-	return affected, u.e.writeModel(ctx, u.statements(existing))
-}
-
-// wantEdges collects the edges that enter nodes and their columns.
-func (u *modelUpdate) wantEdges(ctx context.Context, nodes []graph.ID) error {
-	var flows [graph.ControlLayer + 1][]view.Flow
-	if _, err := view.TableFlows(ctx, u.view, nodes, graph.Upstream, func(f view.Flow) {
-		flows[graph.TableLayer] = append(flows[graph.TableLayer], f)
-	}); err != nil {
 		return err
 	}
-	for layer := graph.ColumnLayer; layer <= graph.ControlLayer; layer++ {
-		q := view.FlowQuery{Layer: layer, Dir: graph.Upstream, IncludeColumns: layer == graph.ColumnLayer, FromDeleted: true}
-		if _, err := u.view.Flows(ctx, nodes, q, func(some []view.Flow) error {
-			flows[layer] = append(flows[layer], some...)
-			return nil
-		}); err != nil {
+	nodes := slices.SortedFunc(maps.Keys(u.nodes), graph.ID.Compare)
+	u.wantColumns(nodes)
+	if err := u.addFlows(ctx, nodes, graph.Upstream, u.wanted); err != nil {
+		return err
+	}
+	existing, err := u.findExisting(ctx, ids)
+	if err != nil {
+		return err
+	}
+	if err := u.readStoredEdges(ctx, existing, true, u.stored); err != nil {
+		return err
+	}
+	if u.distrust {
+		if err := u.findWrongLeaving(ctx, ids, nodes); err != nil {
+			return err
+		}
+	}
+	return u.e.writeStep(ctx, ids, u.statements(existing))
+}
+
+// findWrongLeaving adds to stored the edges that leave ids but are not in the view, so that they are deleted. nodes are
+// those of ids that exist.
+func (u *modelUpdate) findWrongLeaving(ctx context.Context, ids, nodes []graph.ID) error {
+	right, leaving := map[modelEdge][]value{}, map[modelEdge]bool{}
+	if err := u.addFlows(ctx, nodes, graph.Downstream, right); err != nil {
+		return err
+	}
+	if err := u.readStoredEdges(ctx, ids, false, leaving); err != nil {
+		return err
+	}
+	for edge := range leaving {
+		if right[edge] == nil {
+			u.stored[edge] = true
+		}
+	}
+	return nil
+}
+
+// modelFlows returns the flows of nodes and their columns in a layer. It passes through hubs.
+func modelFlows(ctx context.Context, v view.View, nodes []graph.ID, layer graph.Layer,
+	dir graph.Direction) (flows []view.Flow, err error) {
+	if layer == graph.TableLayer {
+		_, err = view.TableFlows(ctx, v, nodes, dir, func(f view.Flow) { flows = append(flows, f) })
+		return flows, err
+	}
+	q := view.FlowQuery{Layer: layer, Dir: dir, IncludeColumns: layer == graph.ColumnLayer, FromDeleted: true}
+	_, err = v.Flows(ctx, nodes, q, func(some []view.Flow) error {
+		flows = append(flows, some...)
+		return nil
+	})
+	return flows, err
+}
+
+// addFlows adds to a set the edges for the flows that enter nodes and their columns (Upstream), or leave them.
+func (u *modelUpdate) addFlows(ctx context.Context, nodes []graph.ID, dir graph.Direction,
+	set map[modelEdge][]value) (err error) {
+	var flows [graph.ControlLayer + 1][]view.Flow
+	for layer := graph.TableLayer; layer <= graph.ControlLayer; layer++ {
+		if flows[layer], err = modelFlows(ctx, u.view, nodes, layer, dir); err != nil {
 			return err
 		}
 	}
@@ -162,6 +121,9 @@ func (u *modelUpdate) wantEdges(ctx context.Context, nodes []graph.ID) error {
 	}
 	for layer, some := range flows {
 		for _, f := range some {
+			if dir == graph.Upstream {
+				f.From, f.To = f.To, f.From
+			}
 			table, values := precedesEdge, []value{text(graph.System(f.Contribution.Origin))}
 			switch byProcess := []value{text(processes[f.Contribution.Subject]), text(f.Kinds.String())}; graph.Layer(layer) {
 			case graph.TableLayer:
@@ -169,33 +131,37 @@ func (u *modelUpdate) wantEdges(ctx context.Context, nodes []graph.ID) error {
 			case graph.ColumnLayer:
 				table, values = columnFeedsEdge, byProcess
 			case graph.UseLayer:
-				if table = writesEdge; f.From.Kind() == graph.ProcessKind {
+				if table = writesEdge; f.To.Kind() == graph.ProcessKind {
 					table = readByEdge
 				}
 			}
-			u.want(table, f.To, f.From, values)
+			addEdge(set, table, f.From, f.To, values)
 		}
 	}
+	return nil
+}
+
+// wantColumns collects the columns of nodes.
+func (u *modelUpdate) wantColumns(nodes []graph.ID) {
 	for _, id := range nodes {
 		n := u.nodes[id]
 		seen := map[graph.ID]bool{}
 		for _, c := range n.Facts.Columns {
 			if column := id.Column(c.Path); !seen[column] && id.Kind() == graph.DataStoreKind {
 				seen[column] = true
-				u.want(hasColumnEdge, id, column, []value{number(int64(c.Ordinal)),
+				addEdge(u.wanted, hasColumnEdge, id, column, []value{number(int64(c.Ordinal)),
 					text(n.Name.Namespace), text(n.Name.Name), text(c.Path), text(c.Type), boolean(n.Deleted != 0)})
 			}
 		}
 	}
-	return nil
 }
 
-func (u *modelUpdate) want(table int, from, to graph.ID, values []value) {
+func addEdge(set map[modelEdge][]value, table int, from, to graph.ID, values []value) {
 	var encoded []byte
 	for i := range values {
 		encoded = values[i].append(encoded)
 	}
-	u.wanted[modelEdge{table, modelVID(from), modelVID(to), rankOf(encoded)}] = values
+	set[modelEdge{table, modelVID(from), modelVID(to), rankOf(encoded)}] = values
 }
 
 // processNames returns the names of the processes that report flows.
@@ -222,34 +188,22 @@ func aliasesOf(n *view.Node) string {
 	return strings.Join(names, ", ")
 }
 
-// readVertices returns those of ids that may have rows in the model, and the data stores whose names differ from the stored ones.
-func (u *modelUpdate) readVertices(ctx context.Context, ids []graph.ID) (existing, moved []graph.ID, err error) {
-	stored := map[string]string{} // the aliases, by vertex
+// findExisting returns those of ids that may have rows in the model.
+func (u *modelUpdate) findExisting(ctx context.Context, ids []graph.ID) ([]graph.ID, error) {
+	if u.distrust {
+		return ids, nil
+	}
+	stored := map[string]bool{}
 	for _, tag := range [...]int{dataStoreTag, processTag} {
-		t := &modelTables[tag]
-		rs, err := u.e.read(ctx, fetchVertices(t), map[string]any{"ids": modelVIDs(ids)})
+		rs, err := u.e.read(ctx, findVertices(&modelTables[tag]), map[string]any{"ids": modelVIDs(ids)})
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		aliases := slices.IndexFunc(t.columns, func(c column) bool { return c.name == "aliases" })
 		for _, row := range rs.GetRows() {
-			vid := string(row.Values[0].GetSVal())
-			if stored[vid] = ""; aliases >= 0 {
-				stored[vid] = string(row.Values[1+aliases].GetSVal())
-			}
+			stored[string(row.Values[0].GetSVal())] = true
 		}
 	}
-	for _, id := range ids {
-		aliases, isStored := stored[modelVID(id)]
-		n, isNode := u.nodes[id]
-		if isStored || u.distrust {
-			existing = append(existing, id)
-		}
-		if isStored && !isNode || aliases != aliasesOf(&n) {
-			moved = append(moved, id)
-		}
-	}
-	return existing, moved, nil
+	return slices.DeleteFunc(slices.Clone(ids), func(id graph.ID) bool { return !stored[modelVID(id)] }), nil
 }
 
 func modelVIDs(ids []graph.ID) []string {
@@ -286,39 +240,6 @@ func (u *modelUpdate) readStoredEdges(ctx context.Context, ids []graph.ID, enter
 		}
 	}
 	return nil
-}
-
-// targets returns what data stores whose names have moved feed, by the view or by the model, and the outputs of the processes
-// among nodes.
-func (u *modelUpdate) targets(ctx context.Context, moved, nodes []graph.ID) ([]graph.ID, error) {
-	targets := map[graph.ID]bool{}
-	add := func(f view.Flow) { targets[f.To.Base()] = true }
-	sources := slices.DeleteFunc(slices.Clone(nodes), func(id graph.ID) bool { return id.Kind() != graph.ProcessKind })
-	q := view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Downstream, FromDeleted: true}
-	if _, err := u.view.Flows(ctx, append(sources, moved...), q, func(flows []view.Flow) error {
-		for _, f := range flows {
-			add(f)
-		}
-		return nil
-	}); err != nil {
-		return nil, err
-	}
-	if _, err := view.TableFlows(ctx, u.view, moved, graph.Downstream, add); err != nil {
-		return nil, err
-	}
-	leaving := map[modelEdge]bool{}
-	if err := u.readStoredEdges(ctx, moved, false, leaving); err != nil {
-		return nil, err
-	}
-	for edge := range leaving {
-		id, err := modelBase(edge.to)
-		if err != nil {
-			return nil, fmt.Errorf("edge %s: %w", modelTables[edge.table].name, err)
-		}
-		targets[id] = true
-		u.leaving[id] = append(u.leaving[id], edge)
-	}
-	return slices.SortedFunc(maps.Keys(targets), graph.ID.Compare), nil
 }
 
 // statements returns those that turn the stored rows into the wanted ones. existing are the nodes that may have rows.

@@ -78,6 +78,8 @@ type Options struct {
 	settleTime time.Duration
 	// heartbeat is the interval of background work; a negative value disables it.
 	heartbeat time.Duration
+	// stepNodes is the number of nodes of the model that are updated together.
+	stepNodes int
 	// redoTime is how long the statements of a batch are kept for a repair.
 	redoTime time.Duration
 	// journalBytes is the size of a journal below which no checkpoint is written.
@@ -121,6 +123,7 @@ func (o *Options) defaults() {
 		// twice as long as graphd waits for storaged
 		o.settleTime = 2 * time.Minute
 	}
+	o.stepNodes = cmp.Or(o.stepNodes, 500)
 	o.heartbeat = cmp.Or(o.heartbeat, time.Second)
 	// Linux writes dirty pages within about 35 seconds.
 	o.redoTime = cmp.Or(o.redoTime, 10*time.Minute)

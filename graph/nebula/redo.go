@@ -21,6 +21,10 @@ const (
 	privateModelRedo = "M"
 	// privateBegun has the last batch that the directory has begun. It tells a crash in that batch from an older copy.
 	privateBegun = "B"
+	// privateModelState has the modelState. The keys of the model's queue and of resolutions continue with an ID.
+	privateModelState = "S"
+	privateModelQueue = "Q"
+	privateResolution = "A"
 )
 
 // A redoLog lists the last batches, whose statements the directory keeps. NebulaGraph does not sync its disk by default, and

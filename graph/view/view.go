@@ -162,6 +162,10 @@ func (v *rowView) Resolve(_ context.Context, id graph.ID) (graph.ID, error) {
 	return v.resolver.Node(id)
 }
 
+// AliasSources is that of [AliasReader]. It is for copies of the graph, which must find the names whose resolution
+// depends on one that has changed.
+func (v *rowView) AliasSources(to graph.ID) ([]graph.ID, error) { return v.rows.AliasSources(to) }
+
 // names returns the names that resolve to a node. Those of a column are the same column under each name of its data
 // store.
 func (v *rowView) names(id graph.ID) ([]graph.ID, error) {
