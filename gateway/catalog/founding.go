@@ -90,6 +90,19 @@ func (r *Replica) initialConfiguration() raft.Configuration {
 	return configurationOf(r.options.InitialMembers...)
 }
 
+// areInitial reports whether some names are exactly those of the initial members.
+func (r *Replica) areInitial(names []string) bool {
+	isMissing := func(p Peer) bool { return !slices.Contains(names, p.Name) }
+	return len(names) == len(r.options.InitialMembers) && !slices.ContainsFunc(r.options.InitialMembers, isMissing)
+}
+
+func namesOf(servers []raft.Server) (names []string) {
+	for _, s := range servers {
+		names = append(names, string(s.ID))
+	}
+	return names
+}
+
 func configurationOf(voters ...Peer) (c raft.Configuration) {
 	for _, p := range voters {
 		c.Servers = append(c.Servers, raft.Server{ID: raft.ServerID(p.Name), Address: raft.ServerAddress(p.Address)})
@@ -142,8 +155,12 @@ func (r *Replica) agreeOnFounding(ctx context.Context) (cluster string, ok bool)
 		case a.hasData:
 			r.progress("catalog: this gateway has no data, but there is a cluster; waiting for its leader")
 			return "", false
+		case r.areInitial(a.Members):
+			cluster = cmp.Or(cluster, a.Cluster)
+		case len(a.Members) > 0:
+			r.progress("catalog: gateway " + a.peer.Name + " has other initial gateways; give all the same --first")
+			return "", false
 		}
-		cluster = cmp.Or(cluster, a.Cluster)
 		hasOlder, isFirst = hasOlder || a.isOlder(), isFirst && r.options.Self.Name < a.peer.Name
 	}
 	switch {

@@ -7,10 +7,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
-	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"headwater/gateway/catalog/internal/gate"
@@ -98,11 +96,8 @@ func (r *Replica) receive(message gate.Message) (gate.Verdict, error) {
 	r.judging.Lock()
 	defer r.judging.Unlock()
 	m := *r.affiliation.Load()
-	self := gate.Receiver{Identity: r.identity(), Former: m.Former, Newcomer: m.Newcomer}
+	self := gate.Receiver{Identity: r.identity(), Former: m.Former, Newcomer: m.Newcomer, Members: namesOf(r.servers())}
 	self.Unused = self.Provisional && r.newestState().unused()
-	for _, s := range r.servers() {
-		self.Members = append(self.Members, string(s.ID))
-	}
 
 	verdict := gate.Judge(self, message)
 	switch {
@@ -128,13 +123,9 @@ func (r *Replica) identity() gate.Identity {
 	m := r.affiliation.Load()
 	id := m.Identity
 	if id.Provisional && !m.Newcomer {
-		voters := r.voters()
-		hasJoined := func(s raft.Server) bool {
-			return !slices.ContainsFunc(r.options.InitialMembers, func(p Peer) bool { return p.Name == string(s.ID) })
-		}
 		// There are no voters for a moment while the cluster is founded.
-		id.Provisional = len(voters) == 0 ||
-			len(voters) == len(r.options.InitialMembers) && !slices.ContainsFunc(voters, hasJoined)
+		voters := namesOf(r.voters())
+		id.Provisional = len(voters) == 0 || r.areInitial(voters)
 	}
 	return id
 }

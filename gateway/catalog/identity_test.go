@@ -331,3 +331,15 @@ func TestStateFileWithoutALogIsSetAside(t *testing.T) {
 		}
 	})
 }
+
+func TestFoundersWithDifferentListsShareNoIdentity(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		defer c.close()
+		g2 := c.open(testPeer("g2"), []Peer{testPeer("g1"), testPeer("g2")})
+		c.set("g1", "a", "alone")
+		if id := g2.Cluster().Identity; id != "" {
+			t.Errorf("g2 has founded the cluster %s with a gateway that does not list it", id)
+		}
+	})
+}

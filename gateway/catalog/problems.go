@@ -48,6 +48,14 @@ func keptProblem(gateway string, n int) Problem {
 		"them could not be repeated in the cluster; run `headwater admin gateway kept` at that gateway", n)
 }
 
+// remedyForTwoClusters says what to do if a gateway is in another cluster than one that lists it.
+func remedyForTwoClusters(gateway string, isLoneFounder bool) string {
+	if isLoneFounder {
+		return gateway + " has founded its own on an empty folder, and gives way once the others have a leader"
+	}
+	return "back up both, and start the gateways of the wrong cluster on empty folders"
+}
+
 // strangerHeartbeats is for how long a message of another cluster is a problem. A candidate repeats its request
 // within two heartbeats.
 const strangerHeartbeats = 10
@@ -68,7 +76,7 @@ func (r *Replica) Cluster() Cluster {
 	}
 	if time.Since(in.strangerAt) < strangerHeartbeats*r.options.Heartbeat {
 		c.Problems = append(c.Problems, problem(OtherCluster, in.stranger, "belongs to another cluster, which lists "+
-			"gateway %s as a member; stop the gateways of the wrong cluster, and empty their folders", name))
+			"gateway %s as a member; %s", name, remedyForTwoClusters(name, m.Provisional && len(r.servers()) == 1)))
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -110,8 +118,8 @@ func problemsOf(a answer, self report, isVoter bool, earlier []Problem) (found [
 	case a.isOlder():
 		return nil
 	case a.isForeign(self.Cluster):
-		return []Problem{problem(OtherCluster, name, "belongs to another cluster, %s; stop the gateways of the "+
-			"wrong cluster, and empty their folders", a.Cluster)}
+		return []Problem{problem(OtherCluster, name, "belongs to another cluster, %s; %s", a.Cluster,
+			remedyForTwoClusters(name, a.Provisional && len(a.Members) == 1))}
 	case a.Newcomer || !isVoter:
 		return []Problem{problem(NoVote, name, "has no vote until a leader has sent it the catalog")}
 	case a.Leader == name && !slices.Contains(a.Members, self.Name):

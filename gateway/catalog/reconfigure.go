@@ -145,7 +145,7 @@ func (r *Replica) leave(ctx context.Context, name, who string) error {
 		}
 		return fmt.Errorf("%w: it is leaving and has transferred leadership", ErrNotLeader)
 	}
-	if slices.ContainsFunc(r.servers(), func(s raft.Server) bool { return string(s.ID) == name }) {
+	if slices.Contains(namesOf(r.servers()), name) {
 		if err := r.reconfigure(ctx, func(node *raft.Raft) raft.Future {
 			return node.RemoveServer(raft.ServerID(name), 0, r.options.ChangeTimeout)
 		}); err != nil {

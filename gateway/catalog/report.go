@@ -43,10 +43,7 @@ func (r *Replica) report() report {
 	self := report{
 		Name: r.options.Self.Name, Identity: r.identity(), Newcomer: m.Newcomer, Leader: age.Leader,
 		Applied: max(applied, current.index), Seq: current.state.seq, Hash: current.hash(), Kept: len(m.Kept),
-		Last: age.Last, LastTerm: r.lastTerm(),
-	}
-	for _, s := range r.servers() {
-		self.Members = append(self.Members, string(s.ID))
+		Last: age.Last, LastTerm: r.lastTerm(), Members: namesOf(r.servers()),
 	}
 	self.Disposable = self.Provisional && len(self.Members) == 1 && shown.unused()
 	return self
