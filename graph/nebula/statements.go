@@ -60,7 +60,7 @@ var (
 )
 
 // fetchVertices returns a statement that pipes a parameter into FETCH PROP ON tag $-.id, and yields the ID and all columns. IDs
-// without the tag give no row.
+// without any tag give no row, and those with only other tags a row without values.
 func fetchVertices(t *table) string { return findVertices(t) + t.yieldColumns() }
 
 // findVertices is fetchVertices without the columns.

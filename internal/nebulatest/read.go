@@ -237,7 +237,16 @@ func (r *execution) fetch(c *fetchClause, in *table) (*table, error) {
 		return nil, err
 	}
 	for _, s := range starts {
-		row, ok := sp.partitions[sp.partitionOf(s.id)].vertices[recordKey{c.name, s.id}]
+		vertices := sp.partitions[sp.partitionOf(s.id)].vertices
+		row, ok := vertices[recordKey{c.name, s.id}]
+		if !ok {
+			// storaged also returns a vertex that has only other tags, without values.
+			for tag := range schemas {
+				if _, has := vertices[recordKey{tag, s.id}]; has {
+					row, ok = make([]value, len(sc.columns)), true
+				}
+			}
+		}
 		if ok {
 			n.row, n.start, n.record = s.row, s.id, row
 			out.add(n)
