@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/ingest/declared"
+	"headwater/internal/graphtest"
 )
 
 func tableNamed(name string) graph.Name {
@@ -67,5 +69,24 @@ func TestModelFollowsIndirectChanges(t *testing.T) {
 				r.checkModel()
 			}
 		})
+	}
+}
+
+func TestJoinedJobOutlivesOneOfItsNames(t *testing.T) {
+	p := openOnFakeServer(t, modes["topology"], func(*Options) {})
+	one, join := jobNamed("one"), graph.Content{JobAlias: &graph.JobAlias{Job: jobNamed("two")}}
+	graphtest.Feed(t, p.store, copyDelta(0, "one", "a", "b", "id"), copyDelta(0, "two", "c", "b", "id"),
+		graph.Delta{Subject: one, Origin: graph.JoinOrigin, Time: 2, Content: join},
+		graph.Delta{Subject: one, Origin: "openlineage", Time: 3, State: graph.Deleting})
+	v, err := p.store.View(t.Context(), view.At{})
+	must(t, err)
+	defer func() { must(t, v.Close()) }()
+	var job view.Node
+	_, err = v.Nodes(t.Context(), []graph.ID{one.ID()}, 0, func(n view.Node) error {
+		job = n
+		return nil
+	})
+	if err != nil || job.Name.Name != "two" || job.Deleted != 0 {
+		t.Errorf("got job %q, deleted at %d, and error %v; want the live job two", job.Name.Name, job.Deleted, err)
 	}
 }

@@ -69,24 +69,42 @@ func (a *prefetched) readNames(ctx context.Context, v *stateView, r *view.Prefet
 			return err
 		}
 	}
-	var subjects []graph.Key
-	for _, id := range names {
-		if id.Kind() == graph.ProcessKind {
-			subjects = append(subjects, graph.Key{Subject: id})
-			a.records[id] = nil
-		}
-	}
-	if err := v.remoteRecords(ctx, subjects, func(record *plan.Record) error {
-		id := record.Subject.ID()
-		a.records[id] = append(a.records[id], record)
-		return nil
-	}); err != nil {
+	if err := a.readRecords(ctx, v, names); err != nil {
 		return err
 	}
 	if !r.Historical {
 		v.store.keepCopies(v.mark, a.newCopies(names))
 	}
 	return nil
+}
+
+// readRecords reads the records of the processes among names, and of the other names of their jobs. A job is deleted
+// only if it is under all its names, and a local copy does not tell whether its name keeps the job alive.
+func (a *prefetched) readRecords(ctx context.Context, v *stateView, names []graph.ID) error {
+	resolver, seen := view.NewResolver(v, plan.Forever), map[graph.ID]bool{}
+	var subjects []graph.Key
+	for _, id := range names {
+		if id.Kind() != graph.ProcessKind || seen[id] {
+			continue
+		}
+		job, err := resolver.Node(id)
+		if err != nil {
+			return err
+		}
+		members, err := resolver.NamesOf(job)
+		if err != nil {
+			return err
+		}
+		for _, member := range members {
+			subjects = append(subjects, graph.Key{Subject: member})
+			seen[member], a.records[member] = true, nil
+		}
+	}
+	return v.remoteRecords(ctx, subjects, func(record *plan.Record) error {
+		id := record.Subject.ID()
+		a.records[id] = append(a.records[id], record)
+		return nil
+	})
 }
 
 // readFacts reads the current facts and columns of names, and the contributors of names without facts.
