@@ -183,9 +183,6 @@ func TestModelEqualsGraphQL(t *testing.T) {
 			h := modelHistory{Random: graphtest.NewRandom(seed)}
 			r := startRegion(t, openOnFakeServer(t, modes[[]string{"topology", "cache"}[seed%2]], func(o *Options) {
 				o.stepNodes = 3 + h.IntN(10)
-				if seed%5 == 4 {
-					o.RedoBytes = 1 // too little to repair a power cut
-				}
 			}))
 			for range 50 {
 				for range 1 + h.IntN(3) {

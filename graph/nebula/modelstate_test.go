@@ -105,6 +105,16 @@ func TestModelIsRepairedAfterTakeover(t *testing.T) {
 	r.checkAgainstRestore(t)
 }
 
+func TestModelIsRebuiltIfRedoLogIsTooShort(t *testing.T) {
+	p := openOnFakeServer(t, modes["topology"], func(o *Options) { o.stepNodes, o.RedoBytes = 2, 1 })
+	feed(t, graphtest.NewHistory(1), p.store, 20)
+	cut := p.server.Sync(p.opts.Space)
+	want := p.modelRows(t)
+	cut(func(partition int) bool { return partition%2 == 0 })
+	p.Reopen(t, 0)
+	checkSameLines(t, "what it was before the power cut", p.modelRows(t), want)
+}
+
 func TestModelUndoesLateStatement(t *testing.T) {
 	p := openOnFakeServer(t, modes["topology"], func(*Options) {})
 	e := p.store.e
