@@ -17,7 +17,7 @@ import (
 // withdrawn alias can change the resolution of names that the log does not list, and a view can't tell what they
 // resolved to before. So the directory records the resolutions that the queue has taken into account.
 
-// enqueueNames is the number of names from which on they are added to the queue, in one write.
+// enqueueNames is about how many changed names are added to the queue in one write.
 const enqueueNames = 5000
 
 // An aliasView is a view of the store, which also has the aliases as they were reported.
