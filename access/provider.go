@@ -209,7 +209,7 @@ func (p *Provider) identity(claims map[string]any) (*Identity, error) {
 			delete(claims, address)
 		}
 		// The subject of Okta's access tokens is a login, which is usually an address too.
-		unproven = claims[p.o.NameClaim] == nil && i.Name != i.id
+		unproven = claims[p.o.NameClaim] == nil && (i.Name != i.id || strings.Contains(i.Name, "@"))
 	}
 
 	// A name that proves nothing, or imitates an ID, is shown in brackets after the real ID. No policy matches that.

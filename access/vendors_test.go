@@ -172,6 +172,14 @@ func TestOktaLoginIsNoVerifiedAddress(t *testing.T) {
 	}
 }
 
+func TestSubjectIsNoVerifiedAddress(t *testing.T) {
+	_, who := personAt(t, otherIssuer, ProviderOptions{RequireVerifiedEmail: true},
+		claimSet{"sub": annsAddress, "email": annsAddress, "email_verified": false})
+	if who.IsNamed(annsAddress) || !who.IsNamed("id "+annsAddress) {
+		t.Errorf("got %+v", who)
+	}
+}
+
 func TestOneTokenDoesNotVerifyTheAddressInAnother(t *testing.T) {
 	b, m := newBrowser(t)
 	m.id["email"], m.access["email_verified"] = nil, false
