@@ -63,7 +63,7 @@ type Header struct {
 	Last uint64     `json:"last,omitempty"`
 	// CatalogVersion is set for the gateways' catalog.
 	CatalogVersion uint64 `json:"catalogVersion,omitempty"`
-	// Stale is set if the catalog was saved without a quorum, so that it may lack the newest changes.
+	// Stale is set if the archive may lack the newest changes: a gateway had no quorum, or a region may have been taken over.
 	Stale bool `json:"stale,omitempty"`
 }
 

@@ -31,11 +31,14 @@ func (s *Region) serveBackup(w http.ResponseWriter, r *http.Request) {
 		refuse(w, r, fmt.Errorf("%w: the server is stopping", graph.ErrUnavailable))
 		return
 	}
+	// The archive has the log, so only the lease matters, and not whether the graph has caught up.
+	stale := s.checkPrimary(forClients) != nil
 	snapshot, err := backup.TakeSnapshot(ctx, s.config.Region, s.Store, s.Log)
 	if err != nil {
 		refuse(w, r, fmt.Errorf("%w: %w", graph.ErrUnavailable, err))
 		return
 	}
+	snapshot.Header.Stale = stale
 	began := time.Now()
 	w.Header().Set("Content-Type", archiveType)
 	if err := errors.Join(snapshot.Write(ctx, w), snapshot.Close()); err != nil {

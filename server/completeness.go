@@ -45,6 +45,11 @@ func (s *Region) checkComplete(to audience) error {
 			return errCatchingUp
 		}
 	}
+	return s.checkPrimary(to)
+}
+
+// checkPrimary checks the second condition of checkComplete.
+func (s *Region) checkPrimary(to audience) error {
 	switch {
 	case s.standbys == nil:
 		return nil

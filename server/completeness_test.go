@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"headwater/backup"
 	"headwater/gateway/feed"
 	"headwater/internal/call"
 	"headwater/region/bus"
@@ -162,6 +163,10 @@ func TestEveryRouteNeedsTheLease(t *testing.T) {
 			if strings.Contains(got, reason) != wantGap {
 				t.Errorf("%s: %s, want a gap: %t", what, got, wantGap)
 			}
+		}
+		archive := strings.TrimPrefix(respond(r.router, BackupPath, ""), "200 ")
+		if h, _, err := backup.Verify(strings.NewReader(archive)); err != nil || h.Stale != wantGap {
+			t.Errorf("backup: %+v, %v; want it stale: %t", h, err, wantGap)
 		}
 		if sendsHeartbeats(r) == wantGap {
 			t.Errorf("it sends heartbeats: %t", wantGap)

@@ -12,6 +12,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/region/standby"
 )
 
 // readiness says whether a server has caught up with its log, whether gateways know its term, and whether it is stopping.
@@ -95,7 +96,7 @@ func (s *Region) readyz(w http.ResponseWriter, r *http.Request) {
 	case s.readiness.stopping.Load():
 		err = errors.New("stopping")
 	case purpose == eventsPurpose:
-		err = st.AppendError
+		err = cmp.Or(st.AppendError, s.checkStandbysRun())
 	case purpose == failoverPurpose:
 		err = s.checkFailoverReady()
 	case !s.readiness.hasCaughtUp():
@@ -112,6 +113,15 @@ func (s *Region) readyz(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	fmt.Fprintf(w, "ok %s@%d\n", st.Region, st.Mark.Position)
+}
+
+// checkStandbysRun returns an error if events need a standby, and all have stopped. They still count as connected for
+// some seconds then.
+func (s *Region) checkStandbysRun() error {
+	if err := s.checkPrimary(forClients); errors.Is(err, standby.ErrStandbysStopped) {
+		return err
+	}
+	return nil
 }
 
 // probeTimeout is how long NebulaGraph may take to answer for /readyz.

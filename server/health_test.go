@@ -75,4 +75,10 @@ func TestReadyForFailover(t *testing.T) {
 	copies[2].stop()
 	awaitReadyz(t, primary, "for=failover", "503 [primary] a takeover needs the standby at "+copies[2].config.Listen)
 	awaitReadyz(t, primary, "", "200")
+	copies[1].stop()
+	awaitReadyz(t, primary, "for=queries", "503")
+	_, text = person{t, http.DefaultClient, ""}.post("http://"+primary+"/readyz?for=events", "")
+	if strings.HasPrefix(text, "ok") {
+		t.Errorf("without a standby: %s", text)
+	}
 }

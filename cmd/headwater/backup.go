@@ -99,7 +99,7 @@ func describeArchive(h backup.Header) string {
 	}
 	what += ", as of " + h.Created.Format(time.RFC3339)
 	if h.Stale {
-		what += "; STALE: it was saved without a quorum, and may lack the newest changes"
+		what += "; STALE: the server had lost contact with its cluster, so this may lack the newest changes"
 	}
 	return what
 }
