@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 	"weak"
 
@@ -43,6 +44,8 @@ type follower struct {
 	retry chan struct{}
 	// doubts has what the region has last said that it lacks.
 	doubts regionDoubts
+	// restricted is set if the region has said that policies restrict its data. See CheckPolicies.
+	restricted atomic.Bool
 
 	mu     sync.Mutex // guards all below
 	filter bus.Filter

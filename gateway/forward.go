@@ -65,6 +65,8 @@ func (f *forwarder) Forward(ctx context.Context, to catalog.Peer, request []byte
 	switch {
 	case err != nil:
 		return nil, err
+	case resp.StatusCode == http.StatusNotFound:
+		return nil, fmt.Errorf("what runs at %s is no gateway", to.URL)
 	case resp.StatusCode != http.StatusOK:
 		return nil, fmt.Errorf("gateway %q answered %s: %.200s", to.Name, resp.Status, reply)
 	case len(reply) > maxForwardedBytes:

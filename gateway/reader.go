@@ -20,7 +20,7 @@ func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
 	return r.g.federation.View(ctx, at)
 }
 
-// checkCatalog returns an error until a catalog is known.
+// checkCatalog returns an error until a catalog is known, and once the gateway has left its cluster.
 func (g *Gateway) checkCatalog() error {
 	g.mu.Lock()
 	applied := g.catalogApplied && g.index.Catalog().Version() > 0
@@ -28,6 +28,9 @@ func (g *Gateway) checkCatalog() error {
 	if state, _ := g.Catalog.Now(); !applied || state.Version() == 0 {
 		return fmt.Errorf("%w: gateway %q has not received the catalog yet; does a majority of the gateways run?",
 			graph.ErrUnavailable, g.o.Catalog.Self.Name)
+	}
+	if err := g.Catalog.CheckMember(); err != nil {
+		return fmt.Errorf("%w: %w", graph.ErrUnavailable, err)
 	}
 	return nil
 }

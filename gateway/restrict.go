@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"sync"
 	"time"
+
+	"headwater/internal/shared"
 )
 
 // RestrictionPath is where a region takes a Restriction, by PUT.
@@ -25,7 +27,7 @@ type Restriction struct {
 // restrictInterval is how often the restriction is sent to regions. It bounds the delay for one that was down during a change.
 const restrictInterval = time.Second
 
-// restrictRegion keeps the region of a follower informed until ctx ends. It sends nothing before the first policy.
+// restrictRegion keeps the region of a follower informed until ctx ends. Before the first policy, it asks the region instead.
 func (g *Gateway) restrictRegion(ctx context.Context, f *follower) {
 	if f.link.Restrict == nil {
 		return
@@ -50,10 +52,11 @@ func (g *Gateway) restrictRegion(ctx context.Context, f *follower) {
 			return
 		}
 		state, _ := g.Catalog.Now()
+		repeat = time.After(restrictInterval)
 		if state.PlaceholderKey() == "" {
+			f.askRestricted(ctx)
 			continue
 		}
-		repeat = time.After(restrictInterval)
 		sending, cancel := context.WithTimeout(ctx, 5*restrictInterval)
 		err := f.link.Restrict(sending, Restriction{Version: state.Version(), Policies: state.HasPolicies()})
 		cancel()
@@ -62,6 +65,32 @@ func (g *Gateway) restrictRegion(ctx context.Context, f *follower) {
 		}
 		failing = err != nil
 	}
+}
+
+// askRestricted asks the region whether policies restrict it. If it is down, or too old to tell, its last answer stands.
+func (f *follower) askRestricted(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, f.g.o.RegionTimeout)
+	defer cancel()
+	if restricted, err := shared.Restricted.Call(ctx, f.link.Calls, true); err == nil {
+		f.restricted.Store(restricted)
+	}
+}
+
+// CheckPolicies returns an error if a region knows of policies although this catalog has never had one: it is new, was restored from an
+// older backup, or lags. The gateway should then answer only admins, as the region does.
+func (g *Gateway) CheckPolicies() error {
+	if state, _ := g.Catalog.Now(); state.PlaceholderKey() != "" {
+		return nil
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for name, f := range g.followers {
+		if f.restricted.Load() {
+			return fmt.Errorf("access to region %q was restricted by policies that this gateway's catalog lacks; "+
+				"only admins are answered until it has a policy", name)
+		}
+	}
+	return nil
 }
 
 // sendRestriction sends a restriction to the copies of a region at some URLs, until one takes it: only the primary serves.

@@ -125,11 +125,14 @@ func (g *Gateway) firstUnindexed(all bool) string {
 	return ""
 }
 
-// NotReadyReason returns why the gateway should not receive queries yet: it has no catalog, or is still reading the
-// names of a region that it can reach. It returns an empty string if the gateway is ready.
+// NotReadyReason returns why the gateway should not receive queries yet: it has no catalog, has left its cluster, or is
+// still reading the names of a region that it can reach. It returns an empty string if the gateway is ready.
 func (g *Gateway) NotReadyReason() string {
 	if state, age := g.Catalog.Now(); state.Version() == 0 && age.Leader == "" {
 		return "the catalog has not been received, and no leader is known"
+	}
+	if err := g.Catalog.CheckMember(); err != nil {
+		return err.Error()
 	}
 	if g.checkCatalog() != nil {
 		return "the catalog is being applied"

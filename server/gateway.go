@@ -156,7 +156,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 		return nil, err
 	}
 	s.router = newRouter(s.auth, s.members)
-	s.router.guard = guard
+	s.router.guard, s.router.gateway = guard, s.Gateway
 	if err := s.router.routeSignIn(&s.Config.AccessConfig, s.Config.PublicURL, false); err != nil {
 		return nil, err
 	}

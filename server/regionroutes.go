@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/source"
 	"headwater/ingest/trace"
 	"headwater/internal/call"
+	"headwater/internal/shared"
 	"headwater/region/bus/embedded"
 	"headwater/region/rpc"
 	"headwater/region/standby"
@@ -108,6 +109,7 @@ func (s *Region) routeGateways() (err error) {
 	stream := embedded.Handler(checkedStream{embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s}, s.logger)
 	calls := &call.Server{Region: s.config.Region}
 	s.Node.Share(calls)
+	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)
 	s.router.handle(rpc.Prefix, access.Members, s.whileComplete(s.partialWalks))

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 
@@ -58,7 +59,8 @@ var restrictedRoutes = map[string]restrictedUse{
 // checkRestricted returns an error if policies keep the client in a context from a route.
 func (s *router) checkRestricted(ctx context.Context, pattern string) error {
 	who := access.FromContext(ctx)
-	closed := s.restriction.applies() && who.Check(access.Administer) != nil
+	unknown := s.checkPoliciesKnown()
+	closed := unknown != nil && who.Check(access.Administer) != nil
 	denied := s.guard.Denied(ctx)
 	if !closed && len(denied) == 0 {
 		return nil
@@ -70,9 +72,20 @@ func (s *router) checkRestricted(ctx context.Context, pattern string) error {
 		return access.Refuse(access.ErrForbidden,
 			"access is restricted by tag, and reports can remove tags: this requires the role producer, which %s does not have", who.Name)
 	case closed:
-		return access.Refuse(access.ErrForbidden, "%s", s.restriction.reason())
+		return access.Refuse(access.ErrForbidden, "%s", unknown)
 	}
 	return policy.Refuse("this route", denied)
+}
+
+// checkPoliciesKnown returns an error if the server has data that are restricted by policies which it does not have.
+func (s *router) checkPoliciesKnown() error {
+	switch {
+	case s.gateway != nil:
+		return s.gateway.CheckPolicies()
+	case s.restriction.applies():
+		return errors.New(s.restriction.reason())
+	}
+	return nil
 }
 
 // A checkedWriter fails as soon as check does. It ends an endless response before it has anything that a new policy restricts.

@@ -132,3 +132,20 @@ func TestWhatFollowsFromHiddenNodesIsHidden(t *testing.T) {
 		}
 	})
 }
+
+func TestGatewayThatHasLostItsPoliciesAnswersOnlyAdmins(t *testing.T) {
+	t.Parallel()
+	file, tokens := tokensForRoles(t)
+	c := &policyCluster{t: t, regions: map[string]string{}, routers: map[string]*router{}, tokens: tokens}
+	c.addGateway(file)
+	const query = `{ __typename }`
+	c.as("reader").want(query, "Query")
+
+	// This is what the gateways of an earlier catalog have left in the region.
+	if err := c.routers[c.regions["eu"]].restriction.set(t.Context(), gateway.Restriction{Version: 9, Policies: true}); err != nil {
+		t.Fatal(err)
+	}
+	c.as("reader").await(query, "only admins are answered")
+	c.as("admin").want(`mutation { defineTag(name: "pii") { changed } setPolicy(tag: "pii") { changed } }`, `"changed":true`)
+	c.as("reader").want(query, "Query")
+}

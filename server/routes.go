@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"headwater/access"
+	"headwater/gateway"
 	"headwater/gateway/api"
 	"headwater/gateway/atlasapi"
 	"headwater/gateway/feed"
@@ -31,6 +32,8 @@ type router struct {
 	// guard is nil in a region behind gateways, and restriction in a gateway.
 	guard       *policy.Guard
 	restriction *regionRestriction
+	// gateway is nil in a region.
+	gateway *gateway.Gateway
 	// mcpMetadata is the URL at which clients of MCP find the OpenID provider. It is empty without one, or without a public URL.
 	mcpMetadata string
 }

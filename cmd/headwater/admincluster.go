@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -89,4 +90,16 @@ func recoverGateway(ctx context.Context, a *admin, args []string) error {
 		fmt.Fprintln(a.out, escapeControls("gateway "+g.Name+" "+outcome))
 	}
 	return nil
+}
+
+// listKept lists the kept changes of a gateway. If only another one has some, it says which.
+func listKept(ctx context.Context, a *admin, _ []string) error {
+	r, err := apiclient.KeptChanges(ctx, a)
+	cluster := r.Catalog.Cluster
+	for _, p := range cluster.Problems {
+		if p.Kind == apiclient.ClusterProblemKindKeptChanges && len(cluster.KeptChanges) == 0 {
+			return errors.New(p.Message)
+		}
+	}
+	return a.list(cluster.KeptChanges, err, "AT at, WHO who, WHAT what, OF of, VALUE after")
 }

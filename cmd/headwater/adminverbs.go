@@ -158,10 +158,7 @@ func adminVerbs() []adminVerb {
 			return a.changed(r.Answer, err)
 		}},
 		{"gateway recover NAME [--without NAME,...]", "without", 1, 1, recoverGateway},
-		{"gateway kept", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
-			r, err := apiclient.KeptChanges(ctx, a)
-			return a.list(r.Catalog.Cluster.KeptChanges, err, "AT at, WHO who, WHAT what, OF of, VALUE after")
-		}},
+		{"gateway kept", "", 0, 0, listKept},
 		{"gateway dismiss", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
 			r, err := apiclient.DismissKeptChanges(ctx, a)
 			return a.changed(r.Answer, err)

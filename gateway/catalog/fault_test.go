@@ -74,12 +74,12 @@ func TestChangesContinueWithoutFollower(t *testing.T) {
 			time.Since(began) > time.Second {
 			t.Errorf("a change after %v: %v", time.Since(began), err)
 		}
-		time.Sleep(4 * time.Second)
-		// The leader has truncated its log, so the follower needs a snapshot.
+		// Once the leader has truncated its log, the follower needs a snapshot.
 		lead, _ := c.leader()
-		if first, err := c.node(lead).stores.log.FirstIndex(); err != nil || first <= had+1 {
-			t.Errorf("the leader's log begins at %d, %v: it was not truncated up to %d", first, err, had)
-		}
+		c.await("truncated: true", func() []string {
+			first, err := c.node(lead).stores.log.FirstIndex()
+			return []string{"truncated:", fmt.Sprint(err == nil && first > had+1)}
+		})
 		r := c.open(c.peers[f[1]-'1'], c.peers)
 		l.verify()
 		if _, age := r.Now(); age.Leader == "" || age.Contact.IsZero() {

@@ -248,6 +248,7 @@ func TestRecoveryFromALostQuorum(t *testing.T) {
 		c.wantRefusal(recoverAt("g1"), "--without g5")
 		c.must(recoverAt("g1", "g5"))
 		c.awaitProblems("g1", "g2:OTHER_CLUSTER")
+		c.awaitNoMember("g2")
 		c.empty("g2")
 		c.grow("g2")
 
@@ -341,5 +342,25 @@ func TestFoundersWithDifferentListsShareNoIdentity(t *testing.T) {
 		if id := g2.Cluster().Identity; id != "" {
 			t.Errorf("g2 has founded the cluster %s with a gateway that does not list it", id)
 		}
+	})
+}
+
+func (c *cluster) awaitNoMember(name string) {
+	c.t.Helper()
+	c.await("true", func() []string { return []string{fmt.Sprint(c.node(name).CheckMember() != nil)} })
+}
+
+func TestGatewayLearnsThatItWasRemovedInItsAbsence(t *testing.T) {
+	withCluster(t, 3, func(t *testing.T, c *cluster) {
+		c.set("g3", "a", "yes")
+		c.split("g3")
+		time.Sleep(5 * time.Second)
+		c.must(c.node("g3").CheckMember()) // it is only cut off
+		c.must(c.node("g1").Leave(t.Context(), "ann", "g3"))
+		time.Sleep(30 * time.Second) // until the leader has given up telling it
+		c.split()
+		c.awaitNoMember("g3")
+		c.must(c.node("g1").Join(t.Context(), "ann", testPeer("g3")))
+		c.awaitProblems("g3", "")
 	})
 }

@@ -39,6 +39,7 @@ func (r *Replica) startRaft() error {
 	r.judging.Lock()
 	r.inbox = inbox{}
 	r.judging.Unlock()
+	r.leftOut.Store(false)
 
 	config := *r.config
 	if r.affiliation.Load().Newcomer {

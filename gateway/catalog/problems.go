@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/hashicorp/raft"
 )
 
 // A Cluster describes the gateways' cluster as one replica sees it.
@@ -68,8 +70,10 @@ func (r *Replica) Cluster() Cluster {
 	case m.Newcomer:
 		c.Problems = append(c.Problems, problem(NoVote, name, "has started without data, and has no vote until a "+
 			"leader has sent it the catalog; it must be a member, and most gateways must run with their data"))
+	case r.CheckMember() != nil:
+		c.Problems = append(c.Problems, problem(NoVote, name, notAMember))
 	case !r.isMember(name):
-		c.Problems = append(c.Problems, problem(NoVote, name, "has been removed, or has not finished joining"))
+		c.Problems = append(c.Problems, problem(NoVote, name, "has not finished joining"))
 	}
 	if len(m.Kept) > 0 {
 		c.Problems = append(c.Problems, keptProblem(name, len(m.Kept)))
@@ -86,6 +90,28 @@ func (r *Replica) Cluster() Cluster {
 		}
 	}
 	return c
+}
+
+const notAMember = "is no longer a member of the cluster, so its catalog is out of date; use another gateway"
+
+// CheckMember returns an error if this replica is known to have been removed, or left out of a recovery. Unlike one
+// that is only cut off, it will never learn of new policies or regions, so it should not answer queries.
+func (r *Replica) CheckMember() error {
+	name, servers := r.options.Self.Name, r.servers()
+	isListed := slices.ContainsFunc(servers, func(s raft.Server) bool { return string(s.ID) == name })
+	_, leader := r.raft().LeaderWithID()
+	if r.affiliation.Load().Newcomer || len(servers) == 0 || isListed && (leader != "" || !r.leftOut.Load()) {
+		return nil
+	}
+	return fmt.Errorf("gateway %s %s", name, notAMember)
+}
+
+// goesOnWithout reports whether the gateway follows a leader that will not send its changes to a replica.
+func (a answer) goesOnWithout(self report) bool {
+	if a.isForeign(self.Cluster) {
+		return a.Leader != "" && !a.Provisional
+	}
+	return a.Leader != "" && a.Applied > self.Last && !slices.Contains(a.Members, self.Name)
 }
 
 // isLike reports whether two problems differ at most in their details.
@@ -106,6 +132,8 @@ func (r *Replica) compareWithOthers(ctx context.Context) (allAnswer bool) {
 		found = append(found, problemsOf(a, self, slices.Contains(voters, a.peer), r.problems)...)
 	}
 	r.problems = found
+	isLeftOut := func(a answer) bool { return a.goesOnWithout(self) }
+	r.leftOut.Store(self.Leader == "" && (r.leftOut.Load() || slices.ContainsFunc(answers, isLeftOut)))
 	return !slices.ContainsFunc(answers, func(a answer) bool { return a.err != nil })
 }
 
@@ -114,7 +142,7 @@ func problemsOf(a answer, self report, isVoter bool, earlier []Problem) (found [
 	name := a.peer.Name
 	switch {
 	case a.err != nil:
-		return []Problem{problem(Unreachable, name, "does not answer: %v", a.err)}
+		return []Problem{problem(Unreachable, name, "does not answer at %s: %v", a.peer.URL, a.err)}
 	case a.isOlder():
 		return nil
 	case a.isForeign(self.Cluster):
@@ -122,8 +150,6 @@ func problemsOf(a answer, self report, isVoter bool, earlier []Problem) (found [
 			remedyForTwoClusters(name, a.Provisional && len(a.Members) == 1))}
 	case a.Newcomer || !isVoter:
 		return []Problem{problem(NoVote, name, "has no vote until a leader has sent it the catalog")}
-	case a.Leader == name && !slices.Contains(a.Members, self.Name):
-		return []Problem{problem(NoVote, self.Name, "has been removed from the cluster, and should be stopped")}
 	case a.Leader == "" && self.Leader == self.Name:
 		found = append(found, problem(Unreachable, name, "runs, but does not hear the leader at its raft address %s",
 			a.peer.Address))

@@ -85,7 +85,7 @@ func (r *Replica) checkJoin(ctx context.Context, p Peer, members []Peer) error {
 	isEmpty := a.Cluster == "" && (!a.hasData || a.Newcomer && a.Last == 0)
 	switch {
 	case a.err != nil:
-		return refused("gateway %q does not answer at its URL; start it first, or correct the URL (%v)", p.Name, a.err)
+		return refused("gateway %q does not answer at its URL %s: %v", p.Name, p.URL, a.err)
 	case !isMember && !isOurs && !isEmpty && !a.Disposable:
 		return refused("gateway %q has a catalog that is not known to be this cluster's; start it on an empty folder "+
 			"with --first -", p.Name)
@@ -170,10 +170,20 @@ func (r *Replica) proposeChange(ctx context.Context, who string, do Change) erro
 // unableToVote returns which of the peers do not answer this leader, or lack the catalog.
 func (r *Replica) unableToVote(ctx context.Context, peers []Peer) (names []string) {
 	answers, cluster := r.askAll(ctx, peers), r.identity().Cluster
+
+	// A new leader may still be waiting for the first answers to its heartbeats.
+	ctx, cancel := context.WithTimeout(ctx, r.options.Heartbeat)
+	defer cancel()
+	isReached := func(name string) bool {
+		for {
+			if _, reached := r.progressOf(raft.ServerID(name)); reached || ctx.Err() != nil {
+				return reached
+			}
+			r.awaitLeaderChange(ctx)
+		}
+	}
 	for _, a := range answers {
-		// A new leader may still be waiting for the first answer of a gateway that follows it.
-		_, reached := r.progressOf(raft.ServerID(a.peer.Name))
-		if !reached && a.Leader != r.options.Self.Name || !a.canVote(cluster) {
+		if !a.canVote(cluster) || !isReached(a.peer.Name) {
 			names = append(names, a.peer.Name)
 		}
 	}

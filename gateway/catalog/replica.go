@@ -52,6 +52,9 @@ type Replica struct {
 	inbox       inbox
 	affiliation atomic.Pointer[affiliation]
 
+	// leftOut is set once others have said that they go on without this replica.
+	leftOut atomic.Bool
+
 	// These belong to maintainAffiliation and maintainCluster.
 	lastProgress   string
 	loggedProblems []Problem

@@ -5,7 +5,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"sync"
@@ -95,10 +97,13 @@ func (r *Replica) ask(ctx context.Context, p Peer) answer {
 	switch rep, err := r.inquire(ctx, p, opHasData); {
 	case err != nil:
 		a.err = err
+		if failed, ok := errors.AsType[*url.Error](err); ok {
+			a.err = failed.Err // its URL is an internal one, which people have not written
+		}
 	case rep.HasData == nil:
-		a.err = fmt.Errorf("%s does not answer as a gateway does", p.URL)
+		a.err = errors.New("what runs there is no gateway")
 	case rep.Report.Name != "" && rep.Report.Name != p.Name:
-		a.err = fmt.Errorf("the gateway at %s is %q", p.URL, rep.Report.Name)
+		a.err = fmt.Errorf("the gateway there is called %q", rep.Report.Name)
 	default:
 		a.hasData, a.report = *rep.HasData, rep.Report
 	}

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -163,7 +164,7 @@ func (r *Replica) requestOnce(ctx context.Context, q request) reply {
 	case r.affiliation.Load().Newcomer:
 		return failed(failureNotDone, errors.New("this gateway does not have the catalog yet"))
 	case id == "":
-		return failed(failureNotDone, errors.New("no leader"))
+		return failed(failureNotDone, cmp.Or(r.CheckMember(), errors.New("no leader")))
 	case string(id) == r.options.Self.Name:
 		return r.serveAsLeader(ctx, q)
 	}

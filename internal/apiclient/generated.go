@@ -2384,13 +2384,37 @@ func (v *KeptChangesCatalog) GetCluster() KeptChangesCatalogCluster { return v.C
 //
 // The gateways' cluster, as the gateway that answers sees it.
 type KeptChangesCatalogCluster struct {
+	// What is wrong with this gateway or with other members. Gateways ask each other every two seconds.
+	Problems []KeptChangesCatalogClusterProblemsClusterProblem `json:"problems"`
 	// Changes that this gateway accepted while it was alone after the loss of its disk, and that are not in effect because
 	// they could not be repeated in the cluster. The oldest is first.
 	KeptChanges []json.RawMessage `json:"keptChanges"`
 }
 
+// GetProblems returns KeptChangesCatalogCluster.Problems, and is useful for accessing the field via an interface.
+func (v *KeptChangesCatalogCluster) GetProblems() []KeptChangesCatalogClusterProblemsClusterProblem {
+	return v.Problems
+}
+
 // GetKeptChanges returns KeptChangesCatalogCluster.KeptChanges, and is useful for accessing the field via an interface.
 func (v *KeptChangesCatalogCluster) GetKeptChanges() []json.RawMessage { return v.KeptChanges }
+
+// KeptChangesCatalogClusterProblemsClusterProblem includes the requested fields of the GraphQL type ClusterProblem.
+// The GraphQL type's documentation follows.
+//
+// Something about a gateway that its operators should know.
+type KeptChangesCatalogClusterProblemsClusterProblem struct {
+	// The kind of problem.
+	Kind ClusterProblemKind `json:"kind"`
+	// A description for people, with what to do.
+	Message string `json:"message"`
+}
+
+// GetKind returns KeptChangesCatalogClusterProblemsClusterProblem.Kind, and is useful for accessing the field via an interface.
+func (v *KeptChangesCatalogClusterProblemsClusterProblem) GetKind() ClusterProblemKind { return v.Kind }
+
+// GetMessage returns KeptChangesCatalogClusterProblemsClusterProblem.Message, and is useful for accessing the field via an interface.
+func (v *KeptChangesCatalogClusterProblemsClusterProblem) GetMessage() string { return v.Message }
 
 // KeptChangesResponse is returned by KeptChanges on success.
 type KeptChangesResponse struct {
@@ -10411,6 +10435,10 @@ const KeptChanges_Operation = `
 query KeptChanges {
 	catalog {
 		cluster {
+			problems {
+				kind
+				message
+			}
 			keptChanges {
 				at
 				who

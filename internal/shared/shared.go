@@ -25,6 +25,8 @@ const (
 	GetProgress call.Method[bool, Progress] = "progress"
 	// Pending returns the nodes of an answer about which it has yet to draw conclusions.
 	Pending call.Method[doubt.PendingQuery, doubt.PendingNodes] = "pending"
+	// Restricted reports whether the region knows that policies restrict its data.
+	Restricted call.Method[bool, bool] = "restricted"
 )
 
 // Progress is how far a region is.

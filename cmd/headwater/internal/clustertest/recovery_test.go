@@ -47,4 +47,10 @@ func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
 	output(t, c.gateways[2].url, "admin filter remove scratch")
 	wantParts(t, output(t, survivor.url, "admin gateway kept --json"), "[]")
 	wantParts(t, output(t, survivor.url, "admin gateway dismiss"), "unchanged")
+
+	output(t, survivor.url, "admin gateway leave g3")
+	eventually(t, "a removed gateway is not ready", func() bool {
+		return strings.Contains(c.gateways[2].get("/readyz"), "no longer a member")
+	})
+	wantParts(t, c.gateways[2].get("/graphql?query={overview{complete}}"), "UNAVAILABLE", "no longer a member")
 }
