@@ -143,16 +143,6 @@ func (h *modelHistory) next() graph.Delta {
 		}
 	}
 	d := h.Delta()
-
-	// Only tables report aliases. If a job's report is overtaken because of its own alias, retiring it withdraws that
-	// alias, so the region revives the report and never settles. TestModelFollowsChanges has jobs with aliases.
-	if d.Subject.Kind == graph.ProcessKind {
-		for _, datasets := range [][]graph.Dataset{d.Content.Reads, d.Content.Writes} {
-			for i := range datasets {
-				datasets[i].Aliases = nil
-			}
-		}
-	}
 	for _, out := range d.Content.Writes {
 		out.Lineage.EachSource(func(s *graph.Source) {
 			h.flows = append(h.flows, [2]graph.Name{s.Name.DataStore(), out.Name})
@@ -192,15 +182,8 @@ func (h *modelHistory) declaration() graph.Declaration {
 	return graph.Declaration{Kind: graph.JobDeclaration, From: h.Process(), Of: h.Process()}
 }
 
-// unsettledSeed gives a history that has no final state to compare, because of a fault outside this package: the
-// region keeps retiring and reviving a report whose lineage was carried over to a renamed table.
-const unsettledSeed = 244
-
 func TestModelEqualsGraphQL(t *testing.T) {
 	for seed := range uint64(longtest.Sizes(300, 12, 3)) {
-		if seed == unsettledSeed {
-			continue
-		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			h := modelHistory{Random: graphtest.NewRandom(seed)}

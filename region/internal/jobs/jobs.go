@@ -106,7 +106,7 @@ func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 		deltas = append(deltas, d)
 	}
 	for _, r := range p.reports {
-		at := x.retirement(p, r)
+		at := x.stableRetirement(p, r)
 		for _, record := range r.records {
 			at := at
 			if at != 0 { // what lifetimes has carried over is dated just after the run

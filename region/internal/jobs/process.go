@@ -73,6 +73,8 @@ type report struct {
 	// records are its own, and those that carry its lineage over to renamed tables.
 	records []*plan.Record
 	outputs map[graph.ID]*output
+	// aliases are those in its current contents.
+	aliases []graph.Alias
 	history history
 	// runs are the starts of those that have completed, the oldest first. last is the time of its newest event.
 	runs      []int64
@@ -135,12 +137,14 @@ func (x *Examination) process(id graph.ID) *process {
 			x.readDecision(p, c)
 		case isDerived:
 			if r := p.report(func(own string) bool { return graph.DerivedOrigin(own) == origin }); r != nil {
-				x.readDerived(p, r, c)
+				// It ends with its report. If it has ended alone, the report no longer has SQL.
+				x.readDerived(p, r, c, c.Record.DeletedAt() == 0 || r.records[0].DeletedAt() != 0 && len(r.history.scripts) > 0)
 			}
 		case strings.Contains(origin, "/renamed/"):
 			if r := p.report(func(own string) bool { return graph.System(own) == graph.System(origin) }); r != nil {
+				// It is retired with its report, which must not change what that is judged by.
 				r.records = append(r.records, &c.Record)
-				x.readDerived(p, r, c)
+				x.readDerived(p, r, c, !isWithdrawn(&c.Record) || r.deleted != 0 && len(r.history.scripts) > 0)
 			}
 		case graph.System(origin) != "trace":
 			x.readReport(p, c)
@@ -345,10 +349,18 @@ func lastEvent(record *plan.Record) (last int64) {
 	return last
 }
 
-// readDerived adds a contribution that the region has made from a report.
-func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution) {
-	// It ends with its report. If it has ended alone, the report no longer has SQL.
-	current := c.Record.DeletedAt() == 0 || r.records[0].DeletedAt() != 0 && len(r.history.scripts) > 0
+// isWithdrawn reports whether a contribution has been deleted otherwise than by its retirement.
+func isWithdrawn(record *plan.Record) (withdrawn bool) {
+	for _, run := range record.Runs {
+		if !run.Retires() {
+			withdrawn = run.Deletes
+		}
+	}
+	return withdrawn
+}
+
+// readDerived adds a contribution that the region has made from a report. current says whether it still is a part of the report.
+func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, current bool) {
 	versions := x.versions(c)
 	for i, v := range versions {
 		for _, content := range v.contents {
@@ -359,6 +371,13 @@ func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution) {
 
 // addOutputs adds the tables that a content writes. They become outputs of the report if the content is current.
 func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, current bool) {
+	if current {
+		for _, datasets := range [][]graph.Dataset{c.Reads, c.Writes} {
+			for i := range datasets {
+				r.aliases = append(r.aliases, datasets[i].Aliases...)
+			}
+		}
+	}
 	for i := range c.Writes {
 		w := &c.Writes[i]
 		table := x.graph.Resolve(w.Name)
