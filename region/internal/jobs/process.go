@@ -339,26 +339,6 @@ func (p *process) readRuns(r *report, record *plan.Record) {
 	}
 }
 
-// lastEvent returns the time of the newest event that a producer has reported.
-func lastEvent(record *plan.Record) (last int64) {
-	for _, run := range record.Runs {
-		if !run.Retires() {
-			last = max(last, run.End)
-		}
-	}
-	return last
-}
-
-// isWithdrawn reports whether a contribution has been deleted otherwise than by its retirement.
-func isWithdrawn(record *plan.Record) (withdrawn bool) {
-	for _, run := range record.Runs {
-		if !run.Retires() {
-			withdrawn = run.Deletes
-		}
-	}
-	return withdrawn
-}
-
 // readDerived adds a contribution that the region has made from a report. current says whether it still is a part of the report.
 func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, current bool) {
 	versions := x.versions(c)

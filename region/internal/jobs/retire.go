@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/internal/sqlshape"
 )
 
@@ -205,3 +206,23 @@ func (x *Examination) anyText(job *process, table graph.ID, holds func(*output) 
 
 // isRefresh reports whether a process is a logged refresh of a materialized view.
 func isRefresh(p *process) bool { return p.class == statementClass && verb(p) == "REFRESH" }
+
+// lastEvent returns the time of the newest event that a producer has reported.
+func lastEvent(record *plan.Record) (last int64) {
+	for _, run := range record.Runs {
+		if !run.Retires() {
+			last = max(last, run.End)
+		}
+	}
+	return last
+}
+
+// isWithdrawn reports whether a contribution has been deleted otherwise than by its retirement.
+func isWithdrawn(record *plan.Record) (withdrawn bool) {
+	for _, run := range record.Runs {
+		if !run.Retires() {
+			withdrawn = run.Deletes
+		}
+	}
+	return withdrawn
+}
