@@ -30,8 +30,8 @@ type forwarder struct {
 // url returns the URL of a route for gateways. They may speak TLS to each other where users do not.
 func (f *forwarder) url(to catalog.Peer, path string) (string, error) {
 	u, err := url.Parse(to.URL)
-	if err != nil {
-		return "", fmt.Errorf("the URL of gateway %q: %w", to.Name, err)
+	if err != nil || u.Host == "" {
+		return "", fmt.Errorf("the URL of gateway %q must be like http://HOST:PORT", to.Name)
 	}
 	if f.secure && u.Scheme == "http" {
 		u.Scheme, u.Host = "https", net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80"))
@@ -47,13 +47,16 @@ func (f *forwarder) Forward(ctx context.Context, to catalog.Peer, request []byte
 	}
 	address, err := f.url(to, CatalogPath)
 	if err != nil {
-		return nil, errors.Join(err, catalog.ErrNotSent)
+		return nil, fmt.Errorf("%w: %w", catalog.ErrNotSent, err)
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(request))
 	if err != nil {
 		return nil, errors.Join(err, catalog.ErrNotSent)
 	}
 	resp, err := f.http.Do(r)
+	if errors.Is(err, http.ErrSchemeMismatch) {
+		return nil, fmt.Errorf("%w: %s is a proxy, or lacks the cluster token", catalog.ErrNotSent, to.URL)
+	}
 	if err != nil {
 		if op := (*net.OpError)(nil); errors.As(err, &op) && op.Op == "dial" {
 			return nil, errors.Join(err, catalog.ErrNotSent)

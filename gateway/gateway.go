@@ -85,6 +85,8 @@ type Gateway struct {
 	sharer     sharer
 	// shared is the last state for which the leader has had nothing left to share.
 	shared atomic.Pointer[sharingQuery]
+	// wasReady is set once the gateway has been found ready, for as long as it has a catalog.
+	wasReady atomic.Bool
 	// accepting counts the followers that record the data of a region in the catalog.
 	accepting sync.WaitGroup
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.

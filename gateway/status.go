@@ -128,6 +128,28 @@ func (g *Gateway) firstUnindexed(all bool) string {
 // NotReadyReason returns why the gateway should not receive queries yet: it has no catalog, has left its cluster, or is
 // still reading the names of a region that it can reach. It returns an empty string if the gateway is ready.
 func (g *Gateway) NotReadyReason() string {
+	if reason := g.noCatalogReason(); reason != "" {
+		g.wasReady.Store(false)
+		return reason
+	}
+	if region := g.firstUnindexed(false); region != "" {
+		return fmt.Sprintf("the names of region %q are being read", region)
+	}
+	g.wasReady.Store(true)
+	return ""
+}
+
+// NotServingReason is NotReadyReason for load balancers. Once the gateway has been ready, it ignores names that are read for a new
+// rule or region: all gateways do that at the same time, and answer with a gap meanwhile.
+func (g *Gateway) NotServingReason() string {
+	if reason := g.NotReadyReason(); !g.wasReady.Load() {
+		return reason
+	}
+	return ""
+}
+
+// noCatalogReason returns why the gateway has no catalog to answer with, or an empty string.
+func (g *Gateway) noCatalogReason() string {
 	if state, age := g.Catalog.Now(); state.Version() == 0 && age.Leader == "" {
 		return "the catalog has not been received, and no leader is known"
 	}
@@ -136,9 +158,6 @@ func (g *Gateway) NotReadyReason() string {
 	}
 	if g.checkCatalog() != nil {
 		return "the catalog is being applied"
-	}
-	if region := g.firstUnindexed(false); region != "" {
-		return fmt.Sprintf("the names of region %q are being read", region)
 	}
 	return ""
 }

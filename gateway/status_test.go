@@ -28,4 +28,7 @@ func TestReadyWhileRegionIsDown(t *testing.T) {
 	if reason := g.NotReadyReason(); reason != `the names of region "eu" are being read` {
 		t.Errorf("reason %q while the names of a region that is up are not complete", reason)
 	}
+	if reason := g.NotServingReason(); reason != "" {
+		t.Errorf("a gateway that has been ready stops serving: %s", reason)
+	}
 }

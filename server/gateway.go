@@ -174,8 +174,12 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.router.handle("/metrics", access.Observe, s.metrics.handler())
 	s.router.handleFunc("GET "+openAPIPath, access.Public, serveOpenAPI)
 	s.router.handleFunc("/healthz", access.Public, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
-	s.router.handleFunc("/readyz", access.Public, withGatewayPurposes(func(w http.ResponseWriter, _ *http.Request) {
-		if why := cmp.Or(s.Gateway.NotReadyReason(), s.loadingReason()); why != "" {
+	s.router.handleFunc("/readyz", access.Public, withGatewayPurposes(func(w http.ResponseWriter, r *http.Request) {
+		reason := s.Gateway.NotReadyReason
+		if r.URL.Query().Get("for") == queriesPurpose {
+			reason = s.Gateway.NotServingReason
+		}
+		if why := cmp.Or(reason(), s.loadingReason()); why != "" {
 			http.Error(w, why, http.StatusServiceUnavailable)
 			return
 		}

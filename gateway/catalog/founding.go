@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -35,11 +36,19 @@ func (r *Replica) prepare() error {
 	if err := r.discardFormer(); err != nil {
 		return err
 	}
-	if seeded, err := r.startFromSeed(); seeded || err != nil {
-		return err
-	}
 	hasData, err := r.stores.hasData()
 	if err != nil {
+		return err
+	}
+
+	// A member may move, but a founder must be where the others expect it.
+	for _, p := range r.options.InitialMembers {
+		if self := r.options.Self; !hasData && p.Name == self.Name && p.Address != self.Address {
+			return fmt.Errorf("gateway %q has no data, and its raft address is %s, but %s among the initial members; "+
+				"correct that, or use --first - if it has moved", p.Name, self.Address, p.Address)
+		}
+	}
+	if seeded, err := r.startFromSeed(hasData); seeded || err != nil {
 		return err
 	}
 

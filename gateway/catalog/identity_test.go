@@ -364,3 +364,16 @@ func TestGatewayLearnsThatItWasRemovedInItsAbsence(t *testing.T) {
 		c.awaitProblems("g3", "")
 	})
 }
+
+func TestInitialMemberMovesWithTheSameList(t *testing.T) {
+	withCluster(t, 3, func(t *testing.T, c *cluster) {
+		c.set("g3", "before", "yes")
+		c.converged()
+		c.kill("g3")
+		moved := Peer{"g3", "elsewhere:7500", "https://g3"}
+		c.open(moved, c.peers)
+		c.must(c.node("g1").Join(t.Context(), "ann", moved))
+		c.set("g3", "after", "yes")
+		c.awaitNotices("after=yes before=yes")
+	})
+}

@@ -97,11 +97,10 @@ func (o *Options) Validate() error {
 				p.Name, p.Address))
 		}
 		names[p.Name], addresses[p.Address] = true, true
-		hasSelf = hasSelf || p.Name == o.Self.Name && p.Address == o.Self.Address
+		hasSelf = hasSelf || p.Name == o.Self.Name
 	}
 	if !hasSelf {
-		errs = append(errs, fmt.Errorf("gateway %q at %q is not one of the initial members",
-			o.Self.Name, o.Self.Address))
+		errs = append(errs, fmt.Errorf("gateway %q is not one of the initial members", o.Self.Name))
 	}
 	for _, d := range [...]struct {
 		name         string

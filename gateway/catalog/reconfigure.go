@@ -96,13 +96,23 @@ func (r *Replica) checkJoin(ctx context.Context, p Peer, members []Peer) error {
 	if !hasMoved {
 		return nil
 	}
-	if err, _ := r.await(ctx, func() error {
-		return r.instance.Load().gate.Probe(raft.ServerID(p.Name), raft.ServerAddress(p.Address))
-	}); err != nil {
+	if err, _ := r.await(ctx, func() error { return r.probe(p) }); err != nil {
 		return refused("gateway %q does not answer at the raft address %s; use that of its --raft (%v)",
 			p.Name, p.Address, err)
 	}
 	return nil
+}
+
+// probe tries the raft address of a gateway. If that has restarted, each pooled connection fails once, and at once.
+func (r *Replica) probe(p Peer) (err error) {
+	began := time.Now()
+	for range pooledConnections + 1 {
+		err = r.instance.Load().gate.Probe(raft.ServerID(p.Name), raft.ServerAddress(p.Address))
+		if err == nil || time.Since(began) > 2*r.options.Heartbeat {
+			break
+		}
+	}
+	return err
 }
 
 // promote gives a vote to the members that have caught up. r.exclusive must be held.

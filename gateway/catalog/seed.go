@@ -43,7 +43,7 @@ func writeSnapshot(name string, s *State) error {
 
 // startFromSeed makes what Seed has stored raft's first snapshot, with the initial members as the cluster. It does nothing if raft
 // has data.
-func (r *Replica) startFromSeed() (seeded bool, _ error) {
+func (r *Replica) startFromSeed(hasData bool) (seeded bool, _ error) {
 	if r.options.Dir == "" {
 		return false, nil
 	}
@@ -52,10 +52,6 @@ func (r *Replica) startFromSeed() (seeded bool, _ error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
-	if err != nil {
-		return false, err
-	}
-	hasData, err := s.hasData()
 	if err != nil {
 		return false, err
 	}

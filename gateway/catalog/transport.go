@@ -35,12 +35,15 @@ func openTransport(o *Options, l hclog.Logger) (raft.Transport, io.Closer, error
 	}
 	t := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream:  &streamLayer{Listener: listener, tls: o.TLS, self: o.Self.Address, open: map[*trackedConn]bool{}},
-		MaxPool: 3,
+		MaxPool: pooledConnections,
 		Timeout: 4 * o.Heartbeat,
 		Logger:  l,
 	})
 	return t, t, nil
 }
+
+// pooledConnections is how many idle connections raft keeps to each address.
+const pooledConnections = 3
 
 // slowestLink is the rate in bytes a second at which gateways must be able to
 // send to each other: 1 Mbit/s.

@@ -252,14 +252,22 @@ func (t *Transport) InstallSnapshot(
 func (t *Transport) RequestVote(
 	id raft.ServerID, to raft.ServerAddress, q *raft.RequestVoteRequest, a *raft.RequestVoteResponse,
 ) error {
-	return t.Transport.RequestVote(id, to, stamped(q, t.stamp(id)), a)
+	return unlessAbstention(t.Transport.RequestVote(id, to, stamped(q, t.stamp(id)), a))
 }
 
 // RequestPreVote implements raft.WithPreVote.
 func (t *Transport) RequestPreVote(
 	id raft.ServerID, to raft.ServerAddress, q *raft.RequestPreVoteRequest, a *raft.RequestPreVoteResponse,
 ) error {
-	return t.preVote(id, to, stamped(q, t.stamp(id)), a)
+	return unlessAbstention(t.preVote(id, to, stamped(q, t.stamp(id)), a))
+}
+
+// unlessAbstention drops the error with which a newcomer answers. In an election it is merely a vote not granted.
+func unlessAbstention(err error) error {
+	if err != nil && strings.HasPrefix(err.Error(), abstention) {
+		return nil
+	}
+	return err
 }
 
 // preVote sends a pre-vote. If the transport below has none, it is granted, which leaves the decision to the vote.
