@@ -91,6 +91,19 @@ func (s *Region) ownGaps() []view.Gap {
 	return nil
 }
 
+// GapHeader says why a response may be incomplete, on routes whose bodies have no place for that.
+const GapHeader = "Headwater-Gap"
+
+// withGapHeader sets GapHeader unless the answer is complete.
+func (s *Region) withGapHeader(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if reason := s.gapReason(); reason != "" {
+			w.Header().Set(GapHeader, "region "+s.config.Region+": "+reason)
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
 // A checkedReader reads the graph for clients. A view with a gap neither uses cached answers nor adds any.
 type checkedReader struct{ region *Region }
 

@@ -37,7 +37,7 @@ func respond(h http.Handler, path, body string) string {
 	}
 	w := deadlineRecorder{httptest.NewRecorder()}
 	h.ServeHTTP(w, r)
-	return fmt.Sprint(w.Code, " ", w.Body)
+	return fmt.Sprint(w.Code, " ", w.Body, w.Header().Get(GapHeader))
 }
 
 // A deadlineRecorder ignores the deadlines that streaming handlers set.
@@ -155,6 +155,7 @@ func TestEveryRouteNeedsTheLease(t *testing.T) {
 			"MCP":          respond(r.router, "/mcp", tool),
 			"Atlas":        respond(r.router, "/api/atlas/v2/search/basic?query=x", ""),
 			"export":       respond(r.router, feed.ExportPath, ""),
+			"dead letters": respond(r.router, "/api/v1/dead/", ""),
 			"readyz":       respond(r.router, "/readyz?for=queries", ""),
 			"walks":        respond(r.router, rpc.Prefix+"x", "{}"),
 			"calls":        respond(r.router, call.Prefix+"x", "{}"),

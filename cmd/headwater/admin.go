@@ -24,6 +24,8 @@ type admin struct {
 	flags *flag.FlagSet
 	limit int
 	until time.Time
+	// listed is set once a part of the catalog has been printed.
+	listed bool
 }
 
 // An adminVerb is one thing that `headwater admin` does.
@@ -71,7 +73,7 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 				return errLimit
 			}
 			a := &admin{Client: connect().api(), in: in, out: out, flags: f, limit: *limit, until: *until}
-			return v.do(ctx, a, args)
+			return a.run(ctx, v, args)
 		}
 	}
 }

@@ -103,3 +103,18 @@ func listKept(ctx context.Context, a *admin, _ []string) error {
 	}
 	return a.list(cluster.KeptChanges, err, "AT at, WHO who, WHAT what, OF of, VALUE after")
 }
+
+// run carries out a verb. After a list, it warns if the gateway's catalog may not be the cluster's.
+func (a *admin) run(ctx context.Context, v *adminVerb, args []string) error {
+	if err := v.do(ctx, a, args); err != nil || !a.listed {
+		return err
+	}
+	switch r, err := apiclient.Leader(ctx, a); {
+	case err != nil || r.Catalog.Leader != "": // the list has been printed, and stands
+	case r.Catalog.Version == 0:
+		fmt.Fprintln(a.flags.Output(), "this gateway has not received the catalog yet; ask another one")
+	default:
+		fmt.Fprintln(a.flags.Output(), "this gateway has no leader, so its catalog may be out of date")
+	}
+	return nil
+}

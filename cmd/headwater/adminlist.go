@@ -20,6 +20,7 @@ func (a *admin) list(entries []json.RawMessage, err error, columns string) error
 	if err != nil {
 		return err
 	}
+	a.listed = true
 	return a.print(entries, columns)
 }
 

@@ -30,12 +30,34 @@ type client struct {
 	timeout time.Duration
 	// contentType is the media type of requests; by default JSON.
 	contentType string
+	// log, unless nil, receives the gaps of answers that have no place for them.
+	log io.Writer
 }
 
 // api returns a client for the operations of GraphQL. If a region does not respond, they return the rest of the answer, which has the
-// region among its gaps.
+// region among its gaps. For an operation that does not ask for gaps, they go to the log.
 func (c client) api() *apiclient.Client {
-	return &apiclient.Client{Send: c.postGraphQL, Explain: explainError}
+	var asksForGaps bool
+	logged := map[string]bool{}
+	return &apiclient.Client{
+		Explain: explainError,
+		Send: func(ctx context.Context, body []byte) ([]byte, error) {
+			asksForGaps = bytes.Contains(body, []byte("gaps {"))
+			return c.postGraphQL(ctx, body)
+		},
+		Missing: func(e *apiclient.Error) {
+			if !asksForGaps && !logged[e.Message] {
+				logged[e.Message] = true
+				c.warn(e.Message)
+			}
+		},
+	}
+}
+
+func (c client) warn(message string) {
+	if c.log != nil {
+		fmt.Fprintln(c.log, escapeControls(message))
+	}
 }
 
 // explainError returns an error of the server as a command reports it.
@@ -66,6 +88,9 @@ func (c client) do(ctx context.Context, method, path string, body []byte, into a
 		return err
 	}
 	defer func() { _ = res.Body.Close() }()
+	if gap := res.Header.Get(server.GapHeader); gap != "" {
+		c.warn("the answer may be incomplete: " + gap)
+	}
 	b, err := io.ReadAll(res.Body)
 	if err != nil {
 		return err

@@ -21,7 +21,7 @@ func clientFlags(f *flag.FlagSet) func() client {
 	file := f.String("token-file", "", "`file` with this token (default: HEADWATER_TOKEN_FILE)")
 	return func() client {
 		secret, err := clientToken(*token, *file)
-		return client{server: *server, token: secret, tokenErr: err}
+		return client{server: *server, token: secret, tokenErr: err, log: f.Output()}
 	}
 }
 

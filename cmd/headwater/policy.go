@@ -54,7 +54,7 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return err
 			}
 			a := &admin{Client: connect().api(), out: out, flags: f}
-			return v.do(ctx, a, args)
+			return a.run(ctx, v, args)
 		}
 	}
 }

@@ -2629,6 +2629,34 @@ type LayersResponse struct {
 // GetCatalog returns LayersResponse.Catalog, and is useful for accessing the field via an interface.
 func (v *LayersResponse) GetCatalog() LayersCatalog { return v.Catalog }
 
+// LeaderCatalog includes the requested fields of the GraphQL type Catalog.
+// The GraphQL type's documentation follows.
+//
+// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+type LeaderCatalog struct {
+	// The version of the catalog. Every change increases it.
+	Version int `json:"version"`
+	// The name of the gateway that leads the cluster. It is empty if there is no leader, and then changes are not accepted.
+	// `headwater serve` reports the name of its region.
+	Leader string `json:"leader"`
+}
+
+// GetVersion returns LeaderCatalog.Version, and is useful for accessing the field via an interface.
+func (v *LeaderCatalog) GetVersion() int { return v.Version }
+
+// GetLeader returns LeaderCatalog.Leader, and is useful for accessing the field via an interface.
+func (v *LeaderCatalog) GetLeader() string { return v.Leader }
+
+// LeaderResponse is returned by Leader on success.
+type LeaderResponse struct {
+	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
+	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	Catalog LeaderCatalog `json:"catalog"`
+}
+
+// GetCatalog returns LeaderResponse.Catalog, and is useful for accessing the field via an interface.
+func (v *LeaderResponse) GetCatalog() LeaderCatalog { return v.Catalog }
+
 // LeaveGatewayResponse is returned by LeaveGateway on success.
 type LeaveGatewayResponse struct {
 	// Removes a gateway from the cluster, even if it no longer runs. The change is refused if the remaining gateways would
@@ -10599,6 +10627,37 @@ func Layers(
 	}
 
 	data_ = &LayersResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by Leader.
+const Leader_Operation = `
+query Leader {
+	catalog {
+		version
+		leader
+	}
+}
+`
+
+func Leader(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *LeaderResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Leader",
+		Query:  Leader_Operation,
+	}
+
+	data_ = &LeaderResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -3,6 +3,7 @@ package clustertest
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,6 +37,8 @@ func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
 	}
 	wantParts(t, output(t, survivor.url, "backup --allow-stale --json "+archive), "STALE", `"stale": true`)
 	wantParts(t, output(t, survivor.url, "admin status"), "no leader", "catalog hash", "gateway g2 has no vote")
+	wantParts(t, output(t, survivor.url, "admin filter list"), "scratch", "may be out of date")
+	wantParts(t, output(t, c.gateways[1].url, "policy list"), "has not received the catalog")
 	wantParts(t, output(t, survivor.url, "doctor"), "gateway g2 has no vote")
 	if said := output(t, c.region.url, "doctor"); strings.Contains(said, "not checked") {
 		t.Errorf("doctor at a region: %s", said)
@@ -53,4 +56,17 @@ func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
 		return strings.Contains(c.gateways[2].get("/readyz"), "no longer a member")
 	})
 	wantParts(t, c.gateways[2].get("/graphql?query={overview{complete}}"), "UNAVAILABLE", "no longer a member")
+
+	// It can join again at once after a restart, although the leader's connections to it are dead.
+	g3 := c.gateways[2]
+	g3.kill(t)
+	g3.start(t)
+	flags := strings.Fields(g3.args)
+	output(t, survivor.url, "admin gateway join g3 "+flags[slices.Index(flags, "--raft")+1]+" "+g3.url)
+
+	// A command that has no place for gaps still reports them.
+	c.region.kill(t)
+	defer c.region.start(t)
+	_, _, log := servertest.Run(t, "job", "show", "--server", survivor.url, "etl", "load")
+	wantParts(t, log, "not all regions responded")
 }
