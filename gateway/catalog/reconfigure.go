@@ -93,7 +93,7 @@ func (r *Replica) checkJoin(ctx context.Context, p Peer, members []Peer) error {
 	if err := r.confirmLevel(ctx, p, r.fsm.state().level); err != nil {
 		return refused("a new gateway must know all commands that are in use, but %v", err)
 	}
-	if !hasMoved {
+	if self := r.options.Self; !hasMoved || p.Name == self.Name && p.Address == self.Address {
 		return nil
 	}
 	if err, _ := r.await(ctx, func() error { return r.probe(p) }); err != nil {
