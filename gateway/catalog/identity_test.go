@@ -377,3 +377,16 @@ func TestInitialMemberMovesWithTheSameList(t *testing.T) {
 		c.awaitNotices("after=yes before=yes")
 	})
 }
+
+func TestSingleGatewayCorrectsItsAddressBeforeItGrows(t *testing.T) {
+	withCluster(t, 1, func(t *testing.T, c *cluster) {
+		c.set("g1", "a", "yes")
+		c.kill("g1")
+		moved := Peer{"g1", "public:7500", "https://g1"}
+		c.open(moved, []Peer{moved})
+		c.grow("g2")
+		if members := c.node("g1").Members(); !slices.Equal(members, []Peer{moved, testPeer("g2")}) {
+			t.Errorf("members %v", members)
+		}
+	})
+}

@@ -45,13 +45,12 @@ func (r *Replica) join(ctx context.Context, p Peer, who string) error {
 		if err := r.checkJoin(ctx, p, members); err != nil {
 			return err
 		}
-		if err := r.proposeChange(ctx, who, SetGateway{Gateway{p.Name, p.URL}}); err != nil {
-			return err
+		if len(members) == 1 && members[0].Name != p.Name {
+			if err := r.correctOwnAddresses(ctx, members[0], who); err != nil {
+				return err
+			}
 		}
-		// For a member this only changes the address.
-		if err := r.reconfigure(ctx, func(node *raft.Raft) raft.Future {
-			return node.AddNonvoter(raft.ServerID(p.Name), raft.ServerAddress(p.Address), 0, r.options.ChangeTimeout)
-		}); err != nil {
+		if err := r.setAddresses(ctx, p, who); err != nil {
 			return err
 		}
 		r.options.Log.Info("catalog: gateway joined", "gateway", p.Name, "address", p.Address, "who", who)
@@ -66,10 +65,30 @@ func (r *Replica) join(ctx context.Context, p Peer, who string) error {
 	return nil
 }
 
+// setAddresses records where a gateway is. If it is no member, it becomes one without a vote.
+func (r *Replica) setAddresses(ctx context.Context, p Peer, who string) error {
+	if err := r.proposeChange(ctx, who, SetGateway{Gateway{p.Name, p.URL}}); err != nil {
+		return err
+	}
+	return r.reconfigure(ctx, func(node *raft.Raft) raft.Future {
+		return node.AddNonvoter(raft.ServerID(p.Name), raft.ServerAddress(p.Address), 0, r.options.ChangeTimeout)
+	})
+}
+
+// correctOwnAddresses replaces the recorded addresses of a single gateway by those of its settings, unless they work.
+// Nobody has used them so far, and they may still be those of its first start, on loopback.
+func (r *Replica) correctOwnAddresses(ctx context.Context, recorded Peer, who string) error {
+	self := r.options.Self
+	if recorded == self || r.ask(ctx, recorded).err == nil && r.probe(recorded) == nil {
+		return nil
+	}
+	return r.setAddresses(ctx, self, who)
+}
+
 // checkJoin refuses a gateway that does not answer at both of its addresses, or has the data of another cluster.
 func (r *Replica) checkJoin(ctx context.Context, p Peer, members []Peer) error {
 	if len(members) == 1 && members[0].Name == p.Name {
-		return nil // nobody uses the addresses of a single gateway, so they can be set before it moves
+		return nil // the addresses of a single gateway are checked when a second one joins
 	}
 	isMember, hasMoved := false, true
 	for _, m := range members {
