@@ -304,4 +304,7 @@ const (
 	LifecycleRename = "RENAME"
 	// LifecycleRecreate is that of a table which is created after the same run has renamed the one that had its name.
 	LifecycleRecreate = "RECREATE"
+	// LifecycleKept is that of an output in derived lineage which an earlier run has written, as another variant of the job. It is
+	// no new write, and so brings back no dropped table.
+	LifecycleKept = "KEPT"
 )

@@ -90,6 +90,11 @@ const (
 	// Retire makes what Origin reports for Subject history from Time on, because other reports have overtaken it. It replaces an
 	// earlier Retire, and only takes that back if Time is 0.
 	Retire
+	// SetVariants replaces the variation of what Origin reports for Subject by Variation. Time is that of the first difference
+	// between their spans, or 0.
+	SetVariants
+	// SetActivity gives what Origin reports for Subject an Activity, from Time on.
+	SetActivity
 )
 
 // A Delta is what one message reports about one subject, or a task of the region's own.
@@ -101,6 +106,10 @@ type Delta struct {
 	Bindings []Binding `json:",omitempty"`
 	// Removals are set for SetRemovals.
 	Removals []Removal `json:",omitempty"`
+	// Variation is set for SetVariants, unless there is none.
+	Variation *Variation `json:",omitempty"`
+	// Activity is set for SetActivity.
+	Activity Activity `json:",omitzero"`
 
 	Subject Name
 	Origin  string // Origin is openlineage, declared …; empty together with Deleting, it means every origin.

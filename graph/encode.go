@@ -100,6 +100,10 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = removalsState
 	case Retire:
 		state = retireState
+	case SetVariants:
+		state = variantsState
+	case SetActivity:
+		state = activityState
 	case RederiveUsers:
 		subject, state = Name{Kind: DataStoreKind, Column: d.Node.String()}, rederiveState
 	}
@@ -107,7 +111,7 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	c.String(&d.Origin)
 	c.String(&d.Run)
 	codec.Small(c, &state)
-	if state >= hasParentRun && state < retireState {
+	if state >= hasParentRun && state < 2*hasParentRun {
 		c.String(&d.ParentRun)
 		state &^= hasParentRun
 	}
@@ -120,6 +124,12 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	}
 	if d.Task == SetRemovals {
 		CodeRemovals(c, &d.Removals)
+	}
+	if d.Task == SetVariants {
+		CodeVariation(c, &d.Variation)
+	}
+	if d.Task == SetActivity {
+		codec.Small(c, &d.Activity)
 	}
 	if !c.Decoding() && d.encoded != nil {
 		c.Append(d.encoded[1:]) // sealed: already encoded, behind its format version
@@ -136,6 +146,8 @@ func codeDelta(c *codec.Coder, d *Delta) {
 // In the binary form a delta's task is a special value of its state, and the node of RederiveUsers is the column of an
 // otherwise empty subject.
 const (
+	activityState = 249
+	variantsState = 250
 	retireState   = 251
 	removalsState = 252
 	rebindState   = 253
@@ -158,6 +170,10 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = SetRemovals
 	case state == retireState:
 		d.Task = Retire
+	case state == variantsState:
+		d.Task = SetVariants
+	case state == activityState:
+		d.Task = SetActivity
 	case state != rederiveState:
 		d.State = RunState(state)
 	case subject.Kind == ProcessKind:

@@ -20,7 +20,7 @@ func Sum(runs ...*Content) *Content {
 			statements = append(statements, s)
 			next.SQL = run.SQL
 			if whole.SQL != "" {
-				next.SQL = strings.TrimRight(whole.SQL, "; \n") + ";\n" + run.SQL
+				next.SQL = terminated(whole.SQL) + run.SQL
 			}
 		}
 		next.Writes = slices.Clone(run.Writes)
@@ -32,7 +32,9 @@ func Sum(runs ...*Content) *Content {
 			}
 			if before, ok := outputs[id]; ok {
 				w.Lineage, w.Overruled = before.Lineage.plus(w.Lineage), before.Overruled.plus(w.Overruled)
-				if w.Lifecycle == LifecycleDrop {
+				if w.Lifecycle == LifecycleKept {
+					w.Lifecycle, w.RenamedFrom = before.Lifecycle, before.RenamedFrom
+				} else if w.Lifecycle == LifecycleDrop && before.Lifecycle != LifecycleKept {
 					w.Lifecycle = before.Lifecycle
 				}
 			}
@@ -46,6 +48,15 @@ func Sum(runs ...*Content) *Content {
 	}
 	whole.normalize()
 	return &whole
+}
+
+// terminated returns SQL with an end after which another statement can follow.
+func terminated(sql string) string {
+	sql = strings.TrimRight(sql, "; \n")
+	if lastLine := sql[strings.LastIndexByte(sql, '\n')+1:]; strings.Contains(lastLine, "--") {
+		sql += "\n"
+	}
+	return sql + ";\n"
 }
 
 // InputsOf returns the lineage of an output, with the inputs that it leaves to be understood.

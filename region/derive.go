@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -125,7 +124,7 @@ func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan
 	for _, b := range d.Bindings { // the name now has another schema for the users of this table
 		n.derivations.schedule(graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
 	}
-	if _, is := graph.SourceOrigin(d.Origin); is || !p.Change.History {
+	if _, is := graph.SourceOrigin(d.Origin); is || !p.Change.History || d.Task == graph.SetActivity {
 		return nil
 	}
 	if d.Task == graph.Retire {
@@ -165,45 +164,6 @@ func (n *Node) retireDerived(ctx context.Context, s *plan.State, d *graph.Delta,
 // loadWhole loads a contribution with all its parts, so that its current content is known.
 func (n *Node) loadWhole(ctx context.Context, s *plan.State, subject graph.Name, origin string) error {
 	return plan.LoadContribution(ctx, n.store, s, graph.Key{Subject: subject.ID(), Origin: origin})
-}
-
-// deriveRuns returns what is derived at a moment from the SQL of all runs that add up to a period of d's subject.
-func (n *Node) deriveRuns(ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment) (*graph.Content, error) {
-	runs, newest := reported.Runs, reported.Newest
-	var all []*graph.Content
-	var unresolved [][]string
-	seen := map[string]bool{graph.WithoutLiterals(runs[newest].SQL): true}
-	for i, content := range runs {
-		if i != newest {
-			statement := graph.WithoutLiterals(content.SQL)
-			if seen[statement] || len(content.Writes) == 0 && len(statement) > 6 && strings.EqualFold(statement[:6], "SELECT") {
-				continue // nothing else is derived from it
-			}
-			seen[statement] = true
-		}
-		derived, missing, err := n.deriveContent(ctx, d, content, s.Contribution(d.Key()).Record.Bindings, m)
-		if err != nil {
-			return nil, err
-		}
-		unresolved = append(unresolved, missing...)
-		if derived == nil {
-			continue
-		}
-		if i != newest { // what it dropped was recorded when it was the newest, and may exist again
-			derived.Writes = slices.DeleteFunc(derived.Writes, func(w graph.Dataset) bool { return w.Drops() })
-		}
-		all = append(all, derived)
-	}
-	if reported.To == plan.Forever {
-		n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
-	}
-	switch len(all) {
-	case 0:
-		return nil, nil
-	case 1:
-		return all[0], nil
-	}
-	return graph.Sum(all...), nil
 }
 
 // deriveContent calls the deriver with the schemas of a moment, and records which data stores the result depends on.

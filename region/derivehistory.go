@@ -36,7 +36,7 @@ func (m *moment) seenAt() int64 { return m.at + instant }
 // supersedes it. The time is 0 for what is about no time: the tasks of the region, and the aliases of its rules.
 func changedSince(s *plan.State, d *graph.Delta) (from int64, late bool) {
 	switch {
-	case d.Task == graph.Rederive:
+	case d.Task == graph.Rederive, d.Task == graph.SetVariants:
 		return d.Time, false
 	case d.Task != graph.Report || d.Time == ruleTime:
 		return 0, false
@@ -129,7 +129,7 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 		return nil
 	case derived == nil:
 		next.State, next.Time = graph.Deleting, cmp.Or(reported.From, m.at)
-	case before.Content != nil && before.Provisional == reported.Provisional && graph.Fold(derived).Equal(before.Content):
+	case before.Content != nil && before.Provisional == reported.Provisional && sameDerived(derived, before.Content):
 		return nil
 	case reported.Provisional:
 		next.Content, next.Run, next.State = *derived, reported.RunID, graph.Started

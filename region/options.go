@@ -46,8 +46,11 @@ type Options struct {
 	Partitions func(subject graph.Name, c *graph.Content) []graph.Observation
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
-	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken.
+	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken. It also
+	// makes it follow the variants of jobs, and mark those that no longer run.
 	Jobs bool
+	// Interval, unless nil, returns the longest pause of the schedule in the facets of a job, or 0.
+	Interval func(facet func(name string) []byte) time.Duration
 	// Renamings are carried out from the start on, as by Node.ReplaceRenamed.
 	Renamings []Renaming
 	// Derive derives lineage from reported SQL. If nil, none is derived.

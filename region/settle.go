@@ -21,6 +21,7 @@ func (n *Node) openReconciler() (err error) {
 		Pace:       func() func(context.Context) { return n.newPacer(scanRest).yield },
 		ApplyRules: n.applyRules,
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
+		Tables: n.tablesOfSQL, Interval: n.options.Interval,
 	}
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))

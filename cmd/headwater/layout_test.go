@@ -20,7 +20,7 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"graph", "graph/codec"},
+	"graph/plan":  {"internal/calendar", "graph", "graph/codec"},
 	"graph/view":  {"graph", "graph/plan"},
 	"graph/walk":  {"graph", "graph/view"},
 
@@ -155,9 +155,12 @@ var layout = map[string][]string{
 
 	// A region.
 	"region":                    {"region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared"},
-	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "region/internal/jobs", "region/lifetime", "region/log"},
+	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
-	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/sqlshape"},
+	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
+	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
+	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
+	"internal/calendar":         {"graph/codec"},
 	"region/log":                {"graph", "graph/pebble/disk"},
 	"region/bus":                {"graph", "graph/plan"},
 	"region/bus/embedded":       {"graph", "region/bus"},

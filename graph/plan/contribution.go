@@ -157,8 +157,14 @@ func (c *Contribution) contentHash(run *Run) (uint64, error) {
 	return graph.HashContent(graph.AppendContent(nil, whole), whole), nil
 }
 
-// segments returns [Record.Segments], comparing contents where necessary.
+// segments returns the history of the contribution, with its variants.
 func (c *Contribution) segments() ([]Segment, error) {
+	segs, err := c.runSegments()
+	return c.Record.withVariants(segs), err
+}
+
+// runSegments returns [Record.Segments], comparing contents where necessary.
+func (c *Contribution) runSegments() ([]Segment, error) {
 	var failed error
 	segs := c.Record.Segments(func(a, b []uint64) bool {
 		if slices.Equal(a, b) {
@@ -195,7 +201,7 @@ func (c *Contribution) writes(i int) (writes []graph.ID, drops []droppedName, er
 	for i := range whole.Writes {
 		d := &whole.Writes[i]
 		own := c.memory.ID(d.Name)
-		if d.Lifecycle != graph.LifecycleDrop {
+		if d.Lifecycle != graph.LifecycleDrop && d.Lifecycle != graph.LifecycleKept {
 			writes = append(append(writes, own), d.AliasTargets(&c.memory.IDCache)...)
 		}
 		if d.Drops() {

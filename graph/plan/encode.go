@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/codec"
+	"headwater/internal/calendar"
 )
 
 // AppendRecord appends the binary form of r to dst.
@@ -44,6 +45,7 @@ const (
 	runHasLineage
 	runIsMuted
 	runHasSince
+	runHasOtherShape // than the run before
 )
 
 func codeRecord(c *codec.Coder, r *Record) {
@@ -54,20 +56,39 @@ func codeRecord(c *codec.Coder, r *Record) {
 		codeRun(c, r, before)
 		before = r
 	})
-	// A record ends after the last of these lists that is not empty.
-	continues := func(elements int) bool { return elements > 0 || c.Decoding() && len(c.Buffer()) > 0 }
-	if !continues(len(r.Bindings) + len(r.Removals)) {
-		return
+
+	// A record ends after the last of these sections that is not empty.
+	continues := func(section int) bool { return r.sections() >= section || c.Decoding() && len(c.Buffer()) > 0 }
+	coded := 0
+	if continues(1) {
+		graph.CodeBindings(c, &r.Bindings)
+		coded++
 	}
-	graph.CodeBindings(c, &r.Bindings)
-	last := len(r.Bindings)
-	if continues(len(r.Removals)) {
+	if continues(2) {
 		graph.CodeRemovals(c, &r.Removals)
-		last = len(r.Removals)
+		coded++
 	}
-	if last == 0 {
+	if continues(3) {
+		calendar.Code(c, &r.Days)
+		graph.CodeVariation(c, &r.Variation)
+		codec.Small(c, &r.Activity)
+		c.Int64(&r.InactiveSince)
+		coded++
+	}
+	if coded != r.sections() {
 		c.Fail()
 	}
+}
+
+// sections returns how many of the optional sections the binary form of the record has.
+func (r *Record) sections() int {
+	switch {
+	case !r.Days.IsZero() || r.Variation != nil || r.Activity != graph.Active:
+		return 3
+	case len(r.Removals) > 0:
+		return 2
+	}
+	return min(len(r.Bindings), 1)
 }
 
 func codeRun(c *codec.Coder, r, before *Run) {
@@ -80,7 +101,7 @@ func codeRun(c *codec.Coder, r, before *Run) {
 		{runIsUUID, codec.ParseUUID(&id, r.ID)}, {runSameParts, len(r.Parts) > 0 && samePartHashes(r.Parts, before.Parts)},
 		{runSaidBefore, r.ContentHash == before.ContentHash}, {runSaidPart, len(r.Parts) > 0 && r.ContentHash == r.Parts[0].Hash},
 		{runHasParent, r.Parent != 0}, {runIsSilent, r.Scope == ScopeSilent}, {runHasLineage, r.Scope == ScopeLineage},
-		{runIsMuted, r.Muted}, {runHasSince, r.Since != 0}} {
+		{runIsMuted, r.Muted}, {runHasSince, r.Since != 0}, {runHasOtherShape, r.Shape != before.Shape}} {
 		if f.is {
 			flags |= f.bit
 		}
@@ -100,6 +121,11 @@ func codeRun(c *codec.Coder, r, before *Run) {
 	}
 	if flags&runHasParent != 0 {
 		c.Uint(&r.Parent)
+	}
+	if flags&runHasOtherShape != 0 {
+		c.Uint(&r.Shape)
+	} else if c.Decoding() {
+		r.Shape = before.Shape
 	}
 	c.Fixed(&r.Start) // not relative to anything, so that a record does not grow as it ages
 	c.Near(&r.End, r.Start)

@@ -8,4 +8,5 @@ type planMemory struct {
 	graph.IDCache
 	ends  []flowEnd
 	names nameSet
+	shape []byte
 }

@@ -26,6 +26,9 @@ func Plan(s *State, d *graph.Delta) (Planned, error) {
 	if d.Task == graph.Rebind || d.Task == graph.SetRemovals {
 		return s.planRebind(old, d)
 	}
+	if d.Task == graph.SetActivity {
+		return s.planActivity(old, d), nil
+	}
 	if old != nil {
 		if n, ok := s.repeats(old, d); ok && n.IsZero() {
 			return s.planRepeat(old, d), nil
@@ -38,10 +41,11 @@ func Plan(s *State, d *graph.Delta) (Planned, error) {
 func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	info := s.info(d)
 	k := info.key
+	isTask := d.Task == graph.Expire || d.Task == graph.Retire || d.Task == graph.SetVariants
+	if isTask && (old == nil || len(old.Record.Runs) == 0) {
+		return Planned{}, nil
+	}
 	if old == nil {
-		if d.Task == graph.Expire || d.Task == graph.Retire {
-			return Planned{}, nil
-		}
 		old = &Contribution{Record: Record{Subject: d.Subject, Origin: d.Origin}, memory: &s.memory, loaded: allParts}
 	}
 	appends := old.Record.appends(d)
@@ -58,6 +62,12 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		horizon = d.Time
 	case graph.Retire:
 		next.Record.retire(d.Time)
+	case graph.SetVariants:
+		runs, err := next.runsWithShapes()
+		if err != nil {
+			return Planned{}, err
+		}
+		next.Record.Runs, next.Record.Variation = runs, d.Variation
 	default:
 		part := info.hash
 		if part != 0 {
@@ -73,22 +83,26 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		if run.ContentHash, err = next.contentHash(run); err != nil {
 			return Planned{}, err
 		}
+		if run.Shape, err = next.shape(run); err != nil {
+			return Planned{}, err
+		}
 	}
 	was, err := old.segments()
 	if err != nil {
 		return Planned{}, err
 	}
-	is, err := next.segments()
+	is, err := next.runSegments()
 	if err != nil {
 		return Planned{}, err
 	}
 	if runs := len(next.Record.Runs); runs > 0 {
 		if next.Record.prune(is, horizon); len(next.Record.Runs) < runs {
-			if is, err = next.segments(); err != nil {
+			if is, err = next.runSegments(); err != nil {
 				return Planned{}, err
 			}
 		}
 	}
+	is = next.Record.withVariants(is)
 	p := Planned{Refresh: Refresh{Key: k, Time: d.Time, Observed: d.Observed}}
 	if !next.Record.equal(&old.Record) || len(old.Record.Runs) == 0 {
 		p.Refresh.Record = &next.Record
@@ -112,6 +126,8 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	}
 	// A run that repeats a revision may show it from an earlier time on.
 	ch.History = !sameSegments(was, is) || p.Refresh.Record != nil && d.Task == graph.Report && old.Record.isRevised(max(d.Time, d.Since))
+	ch.History = ch.History || !showsSameVariants(old.Record.Variation, next.Record.Variation) ||
+		old.Record.currentSumKey(was) != next.Record.currentSumKey(is)
 	if ch.History {
 		if err := ch.diffRows(old, was, next, is); err != nil {
 			return Planned{}, err
@@ -137,8 +153,9 @@ func (s *State) planRepeat(old *Contribution, d *graph.Delta) Planned {
 	run := next.Record.add(d, k.hash)
 	n := len(next.Record.Runs) - 1 // the index of the run, which is the newest
 	counted := n < len(old.Record.Runs) && old.Record.Runs[n].effective()
-	if run.effective() && !counted && len(run.Parts) > 0 {
-		run.ContentHash = next.Record.effectiveBefore(n).ContentHash
+	if run.effective() && !counted {
+		before := next.Record.effectiveBefore(n)
+		run.ContentHash, run.Shape = before.ContentHash, before.Shape
 	}
 	if k.dropRun >= 0 {
 		next.Record.Runs = slices.Delete(next.Record.Runs, k.dropRun, k.dropRun+1)

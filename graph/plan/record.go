@@ -6,12 +6,13 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/calendar"
 )
 
 // A Record lists the runs of one contribution. It is a join semilattice: adding the same deltas in any order, any
 // number of times, gives the same record. [Record.Segments] computes the history.
 //
-// Its size is bounded: the newest maxRuns runs are kept, and of the older ones only those that began a new content. So
+// Its size is bounded: the newest maxRuns runs are kept, and of the older ones only the first and last of each content. So
 // re-running an unchanged task does not make it grow, and an event that arrives more than maxRuns runs late is still
 // sorted in between the contents that are known.
 type Record struct {
@@ -22,6 +23,12 @@ type Record struct {
 	Bindings []graph.Binding
 	// Removals are the region's own too.
 	Removals []graph.Removal `json:",omitempty"`
+	// Days are those of all runs, also of the ones that are no longer kept. Read them with RunDays.
+	Days calendar.Days `json:"-"`
+	// Variation, Activity and InactiveSince are conclusions of the region. Variation is nil while the runs are alike.
+	Variation     *graph.Variation `json:",omitempty"`
+	Activity      graph.Activity   `json:",omitzero"`
+	InactiveSince int64            `json:",omitzero"`
 }
 
 const (
@@ -51,7 +58,10 @@ type Run struct {
 	// ContentHash is the hash of the content that the parts fold to, 0 for an empty one. It is set once the run is
 	// effective, or would be if it were not muted.
 	ContentHash uint64
-	Scope       Scope `json:",omitempty"`
+	// Shape is a hash of what the run reads and writes, and how. It ignores schemas, and the literals in SQL. It is 0 for a run
+	// that can't be one of a variant, and may be for those of earlier releases.
+	Shape uint64 `json:"-"`
+	Scope Scope  `json:",omitempty"`
 	// Muted is set if the run does not count because of its scope and that of an earlier one.
 	Muted bool `json:",omitempty"`
 	// Since, unless 0, hides the run from views of earlier times (see revised.go).
@@ -118,6 +128,9 @@ func (r *Run) ready() bool {
 func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	r.Runs = slices.Clone(r.Runs)
 	deletes := d.State == graph.Deleting
+	if d.Run != "" && !deletes && r.HasOwnRuns() {
+		r.Days = r.RunDays().With(calendar.DayOf(d.Time))
+	}
 	is := func(run Run) bool {
 		return run.ID == d.Run && run.Deletes == deletes && (d.Run != "" || run.Start == d.Time)
 	}
@@ -212,11 +225,15 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 		if s.To > horizon {
 			begins[s.run] = true
 			parents[r.Runs[s.run].Parent] = true
+			if s.To != Forever && r.Runs[s.newest].Shape != 0 { // it shows when a variant was last seen
+				begins[s.newest] = true
+			}
 		}
 	}
+	r.eachCarried(horizon, func(i int) { begins[i] = true })
 	r.eachSibling(parents, func(i int) { begins[i] = true })
 	if c := Current(segs); c != nil && c.Deletes && c.From <= horizon && !r.isRevised(horizon) {
-		r.Runs = nil
+		*r = Record{Subject: r.Subject, Origin: r.Origin, Bindings: r.Bindings, Removals: r.Removals}
 		return
 	}
 	floor := len(r.Runs) - maxRuns
@@ -233,6 +250,9 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 			runs = append(runs, r.Runs[i])
 		}
 	}
+	if len(runs) < len(r.Runs) {
+		r.expireVariants(horizon)
+	}
 	r.Runs = runs
 	r.mute()
 }
@@ -247,12 +267,12 @@ func (r *Record) LastRun() *Run {
 	return nil
 }
 
-// equal reports whether two records have the same runs.
+// equal reports whether two records have the same runs and variants.
 func (r *Record) equal(o *Record) bool {
-	return slices.EqualFunc(r.Runs, o.Runs, func(a, b Run) bool {
+	return r.Days == o.Days && r.Variation.Equal(o.Variation) && slices.EqualFunc(r.Runs, o.Runs, func(a, b Run) bool {
 		return a.ID == b.ID && a.Start == b.Start && a.End == b.End && a.Complete == b.Complete && a.Failed == b.Failed &&
 			a.FailState == b.FailState && a.Streaming == b.Streaming && a.Parent == b.Parent && a.Deletes == b.Deletes && a.ContentHash == b.ContentHash &&
-			a.Scope == b.Scope && a.Muted == b.Muted && a.Since == b.Since && slices.Equal(a.Parts, b.Parts)
+			a.Shape == b.Shape && a.Scope == b.Scope && a.Muted == b.Muted && a.Since == b.Since && slices.Equal(a.Parts, b.Parts)
 	})
 }
 
@@ -260,116 +280,6 @@ func (r *Record) equal(o *Record) bool {
 func (r *Record) Expires(horizon int64) bool {
 	n := len(r.Runs)
 	return n > 0 && r.Runs[0].End <= horizon && (n > 1 || r.Runs[0].Deletes)
-}
-
-// position returns the index of d's run, or len(r.Runs) if it is new. plain is false if d or an existing run is a special
-// case: a deletion, streaming, muted, or not part of a run.
-func (r *Record) position(d *graph.Delta) (at int, plain bool) {
-	if len(r.Runs) == 0 || d.Run == "" || d.State == graph.Deleting || d.Task != graph.Report || d.Content.Streaming {
-		return 0, false
-	}
-	at = len(r.Runs)
-	for i := range r.Runs {
-		run := &r.Runs[i]
-		if run.Streaming || run.Deletes || run.Muted {
-			return 0, false
-		}
-		if run.ID == d.Run {
-			at = i
-		}
-	}
-	return at, !r.mayMute(d, at)
-}
-
-// repeats reports whether d, whose content has the hash part, changes nothing but the record: its run is the newest,
-// and so far reports the same as the run before it, or a part of that. dropRun is the index of the run that prune would
-// then drop, or -1. It looks at no parts; where they would be needed to decide, it returns false.
-func (r *Record) repeats(d *graph.Delta, part uint64) (drop int, ok bool) {
-	n := len(r.Runs)
-	at, ok := r.position(d)
-	if !ok || r.isRevised(max(d.Time, d.Since)) {
-		return 0, false
-	}
-	before := r.effectiveBefore(at)
-	switch {
-	case !r.isAlone(d.Run, hashParent(d)), before != nil && !r.isAlone(before.ID, before.Parent):
-		return 0, false
-	case at < n-1, at == n && d.Time <= r.Runs[n-1].Start:
-		return 0, false // it may not be the newest
-	case at == n-1:
-		run := &r.Runs[at]
-		if d.Time < run.Start || run.Failed > 0 || d.State == graph.Failed || d.State == graph.Aborted || len(run.Parts) > 1 || len(run.Parts) == 1 && run.Parts[0].Hash != part {
-			return 0, false
-		}
-		if run.effective() {
-			return -1, len(run.Parts) == 1 || part == 0
-		}
-	}
-	switch {
-	case before == nil:
-		return 0, false
-	case d.State == graph.Completed && part == 0:
-		ok = len(before.Parts) == 0
-	case d.State == graph.Completed:
-		ok = len(before.Parts) == 1 && before.Parts[0].Hash == part
-	default:
-		ok = part == 0 || slices.ContainsFunc(before.Parts, func(p Part) bool { return p.Hash == part })
-	}
-	if !ok {
-		return 0, false
-	}
-	// The oldest of the newest maxRuns runs is no longer one of them.
-	old := n - maxRuns
-	if at < n || old < 0 {
-		return -1, true
-	}
-	run := &r.Runs[old]
-	began := r.effectiveBefore(old)
-	if !r.isAlone(run.ID, run.Parent) || began != nil && !r.isAlone(began.ID, began.Parent) {
-		return 0, false
-	}
-	switch {
-	case !run.effective():
-		return old, len(run.Parts) == 0
-	case began == nil:
-		return -1, old+1 == n || r.Runs[old+1].Start > run.Start
-	default:
-		return old, samePartHashes(began.Parts, run.Parts)
-	}
-}
-
-// appends reports whether d adds to a run that comes after all effective runs. Planning it then requires only the parts
-// that [Record.NewestParts] lists.
-func (r *Record) appends(d *graph.Delta) bool {
-	n := len(r.Runs)
-	at, ok := r.position(d)
-	if !ok {
-		return false
-	}
-	before := r.effectiveBefore(at)
-	if before == nil || before.Parent != hashParent(d) && !r.isAlone(d.Run, hashParent(d)) {
-		return false
-	}
-	last := &r.Runs[n-1]
-	return at == n && d.Time > last.Start || at == n-1 && d.Time >= last.Start && !last.effective()
-}
-
-// NewestParts returns the parts of the newest run and of the newest effective ones with their siblings: what planning a delta
-// that appends needs.
-func (r *Record) NewestParts() []uint64 {
-	n := len(r.Runs)
-	if n == 0 {
-		return nil
-	}
-	hashes := r.Runs[n-1].hashes(Forever)
-	for _, at := range [...]int{n, n - 1} {
-		if run := r.effectiveBefore(at); run != nil {
-			hashes = append(hashes, run.hashes(Forever)...)
-			hashes = append(hashes, slices.Concat(r.siblingParts(run)...)...)
-		}
-	}
-	slices.Sort(hashes)
-	return slices.Compact(hashes)
 }
 
 // effectiveBefore returns the last effective run before index i, or nil.

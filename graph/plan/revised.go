@@ -43,6 +43,10 @@ type Period struct {
 	// Runs are the contents that add up to Content, one for each run. Newest is the index of the last of them.
 	Runs   []*graph.Content
 	Newest int
+	// Without is nil unless Runs are variants. It then has the part of each that does not count.
+	Without []graph.Stores
+	// NoRun is set if the period began with the end of a variant, and not with a run.
+	NoRun bool
 	// RunID is that of the run which began the period.
 	RunID string
 	// Provisional is set if no run has completed yet.
@@ -77,7 +81,12 @@ func (c *Contribution) PeriodAt(at int64) (p Period, err error) {
 		return p, nil
 	}
 	p.RunID, p.Provisional = run.ID, s.Provisional
-	if p.Content, err = c.content(s); err == nil {
+	p.Content, err = c.content(s)
+	switch {
+	case err != nil:
+	case s.varies:
+		err = c.addVariants(&p, s)
+	default:
 		p.Runs, p.Newest, err = c.contents(s)
 	}
 	return p, err

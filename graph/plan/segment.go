@@ -18,11 +18,13 @@ type Segment struct {
 	Provisional bool
 	// Deletes is set if the subject is deleted.
 	Deletes bool
+	// varies is set if earlier runs may count as variants. contentHash then includes theirs.
+	varies bool
 	// run is the index of the run that began the segment.
 	run int
 }
 
-// Segments returns the history of the contribution. Runs are ordered by (Start, ID), and each content is valid until a
+// Segments returns the history of the runs, without variants. Runs are ordered by (Start, ID), and each content is valid until a
 // run with another content begins. Segments calls same to compare the contents of two lists of parts if hashes do not
 // decide it.
 func (r *Record) Segments(same func(a, b []uint64) bool) []Segment {

@@ -97,6 +97,9 @@ func (r *Record) eachSibling(parents map[uint64]bool, f func(i int)) {
 
 // content returns what the contribution reports in a segment. It is shared and must not be modified.
 func (c *Contribution) content(s *Segment) (*graph.Content, error) {
+	if s.varies {
+		return c.sumOfVariants(s)
+	}
 	key := binary.BigEndian.AppendUint64([]byte("sum"), s.contentHash)
 	if whole := c.foldCache[string(key)]; whole != nil {
 		return whole, nil

@@ -152,6 +152,9 @@ func (s *State) Missing(d *graph.Delta) (Need, error) {
 	if !ok {
 		return Need{Contributions: []graph.Key{k.key}}, nil
 	}
+	if d.Task == graph.SetActivity {
+		return Need{}, nil
+	}
 	if c != nil && c.loaded < allParts {
 		if n, ok := s.repeats(c, d); ok && c.loaded == noParts {
 			return n, nil

@@ -60,7 +60,7 @@ func (r *report) add(v *plan.Version) {
 	add := func(to *datasets, from *graph.Dataset) *dataset {
 		d := to.get(from.Name)
 		d.facts, d.aliases = append(d.facts, reported(from.Facts)), append(d.aliases, from.Aliases...)
-		if from.Lifecycle != "" {
+		if from.Lifecycle != "" && from.Lifecycle != graph.LifecycleKept {
 			d.lifecycle, d.renamedFrom = from.Lifecycle, from.RenamedFrom
 		}
 		return d

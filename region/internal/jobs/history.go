@@ -1,11 +1,54 @@
 package jobs
 
 import (
+	"cmp"
 	"slices"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/internal/sqlshape"
 )
+
+// A version is what a contribution has reported in one run, or in several that add up.
+type version struct {
+	start    int64
+	contents []*graph.Content
+}
+
+// versions returns those of a contribution, the oldest first. Before any run has completed, it is what has been announced.
+// A variant that returns is no new version, and the last version has all variants.
+func (x *Examination) versions(c *plan.Contribution) (versions []version) {
+	reports, err := c.Reports()
+	x.Err = cmp.Or(x.Err, err)
+	var parent uint64
+	variants := c.Record.Variants()
+	latest := make([]*graph.Content, len(variants))
+	for _, r := range reports {
+		returns := false
+		if i := slices.IndexFunc(variants, func(v graph.Variant) bool { return v.Shape == r.Run.Shape }); i >= 0 {
+			returns, latest[i] = latest[i] != nil, r.Content
+		}
+		switch {
+		case r.Run.Deletes, returns:
+		case r.Run.Parent != 0 && r.Run.Parent == parent:
+			last := &versions[len(versions)-1]
+			last.contents = append(last.contents, r.Content)
+		default:
+			versions, parent = append(versions, version{r.Run.Start, []*graph.Content{r.Content}}), r.Run.Parent
+		}
+	}
+	latest = slices.DeleteFunc(latest, func(c *graph.Content) bool { return c == nil })
+	if len(latest) > 0 {
+		versions[len(versions)-1].contents = latest
+	}
+	if len(reports) == 0 {
+		v, err := c.At(plan.Forever)
+		if x.Err = cmp.Or(x.Err, err); v.Content != nil {
+			versions = []version{{v.From, []*graph.Content{v.Content}}}
+		}
+	}
+	return versions
+}
 
 // A history says how the text of a report has changed.
 type history struct {

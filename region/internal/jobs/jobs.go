@@ -9,7 +9,7 @@
 //  3. Two processes of one source are never one job, except for the statements of a log and the queries of a task.
 //  4. If two jobs fit equally well, neither is chosen.
 //
-// process.go reads reports, evidence.go compares two processes, and retire.go decides what has become history.
+// process.go reads reports, evidence.go compares two processes, and retire.go and successor.go decide what has become history.
 package jobs
 
 import (

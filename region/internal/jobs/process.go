@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/ingest/derive"
 	"headwater/ingest/querylog"
+	"headwater/internal/calendar"
 	"headwater/internal/sqlshape"
 )
 
@@ -80,6 +81,9 @@ type report struct {
 	runs      []int64
 	last      int64
 	streaming bool
+	// turns are the starts of the newest runs, without those that add up with the one before. days are those of all runs.
+	turns []int64
+	days  calendar.Days
 	// deleted is when its source has deleted it, or 0. vanished is set if that was because the source no longer had it.
 	deleted  int64
 	vanished bool
@@ -237,36 +241,6 @@ func (x *Examination) readDecision(p *process, c *plan.Contribution) {
 	}
 }
 
-// A version is what a contribution has reported in one run, or in several that add up.
-type version struct {
-	start    int64
-	contents []*graph.Content
-}
-
-// versions returns those of a contribution, the oldest first. Before any run has completed, it is what has been announced.
-func (x *Examination) versions(c *plan.Contribution) (versions []version) {
-	reports, err := c.Reports()
-	x.Err = cmp.Or(x.Err, err)
-	var parent uint64
-	for _, r := range reports {
-		switch {
-		case r.Run.Deletes:
-		case r.Run.Parent != 0 && r.Run.Parent == parent:
-			last := &versions[len(versions)-1]
-			last.contents = append(last.contents, r.Content)
-		default:
-			versions, parent = append(versions, version{r.Run.Start, []*graph.Content{r.Content}}), r.Run.Parent
-		}
-	}
-	if len(reports) == 0 {
-		v, err := c.At(plan.Forever)
-		if x.Err = cmp.Or(x.Err, err); v.Content != nil {
-			versions = []version{{v.From, []*graph.Content{v.Content}}}
-		}
-	}
-	return versions
-}
-
 // readReport adds a contribution that a producer has reported.
 func (x *Examination) readReport(p *process, c *plan.Contribution) {
 	versions := x.versions(c)
@@ -318,7 +292,12 @@ const denseRuns = 14
 
 // readRuns adds the times in the record of a report.
 func (p *process) readRuns(r *report, record *plan.Record) {
-	for _, run := range record.Runs {
+	r.days = record.RunDays()
+	dense := len(record.Runs) - denseRuns
+	if record.RetiredAt() != 0 { // its retirement must not change what it is judged by
+		dense--
+	}
+	for i, run := range record.Runs {
 		switch {
 		case run.Retires():
 			continue
@@ -329,6 +308,9 @@ func (p *process) readRuns(r *report, record *plan.Record) {
 			p.runs = append(p.runs, period{run.Start, run.End})
 			if run.State() == graph.Completed {
 				r.runs = append(r.runs, run.Start)
+			}
+			if i >= dense && (i == 0 || run.Parent == 0 || run.Parent != record.Runs[i-1].Parent) {
+				r.turns = append(r.turns, run.Start)
 			}
 		}
 		r.last, r.deleted, r.vanished, r.streaming = max(r.last, run.End), 0, false, run.Streaming

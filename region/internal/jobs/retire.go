@@ -56,8 +56,12 @@ func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64
 		for _, other := range q.reports {
 			switch {
 			case other == r || other.deleted != 0 || other.outputs[table] == nil || len(other.runs) == 0:
+			case q.class != statementClass && !same:
+				if p.class != statementClass {
+					consider(x.takenOver(p, r, q, other, table))
+				}
 			case q.class != statementClass:
-				if same && other.history.changed > r.last+tolerance {
+				if other.history.changed > r.last+tolerance {
 					consider(other.history.changed)
 				}
 			case p.class == statementClass && isRefresh(p) == isRefresh(q): // a refresh needs the statement that has made the view

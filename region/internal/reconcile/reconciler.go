@@ -7,9 +7,11 @@
 //	recovery    finds the pending nodes again after a restart           recovery.go
 //	rules       gives stored names the aliases of changed naming rules  Options.ApplyRules
 //	renamed     deletes jobs that now report under another name         renamed.go
+//	variants    decides which earlier runs of a job still count         variants.go
 //	jobs        joins the processes that are one job                    jobs.go
 //	lifetimes   tells apart the tables that have had one name           lifetimes.go
 //	removals    keeps the flows hidden that editors have removed        removals.go
+//	activity    marks the jobs that no longer run                       activity.go
 //
 // Every piece of pending work has a cause: the offset of the earliest event from outside that it may follow from. So
 // have the entries that the region appends itself, which are called follow-ups: conclusions, and requests to derive
@@ -56,7 +58,14 @@ type Options struct {
 	// ApplyRules passes the events that the current naming rules need to report.
 	ApplyRules func(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error
 	Renamings  []Renaming
-	Jobs       bool
+	// Jobs enables the stages of variants, jobs and activity.
+	Jobs bool
+	// Tables returns what is derived from the SQL of a content without any schema, or nil.
+	Tables func(ctx context.Context, v view.View, subject graph.Name, c *graph.Content) *graph.Content
+	// Interval returns the longest pause of the schedule in the facets of a job, or 0.
+	Interval func(facet func(name string) []byte) time.Duration
+	// Environment returns that of a name, or "" for production.
+	Environment func(graph.Name) string
 	// Replaces enables the stage of lifetimes.
 	Replaces lifetime.Replaces
 	// Derives is set if lineage is derived from SQL.
@@ -143,6 +152,9 @@ func New(o Options) (*Reconciler, error) {
 	r.rules = r.addStage(&stage{doing: "joining the names of a server", examine: r.applyRules})
 	r.renamer = newRenamer(r)
 	if o.Jobs {
+		r.addStage(&stage{
+			doing: "finding variants", dirty: dirtyVariants, examine: r.examineVariants, matters: r.variantsMatter,
+		})
 		r.addStage(&stage{doing: "joining jobs", dirty: dirtyJobs, examine: r.examineJobs, matters: r.jobMatters})
 	}
 	if o.Replaces != nil {
@@ -157,6 +169,9 @@ func New(o Options) (*Reconciler, error) {
 	}
 	if err := r.Removals.resume(); err != nil {
 		return nil, err
+	}
+	if o.Jobs {
+		addActivities(r)
 	}
 	for _, renaming := range o.Renamings {
 		if _, err := r.Rename(renaming); err != nil {

@@ -1,0 +1,133 @@
+package plan
+
+import (
+	"hash/crc64"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+)
+
+// HasOwnRuns reports whether the runs of the record are those of a job. What the region derives from them only borrows
+// their IDs, and traces have a retention of their own.
+func (r *Record) HasOwnRuns() bool {
+	_, isDerived := graph.SourceOrigin(r.Origin)
+	return r.Subject.Kind == graph.ProcessKind && !isDerived && graph.System(r.Origin) != "trace" &&
+		!strings.Contains(r.Origin, "/renamed/")
+}
+
+// hasShape reports whether a run of the record may be one of a variant.
+func (r *Record) hasShape(run *Run) bool {
+	return run.ID != "" && !run.Deletes && !run.Streaming && run.ready() && r.HasOwnRuns()
+}
+
+// MayVary reports whether the runs of the record may have several shapes, or have had.
+func (r *Record) MayVary() bool {
+	if r.Variation != nil {
+		return true
+	}
+	var first *Run
+	for i := range r.Runs {
+		run := &r.Runs[i]
+		switch {
+		case run.ID == "" || run.Deletes || !run.effective():
+		case first == nil:
+			first = run
+		case run.ContentHash != first.ContentHash && (run.Shape != first.Shape || run.Shape == 0):
+			return r.HasOwnRuns()
+		}
+	}
+	return false
+}
+
+// Shapes returns the runs that count, and the newest content of each of their shapes. A run without a shape replaces
+// all before it: it is a deletion, a definition or a stream. All parts must have been loaded.
+func (c *Contribution) Shapes() (runs []Run, contents map[uint64]*graph.Content, err error) {
+	runs, err = c.runsWithShapes()
+	runs = slices.DeleteFunc(runs, func(run Run) bool { return !run.effective() || run.Retires() })
+	contents = map[uint64]*graph.Content{}
+	for _, run := range slices.Backward(runs) {
+		if run.Shape != 0 && contents[run.Shape] == nil && err == nil {
+			contents[run.Shape], err = c.fold(run.hashes(Forever))
+		}
+	}
+	return runs, contents, err
+}
+
+// runsWithShapes returns a copy of the runs, with the shapes that earlier releases have not stored.
+func (c *Contribution) runsWithShapes() (runs []Run, err error) {
+	runs = slices.Clone(c.Record.Runs)
+	for i := 0; i < len(runs) && err == nil; i++ {
+		if runs[i].Shape == 0 {
+			runs[i].Shape, err = c.shape(&runs[i])
+		}
+	}
+	return runs, err
+}
+
+var shapeTable = crc64.MakeTable(crc64.ECMA)
+
+// shape returns Run.Shape for a run whose parts have been loaded. Shapes are stored, so the hash must stay as it is.
+func (c *Contribution) shape(run *Run) (uint64, error) {
+	if !c.Record.hasShape(run) {
+		return 0, nil
+	}
+	content, err := c.fold(run.hashes(Forever))
+	if err != nil {
+		return 0, err
+	}
+
+	b := appendStatements(c.memory.shape[:0], content.SQL)
+	add := func(mark byte, texts ...string) {
+		for _, text := range texts {
+			b = append(append(b, mark), text...)
+		}
+	}
+	for i := range content.Reads {
+		add('<', content.Reads[i].Name.Region, content.Reads[i].Name.Namespace, content.Reads[i].Name.Name)
+	}
+	for i := range content.Writes {
+		w := &content.Writes[i]
+		add('>', w.Name.Region, w.Name.Namespace, w.Name.Name)
+		if w.Drops() {
+			add('-', w.Lifecycle)
+		}
+		w.Lineage.EachSource(func(s *graph.Source) { add('#', s.Name.Name, s.Name.Column) })
+	}
+	c.memory.shape = b
+	return max(crc64.Checksum(b, shapeTable), 1), nil
+}
+
+// dateDigits is the length from which a number in a name is taken for a date.
+const dateDigits = 6
+
+// appendStatements appends the words of SQL without what differs from run to run: literals, comments and dates.
+func appendStatements(b []byte, sql string) []byte {
+	inWord := false
+	for sql != "" {
+		c, rest := sql[0], sql[1:]
+		wasInWord := inWord
+		inWord = false
+		switch {
+		case c == '\'':
+			_, rest, _ = strings.Cut(rest, "'")
+		case strings.HasPrefix(sql, "--"):
+			_, rest, _ = strings.Cut(rest, "\n")
+		case strings.HasPrefix(sql, "/*"):
+			_, rest, _ = strings.Cut(rest, "*/")
+		case '0' <= c && c <= '9':
+			rest = strings.TrimLeft(sql, "0123456789")
+			if digits := sql[:len(sql)-len(rest)]; wasInWord && len(digits) < dateDigits {
+				b = append(b, digits...)
+			}
+		case 'a' <= c|0x20 && c|0x20 <= 'z':
+			b, inWord = append(b, c|0x20), true
+		case c == '_' || c >= 0x80:
+			b, inWord = append(b, c), true
+		case c == '*':
+			b = append(b, c)
+		}
+		sql = rest
+	}
+	return b
+}

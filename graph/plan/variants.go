@@ -1,0 +1,273 @@
+package plan
+
+import (
+	"cmp"
+	"encoding/binary"
+	"hash/crc64"
+	"slices"
+
+	"headwater/graph"
+)
+
+// The content of a contribution with variants is a sum: that of its latest run, and for each span of its
+// graph.Variation that of the latest run with the span's shape. The region concludes the spans (package
+// region/internal/variants); this file only applies them. A run that repeats a variant leaves the sum as it is, and so
+// begins no segment.
+
+// Variants returns those that the job has now, if it has several.
+func (r *Record) Variants() []graph.Variant {
+	if r.Variation == nil {
+		return nil
+	}
+	return r.Variation.Variants
+}
+
+// spans returns those of the record's variation.
+func (r *Record) spans() []graph.VariantSpan {
+	if r.Variation == nil {
+		return nil
+	}
+	return r.Variation.Spans
+}
+
+// term returns what a content, without some of its stores, adds to the hash of a sum.
+func term(content uint64, without graph.Stores) uint64 {
+	for i, ids := range [...][]graph.ID{without.Reads, without.Writes} {
+		for _, id := range ids {
+			content = crc64.Update(content+uint64(i), shapeTable, id[:])
+		}
+	}
+	return content
+}
+
+// A runningSum has the hash of the variants that count at a time, as that time advances.
+type runningSum struct {
+	spans map[uint64]*graph.VariantSpan
+	// contents has the content hash of the latest run of each shape, and terms what each shape adds to hash.
+	contents, terms map[uint64]uint64
+	hash            uint64
+}
+
+// update follows a change of the span or the content of a shape.
+func (s *runningSum) update(shape uint64) {
+	var next uint64
+	if span := s.spans[shape]; span != nil && s.contents[shape] != 0 {
+		next = term(s.contents[shape], span.Without)
+	}
+	s.hash ^= s.terms[shape] ^ next
+	s.terms[shape] = next
+}
+
+// A spanEdge is the time at which the span of a shape begins, or ends if span is nil.
+type spanEdge struct {
+	at    int64
+	shape uint64
+	span  *graph.VariantSpan
+}
+
+func (r *Record) spanEdges() (edges []spanEdge) {
+	for i := range r.spans() {
+		s := &r.Variation.Spans[i]
+		edges = append(edges, spanEdge{s.From, s.Shape, s}, spanEdge{s.To, s.Shape, nil})
+	}
+	slices.SortStableFunc(edges, func(a, b spanEdge) int { return cmp.Compare(a.at, b.at) })
+	return append(edges, spanEdge{at: Forever})
+}
+
+// withVariants turns the segments of the runs alone into those of the sums.
+func (r *Record) withVariants(alone []Segment) (segs []Segment) {
+	if len(r.spans()) == 0 {
+		return alone
+	}
+	total := runningSum{
+		spans: map[uint64]*graph.VariantSpan{}, contents: map[uint64]uint64{}, terms: map[uint64]uint64{},
+	}
+	edges, next, siblings := r.spanEdges(), 0, map[uint64]sum{}
+	var own []uint64
+	for _, s := range alone {
+		for ; next <= s.newest; next++ {
+			if run := &r.Runs[next]; run.Shape != 0 && run.effective() {
+				total.contents[run.Shape] = run.ContentHash
+				total.update(run.Shape)
+				if run.addsUp() {
+					together := siblings[run.Parent]
+					together.add(next, run.ContentHash)
+					siblings[run.Parent] = together
+				}
+			}
+		}
+		newest := &r.Runs[s.newest]
+		if newest.Shape == 0 || s.Provisional {
+			segs = append(segs, s)
+			continue
+		}
+
+		// The segment's own runs count whole, whatever the spans of their shapes say.
+		own = append(own[:0], newest.Shape)
+		for _, i := range siblings[newest.Parent].runs {
+			own = append(own, r.Runs[i].Shape)
+		}
+		own = sortUnique(own, cmp.Compare[uint64])
+
+		// Split it where spans begin or end, and join each piece to the one before if their sums are equal.
+		for from := s.From; from < s.To; from = edges[0].at {
+			for ; edges[0].at <= from; edges = edges[1:] {
+				total.spans[edges[0].shape] = edges[0].span
+				total.update(edges[0].shape)
+			}
+			piece := s
+			piece.From, piece.To, piece.varies = from, min(s.To, edges[0].at), true
+			piece.contentHash ^= total.hash
+			for _, shape := range own {
+				piece.contentHash ^= total.terms[shape]
+			}
+			if last := Current(segs); last != nil && last.varies && last.contentHash == piece.contentHash {
+				last.To, last.newest, last.newestParts = piece.To, piece.newest, piece.newestParts
+			} else {
+				segs = append(segs, piece)
+			}
+		}
+	}
+	return segs
+}
+
+// A member is a run whose content is in a sum.
+type member struct {
+	run     *Run
+	without graph.Stores
+}
+
+// members returns the runs that add up in a segment that varies. They are in the order in which their contents first
+// appeared, so the newest schema of a table wins, and a variant that returns changes nothing.
+func (r *Record) members(s *Segment) (members []member) {
+	wanted := map[uint64]graph.Stores{}
+	for _, span := range r.spans() {
+		if span.From < s.To && s.To <= span.To {
+			wanted[span.Shape] = span.Without
+		}
+	}
+	own := r.siblings(s.newest)
+	if len(own) == 0 {
+		own = []int{s.newest}
+	}
+	for _, i := range own {
+		members = append(members, member{run: &r.Runs[i]})
+		delete(wanted, r.Runs[i].Shape)
+	}
+
+	appeared := map[uint64]int{}
+	for i := s.newest; i >= 0; i-- {
+		run := &r.Runs[i]
+		if !run.effective() {
+			continue
+		}
+		appeared[run.ContentHash] = i
+		if without, ok := wanted[run.Shape]; ok {
+			members = append(members, member{run, without})
+			delete(wanted, run.Shape)
+		}
+	}
+	slices.SortFunc(members, func(a, b member) int {
+		return cmp.Compare(appeared[a.run.ContentHash], appeared[b.run.ContentHash])
+	})
+	return members
+}
+
+// sumKey identifies the sum of some members.
+func sumKey(members []member) string {
+	key := []byte("variants/")
+	for _, m := range members {
+		key = binary.BigEndian.AppendUint64(key, term(m.run.ContentHash, m.without))
+	}
+	return string(key)
+}
+
+// currentSumKey returns the key of the sum in the last of some segments, or "" if that does not vary.
+func (r *Record) currentSumKey(segs []Segment) string {
+	if s := Current(segs); s != nil && s.varies {
+		return sumKey(r.members(s))
+	}
+	return ""
+}
+
+// sumOfVariants is Contribution.content for a segment that varies.
+func (c *Contribution) sumOfVariants(s *Segment) (*graph.Content, error) {
+	members := c.Record.members(s)
+	if len(members) == 1 {
+		return c.fold(members[0].run.hashes(Forever))
+	}
+	key := sumKey(members)
+	if whole := c.foldCache[key]; whole != nil {
+		return whole, nil
+	}
+	var contents []*graph.Content
+	texts := map[*Run]*graph.Content{}
+	for _, m := range members {
+		content, err := c.fold(m.run.hashes(Forever))
+		if err != nil {
+			return nil, err
+		}
+		contents, texts[m.run] = append(contents, content.Without(m.without)), &graph.Content{SQL: content.SQL}
+	}
+	whole := graph.Sum(contents...)
+
+	// The statements keep their order although each run has other dates in them.
+	slices.SortStableFunc(members, func(a, b member) int { return cmp.Compare(a.run.Shape, b.run.Shape) })
+	for i, m := range members {
+		contents[i] = texts[m.run]
+	}
+	whole.SQL = graph.Sum(contents...).SQL
+
+	if c.foldCache == nil {
+		c.foldCache = map[string]*graph.Content{}
+	}
+	c.foldCache[key] = whole
+	return whole, nil
+}
+
+// addVariants sets the runs of the period of a segment that varies.
+func (c *Contribution) addVariants(p *Period, s *Segment) error {
+	began := &c.Record.Runs[s.run]
+	for i, m := range c.Record.members(s) {
+		content, err := c.fold(m.run.hashes(Forever))
+		if err != nil {
+			return err
+		}
+		p.Runs, p.Without = append(p.Runs, content), append(p.Without, m.without)
+		if m.run.ContentHash == began.ContentHash {
+			p.Newest = i
+		}
+	}
+	p.NoRun = began.Start != s.From
+	return nil
+}
+
+// eachCarried calls f with the latest run, up to a time, of each shape that has a span after that time.
+func (r *Record) eachCarried(at int64, f func(i int)) {
+	if len(r.spans()) == 0 {
+		return
+	}
+	wanted := map[uint64]bool{}
+	for _, span := range r.spans() {
+		if span.To > at {
+			wanted[span.Shape] = true
+		}
+	}
+	for i := len(r.Runs) - 1; i >= 0 && len(wanted) > 0; i-- {
+		if run := &r.Runs[i]; run.Start <= at && run.effective() && wanted[run.Shape] {
+			delete(wanted, run.Shape)
+			f(i)
+		}
+	}
+}
+
+// expireVariants drops the spans that have ended by a time.
+func (r *Record) expireVariants(horizon int64) {
+	if r.Variation == nil || horizon <= r.Variation.Horizon {
+		return
+	}
+	v := *r.Variation
+	v.Horizon = horizon
+	v.Spans = slices.DeleteFunc(slices.Clone(v.Spans), func(s graph.VariantSpan) bool { return s.To <= horizon })
+	r.Variation = &v
+}

@@ -1,0 +1,96 @@
+package region
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// deriveRuns returns what is derived at a moment from the SQL of all runs that add up to a period of d's subject.
+func (n *Node) deriveRuns(
+	ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment,
+) (*graph.Content, error) {
+	runs, newest, varies := reported.Runs, reported.Newest, reported.Without != nil
+	var all []*graph.Content
+	var unresolved [][]string
+	seen := map[string]bool{graph.WithoutLiterals(runs[newest].SQL): true}
+	for i, content := range runs {
+		if i != newest && !varies {
+			statement := graph.WithoutLiterals(content.SQL)
+			isQuery := len(content.Writes) == 0 && len(statement) > 6 && strings.EqualFold(statement[:6], "SELECT")
+			if seen[statement] || isQuery {
+				continue // nothing else is derived from it
+			}
+			seen[statement] = true
+		}
+		derived, missing, err := n.deriveContent(ctx, d, content, s.Contribution(d.Key()).Record.Bindings, m)
+		if err != nil {
+			return nil, err
+		}
+		unresolved = append(unresolved, missing...)
+
+		// What an earlier run has dropped was recorded when it was the newest, and may exist again.
+		switch {
+		case derived == nil:
+			continue
+		case varies && (i != newest || reported.NoRun):
+			derived = asKept(derived).Without(reported.Without[i])
+		case i != newest:
+			derived.Writes = slices.DeleteFunc(derived.Writes, func(w graph.Dataset) bool { return w.Drops() })
+		}
+		all = append(all, derived)
+	}
+	if reported.To == plan.Forever {
+		n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
+	}
+	switch len(all) {
+	case 0:
+		return nil, nil
+	case 1:
+		return all[0], nil
+	}
+	return graph.Sum(all...), nil
+}
+
+// asKept changes what is derived from an earlier run, so that it keeps its lineage but does nothing to any table.
+func asKept(c *graph.Content) *graph.Content {
+	c.Writes = slices.DeleteFunc(c.Writes, func(w graph.Dataset) bool { return w.Lifecycle == graph.LifecycleDrop })
+	for i := range c.Writes {
+		c.Writes[i].Lifecycle, c.Writes[i].RenamedFrom = graph.LifecycleKept, graph.Name{}
+	}
+	return c
+}
+
+// sameDerived reports whether what has been derived is stored already. It does not matter which variant ran last.
+func sameDerived(derived, stored *graph.Content) bool {
+	derived = graph.Fold(derived)
+	for i := range min(len(derived.Writes), len(stored.Writes)) {
+		w, was := &derived.Writes[i], &stored.Writes[i]
+		if (w.Lifecycle == graph.LifecycleKept || was.Lifecycle == graph.LifecycleKept) && !w.Drops() && !was.Drops() {
+			w.Lifecycle = was.Lifecycle
+		}
+	}
+	return derived.Equal(stored)
+}
+
+// tablesOfSQL implements reconcile.Options.Tables.
+func (n *Node) tablesOfSQL(ctx context.Context, v view.View, subject graph.Name, c *graph.Content) *graph.Content {
+	if n.options.Derive == nil {
+		return nil
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			n.logPanic("reading SQL", &graph.Delta{Subject: subject}, r)
+		}
+	}()
+	noSchema := func(graph.Name) ([]string, bool) { return nil, false }
+	derived, _ := n.options.Derive.Content(subject, c, noSchema, func(table []string) (graph.Name, bool) {
+		name, found, err := FindTable(ctx, v, subject, c.Dialect, table)
+		return name, found && err == nil
+	})
+	return confine(derived, c.Writable)
+}

@@ -1,0 +1,160 @@
+package reconcile
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/calendar"
+	"headwater/region/internal/activity"
+)
+
+// activities is the stage that marks the jobs which no longer run. Nothing is reported about such a job, so an agenda
+// makes it pending as its reporter goes on. Every start fills the agenda from the stored records.
+type activities struct {
+	reconciler *Reconciler
+	agenda     activity.Agenda
+}
+
+// addActivities adds the stage to a reconciler that has read its checkpoint.
+func addActivities(r *Reconciler) {
+	a := &activities{reconciler: r}
+	s := r.addStage(&stage{doing: "finding the jobs that no longer run", dirty: a.dirty, examine: a.examine})
+	if r.options.Applied > 0 {
+		r.mark(s, item{id: everything}, r.startCause())
+	}
+}
+
+// dirty implements stage.dirty.
+func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+	due := func(job graph.ID) { mark(job, 0) }
+	for i := range refreshes {
+		if r := &refreshes[i]; r.Record != nil {
+			a.agenda.Add(r.Key.Subject, r.Record, due)
+		}
+	}
+	for i := range changes {
+		c := &changes[i]
+		if changesDefinition(c) {
+			due(c.Key.Subject)
+		}
+		for _, e := range c.Aliases {
+			if e.From.Kind() == graph.ProcessKind {
+				due(e.From)
+				due(e.To)
+			}
+		}
+	}
+}
+
+// examine implements stage.examine.
+func (a *activities) examine(ctx context.Context, b *batch) error {
+	r, items := a.reconciler, b.items
+	yield := r.options.Pace()
+	if items[0].id == everything {
+		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
+			if err != nil && !IsDamaged(err) {
+				return err
+			}
+			a.agenda.Load(&record)
+			yield(ctx)
+		}
+		for _, job := range a.agenda.Due() {
+			b.again(item{id: job})
+		}
+		items = items[1:]
+	}
+
+	var deltas []graph.Delta
+	err := r.read(ctx, func(v view.View) error {
+		g, done := r.newJobGraph(ctx, v), map[graph.ID]bool{}
+		for _, it := range items {
+			if job := g.resolve(it.id); !done[job] {
+				deltas, done[job] = append(deltas, a.conclude(g, job)...), true
+			}
+			yield(ctx)
+		}
+		return g.err
+	})
+	if err != nil {
+		return err
+	}
+	return b.conclude(ctx, deltas, nil)
+}
+
+// conclude returns the tasks that give all records of a job its activity. It is active if any source shows that.
+func (a *activities) conclude(g *jobGraph, job graph.ID) (deltas []graph.Delta) {
+	records := slices.DeleteFunc(g.records(job), func(r *plan.Record) bool {
+		return !r.HasOwnRuns() || len(r.Runs) == 0 || r.Origin == graph.JoinOrigin || graph.IsDeclaration(r.Origin)
+	})
+	state, since := graph.OneOff, int64(0)
+	for _, r := range records {
+		own, day, rests := graph.Active, calendar.Day(0), true
+		switch {
+		case r.DeletedAt() != 0:
+			own = state // it has no say
+		case !isStanding(r):
+			own, day = a.judge(g, job, r)
+			rests = own != graph.Active
+		}
+		a.agenda.Postpone(r, day, rests)
+		state, since = min(state, own), max(since, day.Start())
+	}
+
+	for _, r := range records {
+		d := graph.Delta{Task: graph.SetActivity, Subject: r.Subject, Origin: r.Origin}
+		if state != graph.Active && r.DeletedAt() == 0 {
+			d.Activity, d.Time = state, since
+		}
+		if d.Activity != r.Activity || d.Time != r.InactiveSince {
+			deltas = append(deltas, d)
+		}
+	}
+	return deltas
+}
+
+// isStanding reports whether what a record has reported last needs no further run: a definition, or an open stream.
+func isStanding(r *plan.Record) bool {
+	last := &r.Runs[len(r.Runs)-1]
+	return last.ID == "" || last.Streaming && last.Complete == 0 && last.Failed == 0
+}
+
+// judge returns the results of activity.Judge for a record of a job.
+func (a *activities) judge(g *jobGraph, job graph.ID, r *plan.Record) (graph.Activity, calendar.Day) {
+	o := &a.reconciler.options
+	report := activity.Report{Days: r.RunDays(), Reporter: a.agenda.Days(r)}
+	report.Once = report.Days.Last()-report.Days.First() <= 1 &&
+		r.Runs[len(r.Runs)-1].Start-r.Runs[0].Start < calendar.DayLength/2
+	if o.Interval != nil {
+		report.Interval = o.Interval(func(name string) []byte { return g.Facet(r.Subject.ID(), name) })
+	}
+
+	// What the job writes shows whether it is meant to last.
+	var outputs []graph.ID
+	for _, f := range g.uses(job, graph.Downstream) {
+		outputs = append(outputs, f.To)
+	}
+	isSandbox := func(name graph.Name) bool { return o.Environment != nil && o.Environment(name) != "" }
+	inSandbox, createsView := len(outputs) > 0, false
+	_, err := g.view.Nodes(g.ctx, graph.SortedSet(outputs), view.WantUncached, func(n view.Node) error {
+		inSandbox = inSandbox && isSandbox(n.Name)
+		createsView = createsView || n.Deleted == 0 && strings.HasSuffix(n.Facts.Kind, "VIEW")
+		return nil
+	})
+	g.fail(err)
+	inSandbox = inSandbox || isSandbox(r.Subject)
+
+	// The statement that has created a view is its definition.
+	isLogged := graph.AuthorityOf(r.Origin, "") == graph.ByObservation
+	if createsView && !inSandbox && (report.Once || isLogged) {
+		return graph.Active, report.Reporter.Last() + viewRecheck
+	}
+	report.Casual = inSandbox || isLogged && strings.HasPrefix(r.Subject.Name, "CREATE ")
+	return activity.Judge(report)
+}
+
+// viewRecheck is the number of days after which the creator of a view is judged again, since the view may be gone.
+const viewRecheck = 7

@@ -1,0 +1,223 @@
+package reconcile
+
+import (
+	"context"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/internal/variants"
+)
+
+// dirtyVariants implements stage.dirty. A job whose runs are all alike is never pending.
+func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+	for i := range refreshes {
+		if r := &refreshes[i]; r.Record != nil && r.Record.MayVary() {
+			mark(r.Key.Subject, 0)
+		}
+	}
+	for i := range changes {
+		c := &changes[i]
+		if changesDefinition(c) {
+			mark(c.Key.Subject, 0)
+		}
+		for _, e := range c.Deletions {
+			mark(e.Node, 0)
+		}
+		for _, e := range c.Aliases {
+			mark(e.From, 0)
+			mark(e.To, 0)
+		}
+	}
+}
+
+// changesDefinition reports whether a change is that of a job's definition.
+func changesDefinition(c *plan.Change) bool {
+	return c.History && c.Key.Subject.Kind() == graph.ProcessKind && isDefinition(c.Key.Origin)
+}
+
+func isDefinition(origin string) bool {
+	_, isDerived := graph.SourceOrigin(origin)
+	return !isDerived && graph.AuthorityOf(origin, "") == graph.ByDefinition
+}
+
+// examineVariants concludes which earlier runs count, for the pending jobs and for those that use pending data stores.
+func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
+	var deltas []graph.Delta
+	err := r.read(ctx, func(v view.View) error {
+		g, yield := r.newJobGraph(ctx, v), r.options.Pace()
+		for _, job := range g.varyingJobs(b.items...) {
+			concluded, err := r.concludeVariants(g, job)
+			if IsDamaged(err) {
+				r.options.Logger.Warn("the variants of a job with a damaged report were not examined", "err", err)
+			} else if err != nil {
+				return err
+			}
+			deltas = append(deltas, concluded...)
+			yield(ctx)
+		}
+		return g.err
+	})
+	if err != nil {
+		return err
+	}
+	return b.conclude(ctx, deltas, nil)
+}
+
+// variantsMatter implements stage.matters.
+func (r *Reconciler) variantsMatter(ctx context.Context, v view.View, it item) (bool, error) {
+	g := r.newJobGraph(ctx, v)
+	matters := len(g.varyingJobs(it)) > 0
+	return matters, g.err
+}
+
+// varyingJobs returns the jobs that pending nodes concern, if their runs may differ.
+func (g *jobGraph) varyingJobs(items ...item) (jobs []graph.ID) {
+	var nodes []graph.ID
+	for _, it := range items {
+		nodes = append(nodes, g.resolve(it.id))
+	}
+	for _, node := range graph.SortedSet(nodes) {
+		if node.Kind() == graph.ProcessKind {
+			jobs = append(jobs, node)
+			continue
+		}
+		for _, writer := range g.Writers(node) {
+			jobs = append(jobs, g.resolve(writer))
+		}
+		for _, read := range g.uses(node, graph.Downstream) {
+			jobs = append(jobs, read.To)
+		}
+	}
+	return slices.DeleteFunc(graph.SortedSet(jobs), func(job graph.ID) bool {
+		return !slices.ContainsFunc(g.records(job), (*plan.Record).MayVary)
+	})
+}
+
+// names returns all names of a node.
+func (g *jobGraph) names(node graph.ID) []graph.ID {
+	names, err := view.NodeNamesOf(g.ctx, g.view, node)
+	g.fail(err)
+	return names.Names
+}
+
+// records returns those of all names of a job, except damaged ones.
+func (g *jobGraph) records(job graph.ID) (records []*plan.Record) {
+	for _, name := range g.names(job) {
+		err := view.StoredRecords(g.ctx, g.view, name, func(r *plan.Record) error {
+			records = append(records, new(*r))
+			return nil
+		})
+		if !IsDamaged(err) {
+			g.fail(err)
+		}
+	}
+	return records
+}
+
+// concludeVariants returns the tasks that bring the variants of a job's contributions up to date.
+func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph.Delta, _ error) {
+	var contributions []*plan.Contribution
+	for _, name := range g.names(job) {
+		contributions = append(contributions, g.Contributions(name)...)
+	}
+	edits, err := r.editsOf(g, contributions)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, c := range contributions {
+		record := &c.Record
+		if !record.MayVary() {
+			continue
+		}
+		runs, contents, err := c.Shapes()
+		if err != nil {
+			return nil, err
+		}
+		shapes := make(map[uint64]*variants.Shape, len(contents))
+		for hash, content := range contents {
+			shapes[hash] = r.shapeOf(g, record.Subject, content)
+		}
+		concluded := variants.Conclude(&variants.Job{
+			Runs: runs, Shapes: shapes, Days: record.RunDays(), Edits: edits, Stored: record.Variation,
+		})
+		if !concluded.Equal(record.Variation) {
+			deltas = append(deltas, graph.Delta{
+				Task: graph.SetVariants, Subject: record.Subject, Origin: record.Origin, Variation: concluded,
+				Time: variants.FirstDifference(record.Variation, concluded),
+			})
+		}
+	}
+	return deltas, nil
+}
+
+// shapeOf returns the data stores of a content. If it lacks inputs or outputs, those of its SQL are added.
+func (r *Reconciler) shapeOf(g *jobGraph, subject graph.Name, c *graph.Content) *variants.Shape {
+	shape := &variants.Shape{Detailed: c.SQL != ""}
+	read, written := map[graph.Name]bool{}, map[graph.Name]bool{}
+	addInput := func(name graph.Name) {
+		if !read[name] {
+			shape.Reads, read[name] = append(shape.Reads, variants.Store{Name: name, Node: g.Resolve(name)}), true
+		}
+	}
+	add := func(c *graph.Content) {
+		for i := range c.Reads {
+			addInput(c.Reads[i].Name)
+		}
+		for i := range c.Writes {
+			w := &c.Writes[i]
+			w.Lineage.EachSource(func(s *graph.Source) { addInput(s.Name.DataStore()) })
+			shape.Detailed = shape.Detailed || w.Lineage != nil && len(w.Lineage.Columns) > 0
+			if w.Lifecycle != graph.LifecycleDrop && !written[w.Name] {
+				out := variants.Store{Name: w.Name, Node: g.Resolve(w.Name)}
+				out.Dropped = g.Dropped(out.Node)
+				shape.Writes, written[w.Name] = append(shape.Writes, out), true
+			}
+		}
+	}
+
+	add(c)
+	hasSource := slices.ContainsFunc(shape.Reads, func(in variants.Store) bool { return !written[in.Name] })
+	if c.SQL != "" && (!hasSource || len(shape.Writes) == 0) && r.options.Tables != nil {
+		if derived := r.options.Tables(g.ctx, g.view, subject, c); derived != nil {
+			add(derived)
+		}
+	}
+	return shape
+}
+
+// editsOf returns the changes of the definitions among the contributions of a job.
+func (r *Reconciler) editsOf(g *jobGraph, contributions []*plan.Contribution) (edits []variants.Edit, _ error) {
+	for _, c := range contributions {
+		// dbt's manifest has the text as it was compiled last, which varies with the runs.
+		if !isDefinition(c.Record.Origin) || c.Record.Origin == graph.ManifestOrigin {
+			continue
+		}
+		reports, err := c.Reports()
+		if err != nil {
+			return nil, err
+		}
+		nodesOf := func(report plan.Report) (nodes []graph.ID) {
+			shape := r.shapeOf(g, c.Record.Subject, report.Content)
+			for _, s := range slices.Concat(shape.Reads, shape.Writes) {
+				nodes = append(nodes, s.Node)
+			}
+			return nodes
+		}
+		for i := 1; i < len(reports); i++ {
+			old, next := reports[i-1], reports[i]
+			if old.Run.Deletes || next.Run.Deletes || old.Run.ContentHash == next.Run.ContentHash {
+				continue
+			}
+			kept := nodesOf(next)
+			removed := slices.DeleteFunc(nodesOf(old), func(id graph.ID) bool { return slices.Contains(kept, id) })
+			hasOtherText := graph.WithoutLiterals(old.Content.SQL) != graph.WithoutLiterals(next.Content.SQL)
+			if len(kept) > 0 && (len(removed) > 0 || hasOtherText) {
+				edits = append(edits, variants.Edit{At: next.Run.Start, Removed: removed})
+			}
+		}
+	}
+	return edits, nil
+}

@@ -1,0 +1,198 @@
+// Package variants decides which earlier runs of a job still count beside its latest one.
+//
+// It follows features, not whole runs, so that inputs which come and go independently of each other need not be seen in
+// every combination. A feature belongs to one output: that it is written at all, that it has a certain input, or that
+// it is computed in a certain way, which is the shape of the run. A feature lives from a run that has it until there is
+// evidence of its end (rules.go). While it lives, the latest run that had it counts for that output (spans.go).
+//
+//  1. A conclusion is a function of the runs that a record keeps. Only after some have expired does the stored
+//     conclusion matter: it then has their rhythms, and the older part of the history.
+//  2. Time is that of the job: days on which it has not run do not count.
+//  3. What counts at a time follows from the runs up to then, so that later runs do not rewrite history.
+package variants
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/internal/calendar"
+)
+
+// The limits of one job. Each run that differs costs time in proportion to the variants.
+const (
+	// MaxVariants is how many it can have at a time, and MaxSeenOnce how many of them have not returned yet.
+	MaxVariants, MaxSeenOnce = 500, 100
+	// maxPairs is how many pairs of an input and an output a variant can have. A sum stores each of them.
+	maxPairs = 10_000
+	// maxRemembered limits the rhythms and the lapsed inputs.
+	maxRemembered = 200
+)
+
+// A Job has what is known about the runs of one contribution.
+type Job struct {
+	// Runs are those that count, the oldest first. See plan.Contribution.Shapes.
+	Runs   []plan.Run
+	Shapes map[uint64]*Shape
+	Days   calendar.Days
+	// Edits are those of the job's definitions.
+	Edits []Edit
+	// Stored is the last conclusion, or nil.
+	Stored *graph.Variation
+}
+
+// A Shape has the data stores of some runs.
+type Shape struct {
+	Reads, Writes []Store
+	// Detailed is set if the runs report SQL or the lineage of columns.
+	Detailed bool
+}
+
+// A Store is a data store as a run has named it.
+type Store struct {
+	Name graph.Name
+	// Node is what the name resolves to. Dropped is since when an output has been deleted, or 0.
+	Node    graph.ID
+	Dropped int64
+}
+
+// An Edit is a change of a job's definition.
+type Edit struct {
+	At int64
+	// Removed are the nodes that the definition no longer reads or writes.
+	Removed []graph.ID
+}
+
+// A turn is one run, or several that add up.
+type turn struct {
+	at   int64
+	runs []*plan.Run
+}
+
+// A history is a series of turns that no deletion interrupts.
+type history struct {
+	*Job
+	turns []turn
+	// until is when all its features end, or plan.Forever.
+	until    int64
+	features map[featureKey]*feature
+	cut      bool
+}
+
+// Conclude returns the variation of a job, or nil if its latest run is all that counts and ever did.
+func Conclude(job *Job) *graph.Variation {
+	v := &graph.Variation{}
+	for runs := job.Runs; len(runs) > 0; {
+		h := &history{Job: job, until: plan.Forever, features: map[featureKey]*feature{}}
+		n := slices.IndexFunc(runs, func(r plan.Run) bool { return r.Shape == 0 })
+		if n < 0 {
+			h.turns, runs = turnsOf(runs), nil
+		} else {
+			h.turns, h.until, runs = turnsOf(runs[:n]), runs[n].Start, runs[n+1:]
+		}
+		if len(h.turns) == 0 {
+			continue
+		}
+
+		h.findFeatures()
+		for _, f := range h.sortedFeatures() {
+			h.judge(f)
+		}
+		spans := h.spans()
+		v.Spans = append(v.Spans, spans...)
+		if h.until == plan.Forever {
+			v.Variants, v.Lapsed, v.Rhythms, v.Cut = h.variants(spans), h.lapsed(), h.rhythms(), h.cut
+		}
+	}
+
+	// Near the horizon too few runs are left to show what has returned, so the older half stays as it was concluded.
+	if job.hasExpired() && len(job.Runs) > 0 {
+		v.Horizon = job.Stored.Horizon
+		newest := job.Runs[len(job.Runs)-1].Start
+		middle := v.Horizon + (newest-v.Horizon)/2
+		v.Spans = append(clip(job.Stored.Spans, 0, middle), clip(v.Spans, middle, plan.Forever)...)
+	}
+	v.Spans = joinSpans(v.Spans)
+	if v.Equal(&graph.Variation{Horizon: v.Horizon}) {
+		return nil
+	}
+	return v
+}
+
+func (j *Job) hasExpired() bool { return j.Stored != nil && j.Stored.Horizon != 0 }
+
+// turnsOf groups runs by their parents. Turns that overlap are in the order of their last runs.
+func turnsOf(runs []plan.Run) (turns []turn) {
+	ofParent := map[uint64]int{}
+	for i := len(runs) - 1; i >= 0; i-- {
+		run := &runs[i]
+		at, known := ofParent[run.Parent]
+		if !known || run.Parent == 0 {
+			at, ofParent[run.Parent] = len(turns), len(turns)
+			turns = append(turns, turn{})
+		}
+		turns[at].at, turns[at].runs = run.Start, append(turns[at].runs, run)
+	}
+	slices.Reverse(turns)
+	for i := 1; i < len(turns); i++ {
+		turns[i].at = max(turns[i].at, turns[i-1].at)
+	}
+	return turns
+}
+
+// now returns the time of the newest turn.
+func (h *history) now() int64 { return h.turns[len(h.turns)-1].at }
+
+// sortedFeatures returns the features, each after those that it depends on.
+func (h *history) sortedFeatures() []*feature {
+	return slices.SortedFunc(maps.Values(h.features), func(a, b *feature) int {
+		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.hash, b.hash))
+	})
+}
+
+// lapsed returns the inputs that have ended so lately that they may be those of a variant which has not returned yet.
+func (h *history) lapsed() (lapsed []graph.LapsedInput) {
+	inputs := slices.DeleteFunc(h.sortedFeatures(), func(f *feature) bool { return f.kind != inputFeature })
+	done := map[graph.ID]bool{}
+	for _, f := range inputs {
+		done[f.input] = done[f.input] || f.isAlive()
+	}
+	for _, f := range inputs {
+		last, patience := h.lastSeen(f), week+day
+		if f.isBrief {
+			patience = month
+		}
+		if f.mayReturn && !done[f.input] && h.now()-last < patience && len(lapsed) < maxRemembered {
+			lapsed, done[f.input] = append(lapsed, graph.LapsedInput{Name: f.store.Name, Last: last}), true
+		}
+	}
+	return lapsed
+}
+
+// rhythms returns what must be known about rare features once their runs have expired.
+func (h *history) rhythms() (rhythms []graph.Rhythm) {
+	seen := map[uint64]bool{}
+	for _, f := range h.features {
+		seen[f.hash] = true
+		r := graph.Rhythm{Of: f.hash, Period: (f.period + day/2) / day * day}
+		if !f.isAlive() {
+			r.Last = h.lastSeen(f)
+		}
+		if r.Period > day && f.isAlive() || f.kind == inputFeature && !f.isAlive() && (f.isBrief || r.Period > day) {
+			rhythms = append(rhythms, r)
+		}
+	}
+	if h.hasExpired() {
+		for _, r := range h.Stored.Rhythms {
+			if !seen[r.Of] && r.Last < h.Stored.Horizon && h.now()-r.Last < year+month {
+				rhythms = append(rhythms, r)
+			}
+		}
+	}
+	slices.SortFunc(rhythms, func(a, b graph.Rhythm) int {
+		return cmp.Or(cmp.Compare(b.Period, a.Period), cmp.Compare(b.Last, a.Last), cmp.Compare(a.Of, b.Of))
+	})
+	return rhythms[:min(len(rhythms), maxRemembered)]
+}
