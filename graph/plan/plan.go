@@ -95,11 +95,13 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	if err != nil {
 		return Planned{}, err
 	}
-	if runs := len(next.Record.Runs); runs > 0 {
-		if next.Record.prune(is, horizon); len(next.Record.Runs) < runs {
-			if is, err = next.runSegments(); err != nil {
-				return Planned{}, err
-			}
+	// Dropping a run may join two segments, and so make others needless.
+	for runs := len(next.Record.Runs); runs > 0; runs = len(next.Record.Runs) {
+		if next.Record.prune(is, horizon); len(next.Record.Runs) == runs {
+			break
+		}
+		if is, err = next.runSegments(); err != nil {
+			return Planned{}, err
 		}
 	}
 	is = next.Record.withVariants(is)

@@ -136,6 +136,15 @@ func contributionMessage(v *plan.Version) *pb.Contribution {
 	return m
 }
 
+// withoutVariants returns a record as a gateway of 361c64db can decode it.
+func withoutVariants(r plan.Record) plan.Record {
+	r = plan.Record{Subject: r.Subject, Origin: r.Origin, Runs: slices.Clone(r.Runs)}
+	for i := range r.Runs {
+		r.Runs[i].Shape = 0
+	}
+	return r
+}
+
 func parseContribution(m *pb.Contribution) (v plan.Version, err error) {
 	v = plan.Version{Provisional: m.Provisional, From: m.From, Evidence: m.Evidence}
 	if m.Reported != nil {

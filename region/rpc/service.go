@@ -182,6 +182,9 @@ func (s *service) Contributions(
 			return to.Send(&pb.ContributionsResponse{State: state, Contributions: some})
 		}}
 		gaps, err := v.Contributions(ctx, parseIDs(m.Subjects), func(c plan.Version) error {
+			if !m.WithVariants {
+				c.Record = withoutVariants(c.Record)
+			}
 			return b.add(ctx, contributionMessage(&c))
 		})
 		if err != nil {

@@ -207,7 +207,7 @@ func (v *remoteView) Contributions(
 	ctx context.Context, subjects []graph.ID, emit func(plan.Version) error,
 ) ([]view.Gap, error) {
 	return stream(ctx, v, "Contributions", pb.RegionClient.Contributions, func(m *pb.View) *pb.ContributionsRequest {
-		return &pb.ContributionsRequest{View: m, Subjects: idsBytes(subjects)}
+		return &pb.ContributionsRequest{View: m, Subjects: idsBytes(subjects), WithVariants: true}
 	}, func(r *pb.ContributionsResponse) error {
 		for _, m := range r.Contributions {
 			c, err := parseContribution(m)

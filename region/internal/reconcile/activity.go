@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -13,19 +14,17 @@ import (
 )
 
 // activities is the stage that marks the jobs which no longer run. Nothing is reported about such a job, so an agenda
-// makes it pending as its reporter goes on. Every start fills the agenda from the stored records.
+// makes it pending as its reporter goes on. The first run after a start has the agenda filled from the stored records.
 type activities struct {
 	reconciler *Reconciler
 	agenda     activity.Agenda
+	filled     atomic.Bool
 }
 
-// addActivities adds the stage to a reconciler that has read its checkpoint.
 func addActivities(r *Reconciler) {
 	a := &activities{reconciler: r}
-	s := r.addStage(&stage{doing: "finding the jobs that no longer run", dirty: a.dirty, examine: a.examine})
-	if r.options.Applied > 0 {
-		r.mark(s, item{id: everything}, r.startCause())
-	}
+	a.filled.Store(r.options.Applied == 0)
+	r.addStage(&stage{doing: "finding the jobs that no longer run", dirty: a.dirty, examine: a.examine})
 }
 
 // dirty implements stage.dirty.
@@ -34,6 +33,9 @@ func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil {
 			a.agenda.Add(r.Key.Subject, r.Record, due)
+			if !a.filled.Load() && !r.Record.Days.IsZero() {
+				due(r.Key.Subject)
+			}
 		}
 	}
 	for i := range changes {
@@ -52,9 +54,9 @@ func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark
 
 // examine implements stage.examine.
 func (a *activities) examine(ctx context.Context, b *batch) error {
-	r, items := a.reconciler, b.items
+	r := a.reconciler
 	yield := r.options.Pace()
-	if items[0].id == everything {
+	if !a.filled.Load() {
 		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
 			if err != nil && !IsDamaged(err) {
 				return err
@@ -62,16 +64,16 @@ func (a *activities) examine(ctx context.Context, b *batch) error {
 			a.agenda.Load(&record)
 			yield(ctx)
 		}
+		a.filled.Store(true)
 		for _, job := range a.agenda.Due() {
 			b.again(item{id: job})
 		}
-		items = items[1:]
 	}
 
 	var deltas []graph.Delta
 	err := r.read(ctx, func(v view.View) error {
 		g, done := r.newJobGraph(ctx, v), map[graph.ID]bool{}
-		for _, it := range items {
+		for _, it := range b.items {
 			if job := g.resolve(it.id); !done[job] {
 				deltas, done[job] = append(deltas, a.conclude(g, job)...), true
 			}

@@ -163,15 +163,15 @@ func New(o Options) (*Reconciler, error) {
 		}
 	}
 	r.Removals = newRemovals(r)
+	if o.Jobs {
+		addActivities(r)
+	}
 
 	if err := r.resume(); err != nil {
 		return nil, fmt.Errorf("read up to where the log is settled: %w", err)
 	}
 	if err := r.Removals.resume(); err != nil {
 		return nil, err
-	}
-	if o.Jobs {
-		addActivities(r)
 	}
 	for _, renaming := range o.Renamings {
 		if _, err := r.Rename(renaming); err != nil {

@@ -1447,7 +1447,9 @@ type ContributionsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	View  *View                  `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"`
 	// subjects has IDs.
-	Subjects      []byte `protobuf:"bytes,2,opt,name=subjects,proto3" json:"subjects,omitempty"`
+	Subjects []byte `protobuf:"bytes,2,opt,name=subjects,proto3" json:"subjects,omitempty"`
+	// with_variants is set by a gateway that can decode the variants and the activity in a record.
+	WithVariants  bool `protobuf:"varint,3,opt,name=with_variants,json=withVariants,proto3" json:"with_variants,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1494,6 +1496,13 @@ func (x *ContributionsRequest) GetSubjects() []byte {
 		return x.Subjects
 	}
 	return nil
+}
+
+func (x *ContributionsRequest) GetWithVariants() bool {
+	if x != nil {
+		return x.WithVariants
+	}
+	return false
 }
 
 type ContributionsResponse struct {
@@ -4089,10 +4098,11 @@ const file_region_proto_rawDesc = "" +
 	"\x06origin\x18\x06 \x01(\tR\x06origin\x12\x10\n" +
 	"\x03via\x18\a \x01(\fR\x03via\x12\x1d\n" +
 	"\n" +
-	"to_deleted\x18\b \x01(\bR\ttoDeleted\"a\n" +
+	"to_deleted\x18\b \x01(\bR\ttoDeleted\"\x86\x01\n" +
 	"\x14ContributionsRequest\x12-\n" +
 	"\x04view\x18\x01 \x01(\v2\x19.headwater.region.v1.ViewR\x04view\x12\x1a\n" +
-	"\bsubjects\x18\x02 \x01(\fR\bsubjects\"\xc4\x01\n" +
+	"\bsubjects\x18\x02 \x01(\fR\bsubjects\x12#\n" +
+	"\rwith_variants\x18\x03 \x01(\bR\fwithVariants\"\xc4\x01\n" +
 	"\x15ContributionsResponse\x124\n" +
 	"\x05state\x18\x01 \x01(\v2\x1e.headwater.region.v1.ViewStateR\x05state\x12,\n" +
 	"\x04gaps\x18\x02 \x03(\v2\x18.headwater.region.v1.GapR\x04gaps\x12G\n" +
