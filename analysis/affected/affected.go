@@ -22,6 +22,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
+	"headwater/internal/jobstate"
 )
 
 // A Change is what is done to a node.
@@ -68,6 +69,8 @@ type Options struct {
 	SQL *derive.Deriver
 	// TaskOwners gives entries without an owner those of their task, which costs another read for each.
 	TaskOwners bool
+	// Activity marks the entries that only dormant and one-off flows lead to, and lists them last.
+	Activity bool
 	// Priorities has the core data stores and processes; see Result.Prioritize.
 	Priorities map[graph.ID]int
 }
@@ -121,6 +124,9 @@ type Entry struct {
 	Priority int
 	// Inputs are the flows by which the change arrives.
 	Inputs []Flow
+	// Activity is that of the flow on its path that no longer runs, if any, and LastRun the start of that flow's last run.
+	Activity graph.Activity
+	LastRun  int64
 
 	step *step
 }
@@ -131,11 +137,27 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 	if err := o.check(); err != nil {
 		return nil, err
 	}
-	s := &search{
-		Options: o, view: v, scripts: script.NewLoader(v, o.SQL), result: &Result{nodes: map[graph.ID]*state{}},
+	s := newSearch(v, o, script.NewLoader(v, o.SQL), jobstate.NewIndex(v))
+	result, err := s.result, s.complete(ctx)
+	if err == nil && o.Activity {
+		result, err = s.separateInactive(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	result.Prioritize(o.Priorities)
+	return result, nil
+}
+
+func newSearch(v view.View, o Options, scripts *script.Loader, jobs *jobstate.Index) *search {
+	return &search{
+		Options: o, view: v, scripts: scripts, jobs: jobs, result: &Result{Scripts: scripts, nodes: map[graph.ID]*state{}},
 		columnRanks: map[graph.ID]rank{}, verdicts: map[Flow]*verdict{},
 	}
-	s.result.Scripts = s.scripts
+}
+
+// complete runs the search, and fills its result.
+func (s *search) complete(ctx context.Context) error {
 	searchCtx := ctx
 	if deadline, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
@@ -144,22 +166,18 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 	}
 	if err := s.run(searchCtx); err != nil {
 		if ctx.Err() != nil || !errors.Is(searchCtx.Err(), context.DeadlineExceeded) {
-			return nil, err
+			return err
 		}
 		s.result.Cut = walk.CutDeadline
 	}
 	if err := s.describe(ctx, s.reached); err != nil {
-		return nil, err
+		return err
 	}
 	if err := s.breakTies(ctx); err != nil {
-		return nil, err
+		return err
 	}
 	s.listFailedTasks()
-	if err := s.collect(ctx); err != nil {
-		return nil, err
-	}
-	s.result.Prioritize(o.Priorities)
-	return s.result, nil
+	return s.collect(ctx)
 }
 
 // searchShare is the share of the time that the search may take. The rest is for the names and owners of what it has found.
@@ -227,12 +245,16 @@ func (s *search) collect(ctx context.Context) error {
 		}
 	}
 	slices.SortFunc(r.Excluded, func(a, b Exclusion) int { return a.compare(b.Flow) })
-	r.Gaps = append(r.Gaps, s.scripts.Gaps...)
-	slices.SortFunc(r.Gaps, func(a, b view.Gap) int {
+	r.Gaps = sortedGaps(slices.Concat(r.Gaps, s.scripts.Gaps, s.jobs.Gaps))
+	return nil
+}
+
+// sortedGaps sorts gaps, and removes duplicates.
+func sortedGaps(gaps []view.Gap) []view.Gap {
+	slices.SortFunc(gaps, func(a, b view.Gap) int {
 		return cmp.Or(cmp.Compare(a.Region, b.Region), cmp.Compare(a.Reason, b.Reason))
 	})
-	r.Gaps = slices.Compact(r.Gaps)
-	return nil
+	return slices.Compact(gaps)
 }
 
 // describe reads the facts of the nodes that lack them.

@@ -106,6 +106,9 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 			}
 			r := inspected[task][slices.IndexFunc(inspected[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
 			failed := failure{reader: r, step: f.step}
+			for _, l := range uses[task] {
+				failed.using = append(failed.using, l.to.Base())
+			}
 			if err := s.narrowToViews(ctx, &failed, inputs[task], altered, uses[task]); err != nil {
 				return err
 			}

@@ -49,6 +49,8 @@ type failure struct {
 	step step
 	// others are outputs that it does not fill from this data store, and that may break too.
 	others []graph.ID
+	// using are the outputs that an altered column flows into.
+	using []graph.ID
 }
 
 // breakReaders breaks all that reads data stores which are missing.
@@ -88,11 +90,21 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 	if err := cmp.Or(s.spareServices(ctx, failures, written), s.scripts.Load(ctx, processes), s.spareViews(ctx, failures, written)); err != nil {
 		return err
 	}
+	hasOneOutput := func(task graph.ID) bool { return len(slices.Compact(slices.Clone(written[task]))) < 2 }
+	if err := s.jobs.Load(ctx, slices.DeleteFunc(processes, hasOneOutput)); err != nil {
+		return err
+	}
 	var broken []*step
 	var nodes []*state
 	var tasks []graph.ID
 	for _, f := range failures {
-		outputs := graph.SortedSet(slices.Concat(f.outputs, f.others, written[f.task]))
+		// Only the variants break that use what has changed.
+		job := s.jobs.Job(f.task)
+		if len(f.using) > 0 {
+			f.outputs = job.WrittenWith(f.outputs, f.store, f.using)
+		}
+		together := job.WrittenWith(written[f.task], f.store, slices.Concat(f.outputs, f.using))
+		outputs := graph.SortedSet(slices.Concat(f.outputs, f.others, together))
 		if len(outputs) == 0 {
 			outputs = []graph.ID{f.task}
 		}

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/jobstate"
 )
 
 // A search is the state of one analysis.
@@ -22,6 +23,9 @@ type search struct {
 	view    view.View
 	scripts *script.Loader
 	result  *Result
+	jobs    *jobstate.Index
+	// activeOnly leaves out the inactive flows of the jobs that have been loaded.
+	activeOnly bool
 
 	reached     []*state // the values of result.nodes, in order
 	roots       int      // how many of them are roots
@@ -178,8 +182,11 @@ func (s *search) add(id graph.ID) *state {
 }
 
 // reach records that a step leads to a data store or a process, and returns the completed step. It returns nil if the limit
-// leaves no room for the node.
+// leaves no room for the node, or the flow is left out.
 func (s *search) reach(id graph.ID, effect Effect, next step) *step {
+	if s.activeOnly && !s.stateOf(Flow{next.prev.node.ID, id, next.task}).IsActive() {
+		return nil
+	}
 	n := s.result.nodes[id]
 	if n == nil {
 		if s.Limit > 0 && len(s.reached)-s.roots >= s.Limit {

@@ -50,7 +50,7 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 	if err != nil {
 		return r, err
 	}
-	problems, gaps, err := s.Runs.Problems(ctx, g.Existing(), s.Declared, w.From, w.Through)
+	problems, gaps, err := s.Runs.OpenProblems(ctx, s.View, g.Existing(), s.Declared, w.From, w.Through)
 	if err != nil {
 		return r, err
 	}
@@ -137,7 +137,7 @@ func troubled(ctx context.Context, s Sources, w Watch) (roots []graph.ID, _ []vi
 	if err != nil {
 		return nil, nil, err
 	}
-	problems, gaps, err := s.Runs.Problems(ctx, g.Existing(), s.Declared, w.From, w.Through)
+	problems, gaps, err := s.Runs.OpenProblems(ctx, s.View, g.Existing(), s.Declared, w.From, w.Through)
 	bad := map[graph.ID]bool{}
 	for _, p := range problems {
 		bad[p.Node] = true

@@ -22,7 +22,7 @@ var layout = map[string][]string{
 	"graph":       {"graph/codec"},
 	"graph/plan":  {"internal/calendar", "graph", "graph/codec"},
 	"graph/view":  {"graph", "graph/plan"},
-	"graph/walk":  {"graph", "graph/view"},
+	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
 
 	// Store engines.
 	"graph/topology": {"graph", "graph/plan", "graph/view"},
@@ -98,7 +98,7 @@ var layout = map[string][]string{
 
 	// The history of runs, and what follows from it.
 	"ingest/runs":       {"graph", "graph/codec", "ingest"},
-	"analysis/health":   {"graph", "graph/view", "ingest", "ingest/runs"},
+	"analysis/health":   {"internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs"},
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
@@ -107,7 +107,7 @@ var layout = map[string][]string{
 
 	// What a change affects, and what must run again.
 	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
-	"analysis/affected": {"analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/affected": {"internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
@@ -119,7 +119,7 @@ var layout = map[string][]string{
 	"analysis/heat":          {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":          {"analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"gateway/reports":        {"internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// Patterns with *.
 	"internal/wildcard":        {},
@@ -160,6 +160,8 @@ var layout = map[string][]string{
 	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
 	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
+	"internal/jobstate":         {"graph", "graph/plan", "graph/view"},
+	"internal/simyear":          {},
 	"internal/calendar":         {"graph/codec"},
 	"region/log":                {"graph", "graph/pebble/disk"},
 	"region/bus":                {"graph", "graph/plan"},
@@ -197,7 +199,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention"},
+	"gateway/internal/api": {"internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.

@@ -90,7 +90,22 @@ func (f contentFilter) version(c plan.Version) plan.Version {
 		run := &shown.Record.Runs[i]
 		run.ID = f.view.label(run.ID, f.secrets)
 	}
+	shown.Record.Activity, shown.Record.InactiveSince = c.Record.Activity, c.Record.InactiveSince
+	if v := c.Record.Variation; v != nil && c.Content != nil {
+		shown.Record.Variation = &graph.Variation{Cut: v.Cut, Variants: slices.Clone(v.Variants)}
+		for i, variant := range v.Variants {
+			shown.Record.Variation.Variants[i].Stores = graph.Stores{Reads: f.ids(variant.Reads), Writes: f.ids(variant.Writes)}
+		}
+	}
 	return shown
+}
+
+// ids returns the nodes or the placeholders of some names.
+func (f contentFilter) ids(names []graph.ID) (shown []graph.ID) {
+	for _, name := range names {
+		shown = append(shown, f.view.conceal(f.resolved[name]))
+	}
+	return graph.SortedSet(shown)
 }
 
 func (f contentFilter) content(c *graph.Content) *graph.Content {

@@ -229,6 +229,9 @@ func (v *View) namesIn(c *plan.Version) (ids []graph.ID) {
 		return ids
 	}
 	c.Content.EachName(c.Record.Subject, add)
+	for _, variant := range c.Record.Variants() {
+		ids = append(append(ids, variant.Reads...), variant.Writes...)
+	}
 	for _, d := range slices.Concat(c.Content.Reads, c.Content.Writes) {
 		d.Overruled.EachSource(func(s *graph.Source) { add(s.Name, false) })
 	}

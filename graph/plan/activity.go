@@ -22,13 +22,17 @@ func (r *Record) RunDays() calendar.Days {
 	return days
 }
 
-// ActivityAt returns the activity of the contribution at a time, [Forever] being now. Lineage that is derived from SQL
-// has that of the contribution with the SQL. A pause that has ended is not remembered.
-func (r *Record) ActivityAt(at int64) graph.Activity {
-	if at < r.InactiveSince {
-		return graph.Active
+// shownAt returns the record as a view of a time shows it. Only the present variants are described, and a pause that
+// has ended is not remembered.
+func (r *Record) shownAt(at int64) Record {
+	shown := *r
+	if at != Forever {
+		shown.Variation = nil
 	}
-	return r.Activity
+	if at < r.InactiveSince {
+		shown.Activity, shown.InactiveSince = graph.Active, 0
+	}
+	return shown
 }
 
 // planActivity plans a task graph.SetActivity. It changes no row, but readers see it.

@@ -50,7 +50,7 @@ func (c *Contribution) setParts(parts map[uint64][]byte) {
 // At returns the version of the contribution that is valid at a time, [Forever] being now. Its Content is nil if there
 // is none.
 func (c *Contribution) At(at int64) (Version, error) {
-	version := Version{Record: c.Record}
+	version := Version{Record: c.Record.shownAt(at)}
 	c = c.knownAt(at)
 	segs, err := c.segments()
 	if err != nil {

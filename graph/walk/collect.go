@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/jobstate"
 )
 
 // A position orders the nodes of an answer: by level, then ID.
@@ -91,6 +92,9 @@ func (g *collector) start(ctx context.Context) error {
 	g.walked = g.handles
 	if q.Filter.Deleted != SkipDeleted {
 		g.walked = deletedGraph{g.walked, q.Filter.Deleted}
+	}
+	if q.Filter.ActiveOnly {
+		g.walked = activeGraph{g.walked, jobstate.NewIndex(g.view)}
 	}
 	if q.Hiding != nil {
 		g.hiding = newHidingGraph(g.walked, g.view, &q)

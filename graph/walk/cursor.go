@@ -32,6 +32,9 @@ func (q *LineageQuery) hash() uint64 {
 	if f.Deleted != SkipDeleted {
 		fmt.Fprintf(h, " Deleted:%d", f.Deleted)
 	}
+	if f.ActiveOnly {
+		fmt.Fprint(h, " ActiveOnly")
+	}
 	return h.Sum64()
 }
 

@@ -21,6 +21,8 @@ type NodeFilter struct {
 	PassThrough bool
 	// Deleted determines what happens at deleted data stores.
 	Deleted DeletedMode
+	// ActiveOnly omits dormant and one-off flows.
+	ActiveOnly bool `json:",omitempty"`
 }
 
 func (f *NodeFilter) selects() bool {

@@ -10,6 +10,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
+	"headwater/internal/jobstate"
 )
 
 // A lineageEdge implements the GraphQL type LineageEdge.
@@ -18,6 +19,7 @@ type lineageEdge struct {
 	kinds       graph.Kinds // empty unless the edge is between columns
 	viaGlobal   *string
 	asOf        string // see NodeID
+	jobs        *jobstate.Index
 	CrossRegion bool
 	Sources     []flowSource
 }
@@ -118,6 +120,8 @@ type edgeList struct {
 	nodes        *nodeTable
 	aliases      map[graph.ID][]graph.ID
 	contributors map[graph.Key]*contributor
+	// jobs is nil unless the activity of the edges is selected.
+	jobs *jobstate.Index
 	// sources has the sources of all edges, in the order of the edges. It is nil if they are not selected.
 	sources []flowSource
 }
@@ -158,9 +162,16 @@ func (e *edgeList) neededNodes() []graph.ID {
 // load loads the selected details of the edges. nodes must contain neededNodes.
 func (e *edgeList) load(ctx context.Context, nodes *nodeTable) ([]view.Gap, error) {
 	e.nodes = nodes
-	if !e.selection.has("sources") {
-		return nil, nil
+	gaps, err := e.loadJobs(ctx)
+	if err != nil || !e.selection.has("sources") {
+		return gaps, err
 	}
+	more, err := e.loadSources(ctx)
+	return append(gaps, more...), err
+}
+
+// loadSources loads the selected details of the edges' sources.
+func (e *edgeList) loadSources(ctx context.Context) ([]view.Gap, error) {
 	subjects := e.addSources()
 	gaps, err := e.loadProcesses(ctx)
 	if err != nil || len(subjects) == 0 {
@@ -316,7 +327,7 @@ func (e *edgeList) all(yield func(*lineageEdge) bool) {
 	firstSource := 0
 	for i := range e.edges {
 		edge := &e.edges[i]
-		next = lineageEdge{Edge: edge, asOf: e.view.asOf, CrossRegion: crossRegion && e.crossesRegions(edge)}
+		next = lineageEdge{Edge: edge, asOf: e.view.asOf, jobs: e.jobs, CrossRegion: crossRegion && e.crossesRegions(edge)}
 		if viaGlobal {
 			if table := e.nodes.get(edge.Via); table != nil {
 				next.viaGlobal = &table.Name.Name

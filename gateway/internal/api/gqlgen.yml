@@ -71,6 +71,7 @@ models:
   Lineage: {model: headwater/gateway/internal/api.lineage}
   LineageNode: {model: headwater/gateway/internal/api.lineageNode}
   LineageEdge: {model: headwater/gateway/internal/api.lineageEdge}
+  Variant: {model: headwater/gateway/internal/api.variant}
   FlowSource: {model: headwater/gateway/internal/api.flowSource}
   Paths: {model: headwater/gateway/internal/api.paths}
   RecentChange: {model: headwater/gateway/internal/api.recentChange}

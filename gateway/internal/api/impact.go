@@ -60,7 +60,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	if err := q.checkBounds(0, limit); err != nil {
 		return nil, err
 	}
-	o := affected.Options{Change: change, To: deref(to), Limit: limit, SQL: q.options.SQL}
+	o := affected.Options{Change: change, To: deref(to), Limit: limit, SQL: q.options.SQL, Activity: true}
 	o.TaskOwners = selected(ctx).has("owners") || selected(ctx).at("affected").has("owners")
 	for _, c := range scope {
 		if len(scope) > maxConditions || len(c.Values) > maxValues {

@@ -178,7 +178,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all inventory, declared
 	if err := a.addGlobalNames(ctx, watched); err != nil {
 		return nil, err
 	}
-	problems, gaps, err := a.options.Runs.Problems(ctx, watched, declared, a.at, a.at)
+	problems, gaps, err := a.options.Runs.OpenProblems(ctx, a.view, watched, declared, a.at, a.at)
 	if err != nil {
 		return nil, err
 	}

@@ -133,7 +133,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	}
 	sel := selected(ctx)
 	walkQuery.After, walkQuery.NodesOnly = deref(after), !sel.has("edges", "groups") && !sel.at("hidden").has("temporary")
-	walkQuery.OmitSources = !sel.at("edges").has("sources") && !sel.has("groups")
+	walkQuery.OmitSources = !sel.at("edges").has("sources", "activity", "lastRunAt") && !sel.has("groups")
 	walkQuery.ListPassed = wantsDoubts(ctx)
 	at, err := parseAt(asOf, atLeast, of)
 	if err != nil {

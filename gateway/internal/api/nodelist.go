@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/jobstate"
 )
 
 // A nodeList is a list of nodes that are loaded together: those of one answer, or all nodes that a field leads to from
@@ -29,6 +30,8 @@ type nodeList struct {
 	idsOnly bool
 	// processes has the details of processes, if they are selected.
 	processes map[graph.ID]*processDetails
+	// jobs has their activity and variants, if these are selected.
+	jobs *jobstate.Index
 	// declarations has those of each data store and process, if they are selected.
 	declarations map[graph.ID][]*declaration
 	// reports has the contributions that describe each data store and process, if they are selected.
@@ -95,7 +98,7 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	if s.options.Tags != nil && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
 		gaps = append(gaps, l.loadTags(ctx)...)
 	}
-	if sel.has("lastRun", "partitions", "facets", "tests") {
+	if sel.has("lastRun", "partitions", "facets", "tests", "variants") {
 		s.preventCaching() // runs change them without a new revision
 	}
 	if sel.has("sql", "dialect", "plan", "unresolved", "overruled", "parent", "lastRun", "provisional") {
@@ -104,6 +107,13 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 			return nil, nil, err
 		}
 		gaps = append(gaps, g...)
+	}
+	if sel.has("activity", "variants") {
+		l.jobs = jobstate.NewIndex(v)
+		if err := l.jobs.Load(ctx, ids); err != nil {
+			return nil, nil, err
+		}
+		gaps = append(gaps, l.jobs.Gaps...)
 	}
 	if sel.at("partitions").elements().has("writtenAt", "writtenBy", "runId", "expectedBy", "expectedBasis") {
 		g, err := l.loadPartitionHistories(ctx)

@@ -215,7 +215,7 @@ func (a *runAnalysis) problemsOf(ctx context.Context, ids []graph.ID) (g *upstre
 	if g, err = upstream.Load(ctx, a.view, ids, upstream.Options{WritersOnly: true}); err != nil {
 		return nil, nil, err
 	}
-	problems, gaps, err := a.options.Runs.Problems(ctx, g.Existing(), declared, a.at, a.at)
+	problems, gaps, err := a.options.Runs.OpenProblems(ctx, a.view, g.Existing(), declared, a.at, a.at)
 	a.gaps = slices.Concat(a.gaps, g.Gaps, gaps)
 	return g, problems, err
 }

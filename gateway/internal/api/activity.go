@@ -1,0 +1,115 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/jobstate"
+)
+
+// activityOf converts an activity to its GraphQL type.
+func activityOf(a graph.Activity) Activity { return Activity(a.String()) }
+
+func (w *jsonWriter) activity(a Activity) { w.string(string(a)) }
+
+// Activity implements the GraphQL field Process.activity.
+func (p process) Activity() Activity {
+	if p.Node.Deleted != 0 {
+		return ActivityEnded
+	}
+	return activityOf(p.list.jobs.Job(p.Node.ID).Activity)
+}
+
+// A variant implements the GraphQL type Variant.
+type variant struct {
+	Reads, Writes       []*dataStore
+	FirstSeen, LastSeen Time
+	IntervalSeconds     *float64
+	Activity            Activity
+}
+
+// Variants implements the GraphQL field Process.variants.
+func (p process) Variants(ctx context.Context) ([]*variant, error) {
+	all, list := p.list.jobs.Job(p.Node.ID).Variants, []*variant{}
+	if len(all) == 0 {
+		return list, nil
+	}
+	var ids []graph.ID
+	for _, v := range all {
+		ids = append(append(ids, v.Reads...), v.Writes...)
+	}
+	sel := p.list.selection.at("variants")
+	nodes, err := p.list.session.loadNodes(ctx, p.list.view, sel.at("reads").union(sel.at("writes")),
+		graph.SortedSet(ids), nil)
+	if err != nil {
+		return nil, fmt.Errorf("variants of %s: %w", p.Node.Name, err)
+	}
+	stores := func(ids []graph.ID) []*dataStore {
+		stores := make([]*dataStore, len(ids))
+		for i, id := range ids {
+			stores[i] = &dataStore{nodes.get(id, nil)}
+		}
+		return stores
+	}
+	for _, v := range all {
+		list = append(list, &variant{
+			Reads: stores(v.Reads), Writes: stores(v.Writes), FirstSeen: Time(v.First), LastSeen: Time(v.LastRun),
+			IntervalSeconds: optional(time.Duration(v.Interval).Seconds()), Activity: activityOf(v.Activity),
+		})
+	}
+	return list, nil
+}
+
+// loadJobs loads the jobs that make the edges, if their activity is selected.
+func (e *edgeList) loadJobs(ctx context.Context) ([]view.Gap, error) {
+	if !e.selection.has("activity", "lastRunAt") {
+		return nil, nil
+	}
+	var ids []graph.ID
+	for i := range e.edges {
+		ids = append(ids, e.edges[i].From, e.edges[i].To)
+		for _, s := range e.edges[i].Sources {
+			ids = append(ids, s.Contribution.Subject)
+		}
+	}
+	e.jobs = jobstate.NewIndex(e.view)
+	err := e.jobs.Load(ctx, ids)
+	return e.jobs.Gaps, err
+}
+
+// state returns that of the edge. One between processes needs both of them, and any other only one of its sources.
+func (e *lineageEdge) state() jobstate.State {
+	from, to := e.Edge.From, e.Edge.To
+	if from.Kind() == graph.ProcessKind || to.Kind() == graph.ProcessKind || len(e.Edge.Sources) == 0 {
+		if state := e.jobs.Job(from).Flow(from, to); !state.IsActive() {
+			return state
+		}
+		return e.jobs.Job(to).Flow(from, to)
+	}
+	state := jobstate.None
+	for _, s := range e.Edge.Sources {
+		state = state.Or(e.jobs.Job(s.Contribution.Subject).Flow(from, to))
+	}
+	return state
+}
+
+// Activity implements the GraphQL field LineageEdge.activity.
+func (e *lineageEdge) Activity() Activity { return activityOf(e.state().Activity) }
+
+// LastRunAt implements the GraphQL field LineageEdge.lastRunAt. That of an active flow changes with each run, which
+// would keep answers out of the cache.
+func (e *lineageEdge) LastRunAt() Time {
+	if state := e.state(); !state.IsActive() {
+		return Time(state.LastRun)
+	}
+	return 0
+}
+
+// Activity implements the GraphQL field Affected.activity.
+func (n *affectedNode) Activity() Activity { return activityOf(n.Entry.Activity) }
+
+// LastRunAt implements the GraphQL field Affected.lastRunAt.
+func (n *affectedNode) LastRunAt() Time { return Time(n.Entry.LastRun) }

@@ -1,0 +1,48 @@
+package walk
+
+import (
+	"context"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/jobstate"
+)
+
+// An activeGraph leaves out dormant and one-off flows. It belongs to one collector.
+type activeGraph struct {
+	view.HandleGraph
+	jobs *jobstate.Index
+}
+
+// Hops implements view.HandleGraph. It ignores the bound, since any of the first neighbours may be left out.
+func (g activeGraph) Hops(
+	ctx context.Context, frontier []view.Handle, q *view.FlowQuery, _ *view.Bound, emit view.Emit,
+) ([]view.Gap, error) {
+	// The hops are collected first, because a remote view is locked while it emits them.
+	var all []view.Hop
+	gaps, err := g.HandleGraph.Hops(ctx, frontier, q, nil, view.Emit{Hops: func(hops []view.Hop) error {
+		all = append(all, hops...)
+		return nil
+	}})
+	if err != nil {
+		return gaps, err
+	}
+	subjects := make([]graph.ID, len(all))
+	for i, hop := range all {
+		subjects[i] = g.Contribution(hop.Contribution).Subject
+	}
+	g.jobs.Gaps = nil
+	if err := g.jobs.Load(ctx, subjects); err != nil {
+		return gaps, err
+	}
+
+	all = slices.DeleteFunc(all, func(hop view.Hop) bool {
+		from, to := g.ID(hop.From), g.ID(hop.To)
+		if q.Dir == graph.Upstream {
+			from, to = to, from
+		}
+		return !g.jobs.Job(g.Contribution(hop.Contribution).Subject).Flow(from, to).IsActive()
+	})
+	return append(g.jobs.Gaps, gaps...), emit.Hops(all)
+}
