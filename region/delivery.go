@@ -69,10 +69,12 @@ func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.T
 			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
 		}
 		if state != nil && n.options.Splicer != nil {
-			deltas = n.options.Splicer.Splice(state, deltas)
-			events[e] = deltas
+			events[e] = n.options.Splicer.Splice(state, deltas)
 		}
-		if n.options.Name != nil {
+	}
+	n.foldDates(events) // before jobs are named, which compares what their runs read and write
+	if n.options.Name != nil {
+		for e, deltas := range events {
 			events[e] = n.options.Name(ctx, deltas)
 		}
 	}

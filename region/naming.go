@@ -75,9 +75,11 @@ func (n *Node) combineRules() bool {
 	return before == nil || !slices.Equal(before.Naming, r.Naming)
 }
 
-// ResolveName returns the name that the current rules give a data store, or false if none applies.
+// ResolveName returns the name that the current rules give a data store, or that of its series, or false if it has neither.
 func (n *Node) ResolveName(name graph.Name) (graph.Name, bool) {
-	return n.rules.all.Load().Resolve(name)
+	ruled, ok := n.rules.all.Load().Resolve(n.seriesOf(name))
+	ruled = n.seriesOf(ruled)
+	return ruled, ok || ruled != name
 }
 
 // UseNaming replaces the naming rules that editors have set, which the caller stores. ApplyRules applies them to the stored names.
@@ -156,7 +158,7 @@ func (n *Node) ruleNewNames(c *plan.Change) error {
 			n.derivations.schedule(alias)
 		}
 	}
-	return nil
+	return n.joinDatedNames(c)
 }
 
 // newAlias returns the alias that the naming rules give a data store, unless it has been returned before.

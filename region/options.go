@@ -36,6 +36,11 @@ type Options struct {
 	Dir  string
 	// Rules are the aliases and naming rules of the configuration.
 	Rules Rules
+	// FoldDates makes names that differ only in a date one data store with partitions, except those of KeepDates.
+	FoldDates bool
+	KeepDates []NamePattern
+	// Environments take precedence over the environments that names show.
+	Environments []EnvironmentRule
 	// Name, unless nil, names the jobs of an event that has been admitted, and may add deltas to it.
 	Name func(ctx context.Context, deltas []graph.Delta) []graph.Delta
 	// Splicer, unless nil, takes temporary tables out of events.

@@ -77,6 +77,7 @@ type Node struct {
 	free        freeSpace
 	ruledNames  sync.Map // IDs of the names that naming rules have been applied to
 	rules       currentRules
+	series      seriesIndex
 	derivations derivations
 	waiting     waitingJobs
 	reconciler  *reconcile.Reconciler
@@ -139,6 +140,9 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	}
 	if n.redactViews, err = scrub.Needed(l); err != nil {
 		return nil, err
+	}
+	if err := n.openSeries(context.Background()); err != nil {
+		return nil, fmt.Errorf("region %q: read the names with dates: %w", o.Region, err)
 	}
 	n.startOffset = last
 	if err := n.openReconciler(); err != nil {

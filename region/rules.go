@@ -179,6 +179,9 @@ func (n *Node) ApplyRules(ctx context.Context) error {
 func (n *Node) applyRules(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error {
 	n.rules.applying.Lock()
 	defer n.rules.applying.Unlock()
+	if err := n.checkDatedNames(ctx); err != nil {
+		return err
+	}
 	const kept, loopbackVersion = "rules", `"Loopback":1`
 	before, err := n.log.Meta(kept)
 	if err == nil && !bytes.Contains(before, []byte(loopbackVersion)) {

@@ -8,6 +8,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/dated"
 )
 
 // spellingAliases adds aliases from stored names to their canonical ones, under which producers are now heard. ruled has
@@ -73,7 +74,7 @@ func storedName(ctx context.Context, v view.View, name graph.Name) (graph.Name, 
 		}); err != nil {
 			return name, err
 		}
-		if naming.IsPart(name) && !stored.IsZero() {
+		if (naming.IsPart(name) || dated.IsPart(name, stored)) && !stored.IsZero() {
 			return name, &graph.BadInputError{What: fmt.Sprintf("%q is a part of %q, which can only be deleted as a whole",
 				name.Name, stored.Name)}
 		}

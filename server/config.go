@@ -99,6 +99,15 @@ type RegionConfig struct {
 		} `yaml:"tables"`
 	} `yaml:"sql"`
 
+	// KeepDates has patterns for the data stores that stay apart although their names differ only in a date.
+	KeepDates []name `yaml:"keepDates"`
+	// Environments become region.EnvironmentRules.
+	Environments []struct {
+		Namespace   string `yaml:"namespace"`
+		Name        string `yaml:"name"`
+		Environment string `yaml:"environment"`
+	} `yaml:"environments"`
+
 	// Temporary has the rules for temporary tables.
 	Temporary TemporaryRules `yaml:"temporary"`
 
@@ -179,7 +188,7 @@ func (c *RegionConfig) check() error {
 	_, jobNames := c.JobNameRules()
 	_, sources := c.openSources(nil, nil)
 	_, temporaries := c.Temporary.compile()
-	return cmp.Or(err, c.checkFailover(), jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), c.NotifyConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
+	return cmp.Or(err, c.checkFailover(), c.checkNamePatterns(), jobNames, sources, temporaries, c.UsageConfig.check(), c.RunsConfig.check(), c.TLS.check(), c.KafkaConfig.check(), c.ForwardConfig.check(), c.FeedConfig.check(c.ServeGateways), c.NotifyConfig.check(c.ServeGateways), rules.Check(), c.TableNames().Check())
 }
 
 type setting struct {

@@ -156,8 +156,9 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	o := region.Options{
 		Region: c.Region, Dir: c.Data, Retention: time.Duration(c.Retention), MinFree: int64(c.MinFree), Rules: c.NamingRules(), Log: logger,
 		Derive: s.deriver, Partitions: s.deriver.Partitions, Name: jobs.Name, Lifetimes: true, Jobs: true,
-		Renamings: []region.Renaming{renamedJobs(jobNames)},
+		Renamings: []region.Renaming{renamedJobs(jobNames)}, FoldDates: true,
 	}
+	c.addNamePatterns(&o)
 	if s.splicer, err = s.newSplicer(); err != nil {
 		return nil, err
 	}

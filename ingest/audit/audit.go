@@ -52,6 +52,9 @@ type Options struct {
 	Tags usage.Tags
 	// Propagated, unless nil, returns the tags that have reached a table from others.
 	Propagated func(table graph.ID) []graph.Tag
+	// Dated, unless nil, is called with the tables of statements that write. It reports whether one is a date of a data store
+	// that has many.
+	Dated func(graph.Name) bool
 	// Alias, unless nil, returns the name that the configuration gives a data store, or false.
 	Alias func(graph.Name) (graph.Name, bool)
 	// Temporary, unless nil, reports whether a rule makes a table temporary.

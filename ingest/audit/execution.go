@@ -20,6 +20,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/temporary"
 	"headwater/ingest/usage"
+	"headwater/internal/dated"
 )
 
 // An execution is a query whose statement has no values. Hash tells it from others of its millisecond.
@@ -274,10 +275,25 @@ func (t *turn) processOf(e *execution, s *statement, table graph.Name, script st
 			ruled, temporaries = append(ruled, r.table.Name), append(temporaries, temporary.ShortName(r.table))
 		}
 	}
+	// The statements for all dates of a data store are one process.
+	isDated := func(n graph.Name) bool {
+		return t.options.Dated != nil && !t.options.Temporary(n) && t.options.Dated(n)
+	}
+	hasDates := isDated(table)
+	if hasDates {
+		table, _, _ = dated.Split(table)
+	}
+	for _, r := range s.reads {
+		hasDates = isDated(r.table) || hasDates
+	}
+
 	// A statement that defines a whole table replaces the one that did before. Others are distinguished by their text.
 	name := cmp.Or(s.mode, "WRITE") + " " + table.Name
 	if !slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, s.mode) {
 		text := strings.ToLower(temporary.Anonymize(script, temporaries) + e.database().Schema + fmt.Sprint(e.Flows))
+		if hasDates {
+			text, _, _ = dated.Replace(text)
+		}
 		name += fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(text)))
 		if len(ruled) > 0 { // package temporary tells it from others by their sources
 			name += " from " + strings.Join(ruled[:min(len(ruled), maxNamed)], ", ")

@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/naming"
+	"headwater/internal/dated"
 )
 
 // datasetNames are names of datasets, with the parts of what SQL calls them.
@@ -116,7 +117,7 @@ func commonSuffix(dataset, table []string) int {
 	n := 0
 	for ; n < min(len(dataset), len(table)); n++ {
 		a, b := dataset[len(dataset)-1-n], table[len(table)-1-n]
-		if !strings.EqualFold(a, b) && !(strings.HasSuffix(a, "*") && a == naming.Shards(b)) {
+		if !strings.EqualFold(a, b) && !(strings.HasSuffix(a, "*") && a == naming.Shards(b)) && !dated.Matches(a, b) {
 			break
 		}
 	}

@@ -106,6 +106,8 @@ type Names struct {
 	datasets, dropped datasetNames
 	// reported are the names of all its datasets, also of those that are not in its database.
 	reported []graph.Name
+	// derived are the data stores of the lineage that was derived before, if that is known.
+	derived []graph.Name
 	// reads is the number of datasets that the process reports to read.
 	reads int
 	// find finds tables that neither the process nor a rule names. If it is nil, they are named like the process's other
@@ -179,7 +181,7 @@ func (x *Names) Table(t *sql.Table) (graph.Name, bool) {
 		return x.path(t.Parts[len(t.Parts)-1]), true
 	}
 	if t.Server != "" {
-		return x.atServer(t.Server, t.Parts), true
+		return x.inSeries(x.atServer(t.Server, t.Parts)), true
 	}
 	return x.resolve(t.Parts)
 }
@@ -275,13 +277,13 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 		}
 		if server, there, ok := linked(r.Namespace, table); ok && r.Name == "" && r.Catalog == "" {
 			name.Namespace, name.Name = server, strings.Join(x.storedCase(server, there), ".")
-			return folded(name), true
+			return x.inSeries(folded(name)), true
 		}
 		name.Namespace, name.Name = r.Namespace, strings.Join(x.storedCase(r.Namespace, table), ".")
 		if r.Name != "" {
 			name.Name = strings.NewReplacer("{catalog}", catalog, "{database}", database, "{table}", table[len(table)-1]).Replace(r.Name)
 		}
-		return folded(name), true
+		return x.inSeries(folded(name)), true
 	}
 	if x.find != nil {
 		// An engine reports all that it reads, so other names in its SQL are views, or temporary.
@@ -324,7 +326,7 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 	if !known {
 		return name, x.missing(table)
 	}
-	return folded(name), true
+	return x.inSeries(folded(name)), true
 }
 
 // linked returns the namespace and the name of a table that the SQL of a namespace reaches through another server: SQL Server's
@@ -384,5 +386,5 @@ func (x *Names) path(location string) graph.Name {
 			return d // it may have been stored in another spelling
 		}
 	}
-	return n
+	return x.inSeries(n)
 }

@@ -48,8 +48,8 @@ func (d *Deriver) Trace(subject graph.Name, c, derived *graph.Content, columns C
 // TraceContext is Trace with a context that ends the analysis, and later those of Trace.Clip; see sql.Analysis.TimedOut.
 func (d *Deriver) TraceContext(ctx context.Context, subject graph.Name, c, derived *graph.Content, columns Columns) *Trace {
 	var find Find
+	var datasets datasetNames
 	if derived != nil {
-		var datasets datasetNames
 		for _, list := range [...][]graph.Dataset{derived.Reads, derived.Writes} {
 			for i := range list {
 				datasets.add(list[i].Name, list[i].Name.Name)
@@ -58,7 +58,7 @@ func (d *Deriver) TraceContext(ctx context.Context, subject graph.Name, c, deriv
 		script := &Names{sql: c.SQL}
 		find = func(table []string) (graph.Name, bool) { return script.match(&datasets, table) }
 	}
-	a, names, o := d.analyze(ctx, subject, c, columns, find)
+	a, names, o := d.analyze(ctx, subject, c, columns, find, datasets.names...)
 	return &Trace{analysis: a, names: names, options: o}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/redact"
+	"headwater/internal/dated"
 )
 
 // Version changes whenever a name gets another canonical one. Regions then join their stored names with the new ones.
@@ -43,10 +44,15 @@ func IsPart(n graph.Name) bool { return Canonical(n) != Respell(n) }
 // Typed is Canonical for a name from a query or a configuration, which may still have a password.
 func Typed(n graph.Name) graph.Name { return Canonical(redact.Name(n)) }
 
-// Candidates returns the names under which a node may be stored, the best first. They may repeat.
+// Candidates returns the names under which a node may be stored, the best first. They may repeat. For a name with a
+// date, the last is the data store that has all dates as its partitions.
 func Candidates(n graph.Name) [4]graph.Name {
 	clean := redact.Name(n)
-	return [...]graph.Name{Respell(clean), Canonical(clean), clean, n}
+	canonical := Canonical(clean)
+	if pattern, _, ok := dated.Split(canonical); ok && clean == n {
+		n = Respell(pattern)
+	}
+	return [...]graph.Name{Respell(clean), canonical, clean, n}
 }
 
 func respell(n graph.Name) (graph.Name, *Platform) {

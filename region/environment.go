@@ -1,0 +1,23 @@
+package region
+
+import (
+	"headwater/graph"
+	"headwater/internal/environment"
+)
+
+// An EnvironmentRule states the environment of some data stores and jobs. An empty Environment is production.
+type EnvironmentRule struct {
+	Names       NamePattern
+	Environment string
+}
+
+// environmentOf returns the environment of a data store, column or job, or "" for production. The first rule that
+// matches takes precedence over what the name shows.
+func (n *Node) environmentOf(name graph.Name) string {
+	for _, rule := range n.options.Environments {
+		if rule.Names.matches(name) {
+			return rule.Environment
+		}
+	}
+	return environment.Of(name)
+}

@@ -1,0 +1,288 @@
+package region
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest/naming"
+	"headwater/internal/dated"
+	"headwater/internal/wildcard"
+)
+
+// A NamePattern selects names. In both parts, * matches any text and case is ignored. An empty part matches all.
+type NamePattern struct{ Namespace, Name string }
+
+func (p NamePattern) matches(n graph.Name) bool {
+	match := func(pattern, text string) bool {
+		return pattern == "" || wildcard.Match(strings.ToLower(pattern), strings.ToLower(text))
+	}
+	if !match(p.Name, n.Name) {
+		return false
+	}
+	if match(p.Namespace, n.Namespace) {
+		return true
+	}
+	canonical, _ := naming.Namespace(p.Namespace)
+	return canonical == n.Namespace
+}
+
+const (
+	// datedKey is where the log records whether the store has dated names, so that a start need not look for them.
+	datedKey           = "dated"
+	noDates, someDates = "none", "some"
+)
+
+// A seriesIndex knows which patterns of dated names are series; see package dated. These invariants hold:
+//
+//  1. Once a pattern is a series, runs and derived lineage are stored under the pattern (seriesfold.go). A further date
+//     then adds a partition, but no name, alias or flow.
+//  2. A dated name that is stored nevertheless becomes an alias of its series. Such names came before the evidence,
+//     or from an earlier release, or have a description of their own.
+//  3. The index follows from the stored names, and is rebuilt from them at a start. A stored pattern is a series,
+//     and so is one that another region has the evidence for (serieslearned.go).
+type seriesIndex struct {
+	mu       sync.Mutex
+	patterns map[graph.ID]*datedPattern
+	// patternOf has the pattern of each dated name that is stored.
+	patternOf map[graph.ID]graph.ID
+	// unchecked has the dated names that were stored at the start, until their aliases have been checked.
+	unchecked []graph.Name
+	// recorded is set once datedKey has someDates. After the start, only the planner uses it.
+	recorded bool
+}
+
+type datedPattern struct {
+	isSeries bool
+	// unsaved is set while it has been learned from another region, and the log does not have that yet.
+	unsaved  bool
+	evidence dated.Evidence
+	// waiting has the stored names that need an alias once it is a series.
+	waiting []graph.Name
+}
+
+// patternLocked returns the entry of a pattern, which it adds if necessary.
+func (x *seriesIndex) patternLocked(id graph.ID) *datedPattern {
+	if x.patterns[id] == nil {
+		x.patterns[id] = &datedPattern{}
+	}
+	return x.patterns[id]
+}
+
+func (p *datedPattern) add(date dated.Date) {
+	if p.isSeries || p.evidence.Add(date) {
+		p.isSeries, p.evidence = true, nil
+	}
+}
+
+// splitDated returns the canonical pattern of a name and its date, or false if it has none or must keep it.
+func (n *Node) splitDated(name graph.Name) (graph.Name, dated.Date, bool) {
+	pattern, date, ok := dated.Split(name)
+	if !ok || !n.options.FoldDates || naming.IsPart(name) {
+		return name, date, false
+	}
+	pattern = naming.Typed(pattern)
+	keeps := func(p NamePattern) bool { return p.matches(name) || p.matches(pattern) }
+	renames := func(a AliasRule) bool { return a.from(name.Region).ID() == name.ID().Base() }
+	if slices.ContainsFunc(n.options.KeepDates, keeps) || slices.ContainsFunc(n.options.Rules.Aliases, renames) {
+		return name, date, false
+	}
+	return pattern, date, true
+}
+
+// seriesOf returns the series that a data store or column belongs to, or else the name itself.
+func (n *Node) seriesOf(name graph.Name) graph.Name {
+	pattern, _, ok := n.splitDated(name)
+	if !ok {
+		return name
+	}
+	n.series.mu.Lock()
+	defer n.series.mu.Unlock()
+	if p := n.series.patterns[pattern.DataStore().ID()]; p != nil && p.isSeries {
+		return pattern
+	}
+	return name
+}
+
+// NoteDated counts the name of a data store, which is about to be reported, as evidence that its dates are partitions
+// of one data store. It reports whether they are.
+func (n *Node) NoteDated(name graph.Name) bool {
+	pattern, date, ok := n.splitDated(name)
+	if !ok {
+		return false
+	}
+	n.series.mu.Lock()
+	defer n.series.mu.Unlock()
+	p := n.series.patternLocked(pattern.ID())
+	p.add(date)
+	return p.isSeries
+}
+
+// noteStored adds a stored name to the index. It returns the names that now need an alias.
+func (n *Node) noteStored(name graph.Name) (parts []graph.Name) {
+	pattern, date, isDated := n.splitDated(name)
+	if !isDated && !dated.IsPattern(name) {
+		return nil
+	}
+	n.series.mu.Lock()
+	defer n.series.mu.Unlock()
+	p := n.series.patternLocked(pattern.ID())
+	if !isDated {
+		p.isSeries = true
+	} else if !slices.Contains(p.waiting, name) {
+		p.add(date)
+		p.waiting = append(p.waiting, name)
+		n.series.patternOf[name.ID()] = pattern.ID()
+	}
+	if p.isSeries {
+		parts, p.waiting = p.waiting, nil
+	}
+	return parts
+}
+
+// concernsSeries reports whether a name is that of a data store with a date or a placeholder, whatever the options.
+func concernsSeries(name graph.Name) bool {
+	if name.Column != "" {
+		return false
+	}
+	_, _, isDated := dated.Split(name)
+	return isDated || dated.IsPattern(name)
+}
+
+// openSeries builds the index from the stored names.
+func (n *Node) openSeries(ctx context.Context) error {
+	x := &n.series
+	x.patterns, x.patternOf = map[graph.ID]*datedPattern{}, map[graph.ID]graph.ID{}
+	if err := n.openLearnedSeries(); err != nil {
+		return err
+	}
+	before, err := n.log.Meta(datedKey)
+	if err != nil || string(before) == noDates {
+		return err
+	}
+	found := noDates
+	for name, err := range n.store.Names(ctx) {
+		if err != nil {
+			return err
+		}
+		if concernsSeries(name) {
+			found, x.recorded = someDates, true
+			n.noteStored(name)
+			x.unchecked = append(x.unchecked, name)
+		}
+	}
+	if found == string(before) {
+		return nil
+	}
+	return n.log.SetMeta(datedKey, []byte(found))
+}
+
+// joinDatedNames schedules the aliases that the new names of a change make necessary.
+func (n *Node) joinDatedNames(c *plan.Change) error {
+	for _, name := range c.Names {
+		if !concernsSeries(name) || c.Key.Origin == graph.SeriesOrigin && !dated.IsPattern(name) {
+			continue
+		}
+		if !n.series.recorded {
+			if err := n.log.SetMeta(datedKey, []byte(someDates)); err != nil {
+				return err
+			}
+			n.series.recorded = true
+		}
+		for _, part := range n.noteStored(name) {
+			n.derivations.schedule(seriesDelta(part, n.seriesOf(part), ruleTime))
+		}
+	}
+	return nil
+}
+
+// seriesDelta reports that a name belongs to a series, or is that series. It reads the name, since to write it would
+// revive it.
+func seriesDelta(name, series graph.Name, at int64) graph.Delta {
+	set := graph.Dataset{Name: name}
+	if name != series {
+		set.Aliases = []graph.Alias{{From: name, To: series}}
+	}
+	content := graph.Content{Reads: []graph.Dataset{set}}
+	return graph.Delta{Subject: name, Origin: graph.SeriesOrigin, Time: at, Content: content}
+}
+
+// checkDatedNames brings the aliases of the names that were stored at the start in line with the options.
+// n.rules.applying is held.
+func (n *Node) checkDatedNames(ctx context.Context) error {
+	if len(n.series.unchecked) == 0 {
+		return nil
+	}
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	var events [][]graph.Delta
+	for _, name := range n.series.unchecked {
+		deltas, err := n.checkDatedName(ctx, v, name)
+		if err != nil {
+			return errors.Join(err, v.Close())
+		}
+		if len(deltas) > 0 {
+			events = append(events, deltas)
+		}
+	}
+	if err := v.Close(); err != nil {
+		return err
+	}
+
+	// They bypass the history of runs, which would take the partitions for writes.
+	for part := range slices.Chunk(events, batchEntries) {
+		if _, err := n.log.Append(ctx, part); err != nil {
+			return err
+		}
+	}
+	n.series.unchecked = nil
+	return nil
+}
+
+// checkDatedName returns the deltas that make a stored name a partition of its series, or take that back.
+func (n *Node) checkDatedName(ctx context.Context, v view.View, name graph.Name) (deltas []graph.Delta, _ error) {
+	id, series := name.ID(), n.seriesOf(name)
+	node, err := v.Resolve(ctx, id)
+	if err != nil || (node == id) == (series == name) || dated.IsPattern(name) {
+		return nil, err // a name that is an alias already would be ambiguous with a second target
+	}
+	joined, withdrawn := false, int64(0)
+	if err := view.StoredRecords(ctx, v, id, func(r *plan.Record) error {
+		if r.Origin == graph.SeriesOrigin {
+			joined, withdrawn = r.DeletedAt() == 0, r.DeletedAt()
+		}
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+	now := time.Now().UnixNano()
+	switch {
+	case joined == (series != name):
+		return nil, nil
+	case joined:
+		return []graph.Delta{{Subject: name, Origin: graph.SeriesOrigin, State: graph.Deleting, Time: now}}, nil
+	case withdrawn != 0:
+		return []graph.Delta{seriesDelta(name, series, withdrawn+1)}, nil
+	}
+
+	// A name whose history has expired is no node, and needs no alias.
+	_, err = v.Nodes(ctx, []graph.ID{id}, view.WantUncached, func(stored view.Node) error {
+		deltas = []graph.Delta{seriesDelta(name, series, ruleTime)}
+		if stored.Deleted == 0 {
+			_, date, _ := n.splitDated(name)
+			written := seriesDelta(name, series, min(date.Start.UnixNano(), now))
+			written.Observed = []graph.Observation{{Name: series, Partitions: []string{date.Partition}}}
+			deltas = append(deltas, written)
+		}
+		return nil
+	})
+	return deltas, err
+}

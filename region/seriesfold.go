@@ -1,0 +1,193 @@
+package region
+
+import (
+	"slices"
+
+	"headwater/graph"
+	"headwater/internal/dated"
+)
+
+// foldDates replaces the dated names of events by their series, and adds the partitions that they use.
+func (n *Node) foldDates(events [][]graph.Delta) {
+	if !n.options.FoldDates {
+		return
+	}
+
+	// All events count as evidence before the first is folded, so that few dated names are stored.
+	uses := map[*graph.Delta][]dated.Use{}
+	for _, deltas := range events {
+		for i := range deltas {
+			if found := n.datedUses(&deltas[i]); len(found) > 0 {
+				n.addPartitions([][]graph.Delta{deltas[i : i+1]}) // it skips runs that have some
+				uses[&deltas[i]] = found
+			}
+		}
+	}
+
+	for d, found := range uses {
+		isDefinition := d.Subject.Kind == graph.ProcessKind && d.Run == ""
+		*d = n.foldDelta(*d)
+
+		// Partitions are observed under the pattern even before it is a series. They show once it is one.
+		for i := 0; i < len(found) && !isDefinition; i++ {
+			d.Observed = found[i].Observe(d.Observed)
+		}
+	}
+}
+
+// datedUses returns the dates that a report or its SQL uses, by pattern, and counts them as evidence.
+func (n *Node) datedUses(d *graph.Delta) (uses []dated.Use) {
+	if d.Task != graph.Report || d.Content.Declaration != nil || d.Origin == OriginCatalog {
+		return nil
+	}
+	const read, written, dropped = 0, 1, 2
+	add := func(name graph.Name, how int) {
+		pattern, date, ok := n.splitDated(name)
+		if !ok {
+			return
+		}
+		n.NoteDated(name)
+		i := slices.IndexFunc(uses, func(u dated.Use) bool { return u.Pattern.Normalized() == pattern.Normalized() })
+		if i < 0 {
+			i, uses = len(uses), append(uses, dated.Use{Pattern: pattern})
+		}
+		list := [...]*[]string{&uses[i].Read, &uses[i].Written, &uses[i].Dropped}[how]
+		*list = append(*list, date.Partition)
+	}
+	addDataset := func(set *graph.Dataset, how int) {
+		add(set.Name, how)
+		add(set.RenamedFrom, dropped)
+		for _, a := range set.Aliases {
+			add(a.From, how)
+			add(a.To, how)
+		}
+		var previous graph.Name
+		set.Lineage.EachSource(func(s *graph.Source) {
+			if source := s.Name.DataStore(); source != previous {
+				add(source, read)
+				previous = source
+			}
+		})
+	}
+
+	if d.State == graph.Deleting {
+		add(d.Subject, dropped)
+	}
+	for _, c := range [...]*graph.Content{&d.Content, n.datedSQL(d)} {
+		if c == nil {
+			continue
+		}
+		for i := range c.Reads {
+			addDataset(&c.Reads[i], read)
+		}
+		for i := range c.Writes {
+			if w := &c.Writes[i]; w.Lifecycle != graph.LifecycleDrop {
+				addDataset(w, written)
+			} else if d.State == graph.Completed || d.State == graph.Declared {
+				addDataset(w, dropped)
+			} else if pattern, _, ok := n.splitDated(w.Name); ok { // the drop may still fail
+				uses = append(uses, dated.Use{Pattern: pattern})
+			}
+		}
+	}
+	return uses
+}
+
+// datedSQL returns what the SQL of a report reads and writes, or nil if it names nothing with a date.
+func (n *Node) datedSQL(d *graph.Delta) *graph.Content {
+	if n.options.Derive == nil || !dated.InSQL(d.Content.SQL) {
+		return nil
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			n.logPanic("reading SQL", d, r)
+		}
+	}()
+	derived, _ := n.options.Derive.Content(d.Subject, &d.Content,
+		func(graph.Name) ([]string, bool) { return nil, false },
+		func([]string) (graph.Name, bool) { return graph.Name{}, false })
+	return confine(derived, d.Content.Writable)
+}
+
+// foldDelta returns a report with series in place of their dated names.
+func (n *Node) foldDelta(d graph.Delta) graph.Delta {
+	whole := n.cachedSeriesOf()
+	series := whole(d.Subject)
+	if series != d.Subject && isDescription(&d) {
+		// Its location has an alias to the table, and one to the series of locations. Both must lead to one node.
+		c := d.Content
+		c.Writes = slices.Clone(c.Writes)
+		for i := range c.Writes {
+			w := &c.Writes[i]
+			for _, a := range w.Aliases {
+				if from, to := whole(a.From), whole(a.To); from != a.From && from != to {
+					w.Aliases = append(slices.Clip(w.Aliases), graph.Alias{From: from, To: to})
+				}
+			}
+		}
+
+		// A further date revives a series that was deleted with its last one.
+		if len(c.Writes) == 1 && len(c.Reads) == 0 && !c.Writes[0].Drops() {
+			c.Writes = append(c.Writes, graph.Dataset{Name: series})
+		}
+		return graph.Delta{ // d may be sealed
+			Subject: d.Subject, Origin: d.Origin, Run: d.Run, State: d.State, Time: d.Time,
+			Content: c, Observed: d.Observed,
+		}
+	}
+	folded := dated.Fold(d, whole)
+	if series != d.Subject && len(folded.Content.Writes) == 0 {
+		return seriesDelta(series, series, d.Time) // a drop must not replace the report about another date
+	}
+	return folded
+}
+
+// isDescription reports whether a report about a dated table must stay apart from those about other dates: catalogs and
+// scans withdraw each table on its own, and the tags of one date still apply when the next has none.
+func isDescription(d *graph.Delta) bool {
+	hasTags := func(w graph.Dataset) bool { return len(w.Facts.Tags) > 0 }
+	isEvent := d.Origin == "openlineage" || graph.AuthorityOf(d.Origin, "") == graph.ByObservation
+	return !isEvent || d.State == graph.Deleting || slices.ContainsFunc(d.Content.Writes, hasTags)
+}
+
+// cachedSeriesOf returns seriesOf for one report. Its result for a name stays the same while evidence arrives.
+func (n *Node) cachedSeriesOf() func(graph.Name) graph.Name {
+	cache := map[graph.Name]graph.Name{}
+	return func(name graph.Name) graph.Name {
+		series, ok := cache[name.DataStore()]
+		if !ok {
+			series = n.seriesOf(name.DataStore())
+			cache[name.DataStore()] = series
+		}
+		return series.Of(name.Column)
+	}
+}
+
+// deriveFolded is Deriver.Content with series in place of their dated names.
+func (n *Node) deriveFolded(subject graph.Name, c *graph.Content, columns func(graph.Name) ([]string, bool),
+	find func([]string) (graph.Name, bool)) (*graph.Content, [][]string) {
+	if !n.options.FoldDates || !dated.InSQL(c.SQL) {
+		return n.options.Derive.Content(subject, c, columns, find)
+	}
+	whole := n.cachedSeriesOf()
+	columnsOfSeries := func(name graph.Name) ([]string, bool) { return columns(whole(name)) }
+	findSeries := func(table []string) (graph.Name, bool) {
+		pattern := make([]string, len(table))
+		for i := range table {
+			pattern[i], _, _ = dated.Replace(table[i])
+		}
+		if name, ok := find(table); ok || slices.Equal(pattern, table) {
+			return name, ok
+		}
+		return find(pattern)
+	}
+	derived, unresolved := n.options.Derive.Content(subject, c, columnsOfSeries, findSeries)
+	if derived == nil {
+		return nil, unresolved
+	}
+	folded := dated.Fold(graph.Delta{Content: *derived}, whole).Content
+	if len(folded.Reads)+len(folded.Writes) == 0 {
+		return nil, unresolved
+	}
+	return &folded, unresolved
+}

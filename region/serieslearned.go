@@ -1,0 +1,86 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"headwater/graph"
+	"headwater/region/internal/reconcile"
+	"headwater/region/log"
+)
+
+// The state of the log has a key for each series that was learned from another region: seriesPrefix and its ID.
+const seriesPrefix, seriesEnd = "series/", "series0"
+
+// openLearnedSeries adds these to the index.
+func (n *Node) openLearnedSeries() (err error) {
+	state := n.log.BeginReading()
+	state.Scan(seriesPrefix, seriesEnd, func(key string, _ []byte) bool {
+		var id graph.ID
+		id, err = graph.ParseID(key[len(seriesPrefix):])
+		n.series.patterns[id] = &datedPattern{isSeries: true}
+		return err == nil
+	})
+	return errors.Join(err, state.Err())
+}
+
+// findSeries implements shared.FindSeries.
+func (n *Node) findSeries(_ context.Context, names []graph.ID) ([]graph.ID, error) {
+	n.series.mu.Lock()
+	defer n.series.mu.Unlock()
+	return slices.DeleteFunc(names, func(name graph.ID) bool {
+		p := n.series.patterns[cmp.Or(n.series.patternOf[name], name)]
+		return p == nil || !p.isSeries
+	}), nil
+}
+
+// learnSeries implements shared.LearnSeries.
+func (n *Node) learnSeries(ctx context.Context, names []graph.ID) (bool, error) {
+	n.learning.turn.Lock()
+	defer n.learning.turn.Unlock()
+
+	// The planner gives their aliases to names that are stored from now on. Earlier ones wait until theirs are durable.
+	x := &n.series
+	d := log.Delivery{State: n.log.BeginBeside(), Events: [][]graph.Delta{nil}}
+	learned := map[*datedPattern]bool{}
+	x.mu.Lock()
+	for _, name := range names {
+		id := cmp.Or(x.patternOf[name], name)
+		p := x.patternLocked(id)
+		if learned[p] || p.isSeries && !p.unsaved && len(p.waiting) == 0 {
+			continue
+		}
+		learned[p], p.isSeries, p.unsaved, p.evidence = true, true, true, nil
+		d.State.Set(seriesPrefix+id.String(), []byte{1})
+		for _, part := range p.waiting {
+			series, _, _ := n.splitDated(part)
+			d.Events[0] = append(d.Events[0], seriesDelta(part, series, ruleTime))
+		}
+	}
+	x.mu.Unlock()
+	if len(learned) == 0 {
+		return true, nil
+	}
+
+	if err := n.CanAppend(); err != nil {
+		return false, err
+	}
+	write := func() (uint64, error) {
+		offset, err := n.log.AppendDelivery(ctx, d)
+		if err == nil {
+			n.learning.offset.Store(offset)
+		}
+		return offset, err
+	}
+	if err := n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write); err != nil {
+		return false, err
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for p := range learned {
+		p.unsaved, p.waiting = false, nil
+	}
+	return true, nil
+}
