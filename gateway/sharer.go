@@ -35,6 +35,8 @@ const (
 // the changes. Regions ignore what they know already, so nothing is stored here.
 type sharer struct {
 	g *Gateway
+	// series has the dated names on the border and their regions, by pattern, until that is a series. Only run uses it.
+	series map[graph.ID]map[graph.ID]string
 
 	mu sync.Mutex // guards the fields below
 	// nodes has the node on the border that a name belongs to, by its bus.ShortID. It is nil while the gateway does not lead.
@@ -133,6 +135,7 @@ func (s *sharer) run(ctx context.Context) {
 
 // reset makes all names of a basis pending, or ends the work if it is zero.
 func (s *sharer) reset(b basis) {
+	s.series = map[graph.ID]map[graph.ID]string{}
 	s.mu.Lock()
 	s.nodes, s.pending, s.lessons, s.basis = nil, nil, nil, basis{}
 	if b.index != nil {
@@ -272,6 +275,9 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 		for _, name := range regionalNames(index, node) {
 			s.watch(name, node)
 		}
+	}
+	if err := s.shareSeries(ctx, index, nodes); err != nil {
+		return nil, err
 	}
 	merged, err := s.read(ctx, nodes)
 	if err != nil {

@@ -195,7 +195,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		failed = errors.Join(failed, err)
 		return name, ok
 	}
-	derived, unresolved = n.options.Derive.Content(d.Subject, content, func(name graph.Name) ([]string, bool) {
+	derived, unresolved = n.deriveFolded(d.Subject, content, func(name graph.Name) ([]string, bool) {
 		if i := slices.IndexFunc(bindings, func(b graph.Binding) bool { return b.Name == name }); i >= 0 {
 			name = cmp.Or(bindings[i].To, name)
 		}

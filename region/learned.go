@@ -76,6 +76,8 @@ func (n *Node) openLearned() error {
 func (n *Node) Share(s *call.Server) {
 	shared.Learn.Handle(s, n.learn)
 	shared.Learned.Handle(s, n.learnedNames)
+	shared.FindSeries.Handle(s, n.findSeries)
+	shared.LearnSeries.Handle(s, n.learnSeries)
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)

@@ -40,7 +40,7 @@ func (n *Node) View(ctx context.Context, at view.At) (view.View, error) {
 		}
 	}
 	v, err := n.store.View(ctx, at)
-	v = view.JoinJobs(v)
+	v = view.Annotate(view.JoinJobs(v), n.annotate)
 	if err == nil && n.redactViews {
 		v = redactedView{v}
 	}

@@ -65,6 +65,7 @@ func yamlKeys(v reflect.Value, prefix string, found func(key string, field refle
 var explainedIn = map[string]string{
 	"aliases": "names.md#rules-in-the-configuration", "naming": "names.md#rules-in-the-configuration",
 	"jobNames": "names.md#rules-in-the-configuration", "sql": "names.md#rules-in-the-configuration",
+	"keepDates": "names.md#dated-paths-and-tables", "environments": "names.md#environments",
 	"sources": "connect.md#sources", "notify": "on-call.md#receivers", "receivers": "graphql.md#forwarding",
 }
 

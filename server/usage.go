@@ -65,7 +65,7 @@ func (c *UsageConfig) tags() (patterns usage.Tags) {
 func (s *Region) newQueryDecoder() *audit.Decoder {
 	return audit.NewDecoder(audit.Options{
 		Region: s.config.Region, Graph: recoveredStore{s}, Retention: s.config.retention(), Tags: s.config.tags(),
-		Alias: s.Node.ResolveName, Temporary: s.splicer.Rules.Match, Propagated: s.propagatedTags,
+		Alias: s.Node.ResolveName, Dated: s.Node.NoteDated, Temporary: s.splicer.Rules.Match, Propagated: s.propagatedTags,
 	})
 }
 

@@ -107,6 +107,7 @@ func (v *View) withholdFrom(n view.Node, s *secrets) view.Node {
 		Kind: f.Kind, Platform: f.Platform, Display: f.Display, Owners: f.Owners, Description: s.prose(f.Description),
 		Columns: v.concealColumns(base, f.Columns, s),
 	}}
+	shown.Environment = n.Environment
 	if !s.mentionedIn(f.URL) {
 		shown.Facts.URL = f.URL
 	}

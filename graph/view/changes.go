@@ -63,7 +63,7 @@ const timeless = 1
 const sameListing = 1_000_000
 
 // concludedOrigins are those of what a region concludes from reports, which is no further change.
-var concludedOrigins = []string{graph.JoinOrigin, graph.RuleOrigin, graph.SharedOrigin}
+var concludedOrigins = []string{graph.JoinOrigin, graph.RuleOrigin, graph.SeriesOrigin, graph.SharedOrigin}
 
 // lastChange returns the latest change of what is reported under any name of a node. It returns false if there is nothing
 // left of it.

@@ -156,6 +156,11 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 				return err
 			}
 		}
+		if v.annotate != nil {
+			if node, err = v.annotate(ctx, engine, node); err != nil {
+				return err
+			}
+		}
 		if err := emit(node); err != nil {
 			return err
 		}

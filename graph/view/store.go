@@ -103,6 +103,9 @@ type Node struct {
 	Facts graph.Facts
 	// Declared are the owners, descriptions and tags that people have declared for the node, or for its data store. Facts include them.
 	Declared []DeclaredFacts `json:",omitempty"`
+	// Environment is the build of a pull request, the sandbox or the configured environment that the node belongs to. It is
+	// empty for production.
+	Environment string `json:",omitempty"`
 	// Global is nil unless the node is a global table with members, or one of these. Only gateways know them.
 	Global *Global `json:",omitempty"`
 	// Reports is nil unless they were wanted.

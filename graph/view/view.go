@@ -111,6 +111,8 @@ func NewView(engine RowReader, at int64) View {
 
 // A rowView is a View over the rows of an engine.
 type rowView struct {
+	annotate Annotator // may be nil
+
 	rows RowReader
 	at   int64
 	// topology, unless nil, has the flows and aliases of rows. cache is nil without it.

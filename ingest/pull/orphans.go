@@ -78,7 +78,7 @@ func (t *Tracker) findOrphans(ctx context.Context, candidates, gone map[graph.ID
 			}
 		}
 		if _, err := v.Contributions(ctx, slices.Collect(maps.Keys(candidates)), func(c plan.Version) error {
-			if c.Content != nil && c.Record.Origin != vanishedOrigin {
+			if c.Content != nil && c.Record.Origin != vanishedOrigin && c.Record.Origin != graph.SeriesOrigin {
 				delete(candidates, c.Record.Subject.ID())
 			}
 			return nil
@@ -86,6 +86,9 @@ func (t *Tracker) findOrphans(ctx context.Context, candidates, gone map[graph.ID
 			return err
 		}
 		maps.Copy(candidates, gone)
+		if err := keepSeries(ctx, v, candidates); err != nil {
+			return err
+		}
 		_, err := v.Nodes(ctx, slices.SortedFunc(maps.Keys(candidates), graph.ID.Compare), view.WantBrief, func(n view.Node) error {
 			if n.Name.Kind == graph.DataStoreKind && n.Deleted == 0 {
 				drop := graph.Content{Writes: []graph.Dataset{{Name: n.Name, Lifecycle: graph.LifecycleDrop}}}

@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/dated"
 )
 
 // A mutation has the resolvers of the fields of Mutation.
@@ -28,7 +29,7 @@ func (m *mutation) DeleteNode(ctx context.Context, of NodeRef) (*Receipt, error)
 	switch {
 	case err != nil:
 		return nil, err
-	case n.ID.Kind() == graph.DataStoreKind && naming.IsPart(asked):
+	case n.ID.Kind() == graph.DataStoreKind && (naming.IsPart(asked) || dated.IsPart(asked, n.Name)):
 		return nil, badInput("of: is a part of %q, which can only be deleted as a whole", n.Name.Name)
 	case n.ID.IsColumn():
 		return nil, badInput("of: is a column; delete its data store, or report a schema without the column")

@@ -14,6 +14,7 @@ import (
 	"headwater/gateway/search"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/dated"
 )
 
 // isShortName reports whether a NodeRef has a name without a namespace. That of a mutation is never read as one: what a short
@@ -63,6 +64,10 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 		return nil, nil, badInput("%s.region: there is no region %q, only %s", arg, truncate(*ref.Region), strings.Join(n.regions, ", "))
 	}
 	found, err := n.find(readCtx, text)
+	if pattern, _, ok := dated.Replace(text); ok && err == nil && len(found) == 0 { // it may be a partition
+		found, err = n.find(readCtx, pattern)
+		found = slices.DeleteFunc(found, func(node view.Node) bool { return !dated.IsPattern(node.Name) })
+	}
 	n.gaps = mergeGaps(n.gaps)
 	switch {
 	case err != nil:

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/dated"
 	"headwater/region/lifetime"
 )
 
@@ -209,6 +210,9 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	h, err := view.HistoryOf(ctx, x.view, name, maxNameUsers)
 	if err != nil {
 		return err
+	}
+	if dated.IsPattern(h.Name) { // one date does not replace another
+		return nil
 	}
 	c, err := lifetime.Conclude(h, x.options.Replaces, why == related)
 	if err != nil {

@@ -1,0 +1,71 @@
+package gateway
+
+import (
+	"context"
+
+	"headwater/gateway/border"
+	"headwater/graph"
+	"headwater/ingest/naming"
+	"headwater/internal/dated"
+	"headwater/internal/shared"
+)
+
+// shareSeries makes the regions agree on which of some nodes are dates of one data store. Otherwise a region that has
+// seen only one date would not meet another that has folded many.
+func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+	// Collect the names that regions have for each pattern. Its own region may have it without any name on the border.
+	patterns := map[graph.ID]bool{}
+	for _, node := range nodes {
+		name, _ := index.Name(node)
+		pattern, _, isDated := dated.Split(name)
+		if !isDated && !dated.IsPattern(name) || name.Region == "" {
+			continue
+		}
+		id := naming.Respell(pattern).ID()
+		if s.series[id] == nil {
+			s.series[id] = map[graph.ID]string{id: name.Region}
+		}
+		for region, own := range regionalNames(index, node) {
+			if own != node {
+				s.series[id][own] = region
+			}
+		}
+		if len(index.Sources(id)) == 0 {
+			s.watch(id, node)
+		}
+		patterns[id] = true
+	}
+	if len(patterns) == 0 {
+		return nil
+	}
+
+	patternOf := map[graph.ID]graph.ID{}
+	namesOf := func(patterns map[graph.ID]bool) map[string][]graph.ID {
+		byRegion := map[string][]graph.ID{}
+		for pattern := range patterns {
+			for name, region := range s.series[pattern] {
+				byRegion[region], patternOf[name] = append(byRegion[region], name), pattern
+			}
+		}
+		return byRegion
+	}
+	answers, err := callEach(ctx, s.g, shared.FindSeries, namesOf(patterns))
+	if err != nil {
+		return err
+	}
+
+	// What is a series in one region becomes one in all. Its own region then knows it for names that come later.
+	found := map[graph.ID]bool{}
+	for _, a := range answers {
+		for _, name := range a.value {
+			found[patternOf[name]] = true
+		}
+	}
+	if _, err := callEach(ctx, s.g, shared.LearnSeries, namesOf(found)); err != nil {
+		return err
+	}
+	for pattern := range found {
+		delete(s.series, pattern)
+	}
+	return nil
+}
