@@ -88,7 +88,7 @@ func (n *Node) tablesOfSQL(ctx context.Context, v view.View, subject graph.Name,
 		}
 	}()
 	noSchema := func(graph.Name) ([]string, bool) { return nil, false }
-	derived, _ := n.options.Derive.Content(subject, c, noSchema, func(table []string) (graph.Name, bool) {
+	derived, _ := n.deriveFolded(subject, c, noSchema, func(table []string) (graph.Name, bool) {
 		name, found, err := FindTable(ctx, v, subject, c.Dialect, table)
 		return name, found && err == nil
 	})

@@ -21,7 +21,7 @@ func (n *Node) openReconciler() (err error) {
 		Pace:       func() func(context.Context) { return n.newPacer(scanRest).yield },
 		ApplyRules: n.applyRules,
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
-		Tables: n.tablesOfSQL, Interval: n.options.Interval,
+		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,
 	}
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))

@@ -149,7 +149,7 @@ func newNodeFilter(f *LineageFilter) walk.NodeFilter {
 		Namespaces: f.Namespaces, Regions: f.Regions, DataStoreKinds: f.DataStoreKinds, ProcessKinds: f.ProcessKinds,
 		Platforms: f.Platforms, Owners: f.Owners, Tags: f.Tags, Origins: f.Origins,
 		PassThrough: f.PassThrough == nil || *f.PassThrough, Deleted: deletedMode(f.ThroughDeleted),
-		ActiveOnly: deref(f.ActiveOnly),
+		ActiveOnly: f.ActiveOnly != nil && *f.ActiveOnly,
 	}
 }
 

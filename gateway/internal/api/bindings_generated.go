@@ -206,6 +206,8 @@ var objectBindings = []executor.Object{
 		{Name: "owners", Go: (*affectedNode).Owners},
 		{Name: "priority", Go: (*affectedNode).Priority},
 		{Name: "usage", Go: (*affectedNode).Usage},
+		{Name: "activity", Go: (*affectedNode).Activity},
+		{Name: "lastRunAt", Go: (*affectedNode).LastRunAt},
 	}},
 	{Name: "AffectedOwner", Go: (*affectedOwner)(nil), Fields: []executor.Field{
 		{Name: "owner", Go: "Owner"},
@@ -716,6 +718,8 @@ var objectBindings = []executor.Object{
 		{Name: "sources", Go: "Sources"},
 		{Name: "crossRegion", Go: "CrossRegion"},
 		{Name: "viaGlobal", Go: (*lineageEdge).ViaGlobal},
+		{Name: "activity", Go: (*lineageEdge).Activity},
+		{Name: "lastRunAt", Go: (*lineageEdge).LastRunAt},
 	}},
 	{Name: "LineageNode", Go: (*lineageNode)(nil), Fields: []executor.Field{
 		{Name: "node", Go: (*lineageNode).Node},
@@ -972,6 +976,8 @@ var objectBindings = []executor.Object{
 		{Name: "lastRun", Go: (*process).LastRun},
 		{Name: "provisional", Go: (*process).Provisional},
 		{Name: "reportedBy", Go: (*process).ReportedBy},
+		{Name: "activity", Go: (*process).Activity},
+		{Name: "variants", Go: (*process).Variants},
 	}},
 	{Name: "Query", Go: ResolverRoot.Query, Fields: []executor.Field{
 		{Name: "node", Go: QueryResolver.Node, Args: []string{"of"}},
@@ -1412,6 +1418,14 @@ var objectBindings = []executor.Object{
 		{Name: "certain", Go: "Certain"},
 		{Name: "gaps", Go: "Gaps"},
 	}},
+	{Name: "Variant", Go: (*variant)(nil), Fields: []executor.Field{
+		{Name: "reads", Go: "Reads"},
+		{Name: "writes", Go: "Writes"},
+		{Name: "firstSeen", Go: "FirstSeen"},
+		{Name: "lastSeen", Go: "LastSeen"},
+		{Name: "intervalSeconds", Go: "IntervalSeconds"},
+		{Name: "activity", Go: "Activity"},
+	}},
 	{Name: "WriteRecord", Go: (*WriteRecord)(nil), Fields: []executor.Field{
 		{Name: "time", Go: "Time"},
 		{Name: "process", Go: "Process"},
@@ -1504,6 +1518,7 @@ var inputBindings = []executor.Input{
 		{Name: "passThrough", Go: "PassThrough"},
 		{Name: "showUnimportant", Go: "ShowUnimportant"},
 		{Name: "throughDeleted", Go: "ThroughDeleted"},
+		{Name: "activeOnly", Go: "ActiveOnly"},
 	}),
 	executor.NewInput[catalog.Pattern]("NodePattern", []executor.Field{
 		{Name: "namespace", Go: "Namespace"},
@@ -1821,6 +1836,8 @@ input LineageFilter {
   counted in ` + "`" + `hidden.filtered` + "`" + `. Default: lineage passes through them without a hop; see ` + "`" + `hidden.temporary` + "`" + `.
   """
   throughDeleted: Boolean @deprecated(reason: "Omit it: lineage passes through deleted data stores.")
+  "Leave out dormant and one-off flows, and what only they lead to. Default: false."
+  activeOnly: Boolean
 }
 
 "The fields that data stores, columns and processes have in common."
@@ -2307,6 +2324,43 @@ type Process implements Node {
   provisional: Boolean! @filtered
   "The sources that report the job, each under its own name. All these names and their IDs resolve to this process."
   reportedBy: [NodeSource!]! @filtered @cost(times: "10")
+  "Whether the job still runs."
+  activity: Activity! @filtered
+  """
+  The different things that its runs do, the oldest first. The job's lineage is that of all of them. The list is empty if its
+  runs are alike, and with ` + "`" + `asOf` + "`" + `.
+  """
+  variants: [Variant!]! @filtered @cost(times: "3")
+}
+
+"""
+Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
+"""
+enum Activity {
+  "It has a definition, or recurs at its own rhythm."
+  ACTIVE
+  "It has missed several of its turns while other jobs of its reporter ran."
+  DORMANT
+  "It ran on one occasion, some time ago, and has no definition."
+  ONE_OFF
+  "The job was deleted, retired or replaced by another. Its flows are only shown with ` + "`" + `asOf` + "`" + `."
+  ENDED
+}
+
+"What some runs of a job do, such as those on Sundays, or those with one value of a parameter."
+type Variant {
+  "The data stores that these runs read."
+  reads: [DataStore!]! @filtered @cost(times: "3")
+  "The data stores that they write."
+  writes: [DataStore!]! @filtered @cost(times: "3")
+  "The start of the first one."
+  firstSeen: DateTime @filtered
+  "The start of the last one."
+  lastSeen: DateTime @filtered
+  "The usual time between two of them, or null if only one is known."
+  intervalSeconds: Float @filtered
+  "Whether they still occur."
+  activity: Activity! @filtered
 }
 
 """
@@ -2725,7 +2779,10 @@ input RowCondition {
 type Impact {
   "The node that changes."
   root: Node! @filtered
-  "What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide."
+  """
+  What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
+  filters of the catalog hide.
+  """
   affected: [Affected!]! @filtered
   "The same by owner: those for whom the most breaks first, and what has no owner last."
   owners: [AffectedOwner!]! @filtered
@@ -2771,6 +2828,13 @@ type Affected {
   priority: String @filtered
   "Its reads in the last 30 days. It is null if no query log covers it, and for all but the first 200 nodes."
   usage: AffectedUsage @filtered
+  """
+  DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
+  it, so the node also has a ` + "`" + `doubt` + "`" + `.
+  """
+  activity: Activity! @filtered
+  "The start of the last run with that flow, or null if the node is ACTIVE."
+  lastRunAt: DateTime @filtered
 }
 
 "How often an affected data store is read."
@@ -4895,6 +4959,10 @@ type LineageEdge {
   crossRegion: Boolean! @filtered
   "The global table that the flow was reported for, if one of the nodes is a member of it."
   viaGlobal: String @filtered
+  "Whether any job still moves data along the edge. A flow into a view is active for as long as the view exists."
+  activity: Activity! @filtered
+  "The start of the last run with this flow if it is dormant or a one-off, and otherwise null."
+  lastRunAt: DateTime @filtered
 }
 
 "A source that reports a flow."

@@ -510,6 +510,8 @@ type LineageFilter struct {
 	// If false, lineage ends before deleted data stores. If true, they are nodes that do not match: each takes a hop, and is
 	// counted in `hidden.filtered`. Default: lineage passes through them without a hop; see `hidden.temporary`.
 	ThroughDeleted *bool `json:"throughDeleted"`
+	// Leave out dormant and one-off flows, and what only they lead to. Default: false.
+	ActiveOnly *bool `json:"activeOnly"`
 }
 
 // Which materialized views serve queries.
@@ -1605,6 +1607,56 @@ type WriteRecord struct {
 	Partitions []string `json:"partitions"`
 	// The number of rows, if reported.
 	Rows *float64 `json:"rows"`
+}
+
+// Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
+type Activity string
+
+const (
+	// It has a definition, or recurs at its own rhythm.
+	ActivityActive Activity = "ACTIVE"
+	// It has missed several of its turns while other jobs of its reporter ran.
+	ActivityDormant Activity = "DORMANT"
+	// It ran on one occasion, some time ago, and has no definition.
+	ActivityOneOff Activity = "ONE_OFF"
+	// The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
+	ActivityEnded Activity = "ENDED"
+)
+
+var AllActivity = []Activity{
+	ActivityActive,
+	ActivityDormant,
+	ActivityOneOff,
+	ActivityEnded,
+}
+
+func (e Activity) IsValid() bool {
+	switch e {
+	case ActivityActive, ActivityDormant, ActivityOneOff, ActivityEnded:
+		return true
+	}
+	return false
+}
+
+func (e Activity) String() string {
+	return string(e)
+}
+
+func (e *Activity) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Activity(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Activity", str)
+	}
+	return nil
+}
+
+func (e Activity) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
 // A kind of source. Where sources disagree, each fact is taken from the kind that knows it best.

@@ -128,6 +128,10 @@ func affectedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*a
 		return func(w *jsonWriter, v *affectedNode) { w.optionalString(v.Priority()) }
 	case "usage":
 		return orNull(writeField(f, (*affectedNode).Usage, pointerOrNull(newAffectedUsageWriter(ctx, f.Selections).write)))
+	case "activity":
+		return func(w *jsonWriter, v *affectedNode) { w.activity(v.Activity()) }
+	case "lastRunAt":
+		return func(w *jsonWriter, v *affectedNode) { w.time(v.LastRunAt()) }
 	}
 	panic("no field Affected." + f.Name) // unreachable: such a query is invalid
 }
@@ -1182,6 +1186,10 @@ func lineageEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter
 		return func(w *jsonWriter, v *lineageEdge) { w.bool(v.CrossRegion) }
 	case "viaGlobal":
 		return func(w *jsonWriter, v *lineageEdge) { w.optionalString(v.ViaGlobal()) }
+	case "activity":
+		return func(w *jsonWriter, v *lineageEdge) { w.activity(v.Activity()) }
+	case "lastRunAt":
+		return func(w *jsonWriter, v *lineageEdge) { w.time(v.LastRunAt()) }
 	}
 	panic("no field LineageEdge." + f.Name) // unreachable: such a query is invalid
 }
@@ -1596,6 +1604,10 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 		return func(w *jsonWriter, v *process) { w.bool(v.Provisional()) }
 	case "reportedBy":
 		return writeField(f, (*process).ReportedBy, each(newNodeSourceWriter(ctx, f.Selections).write))
+	case "activity":
+		return func(w *jsonWriter, v *process) { w.activity(v.Activity()) }
+	case "variants":
+		return writeLoaded(ctx, f, (*process).Variants, each(newVariantWriter(ctx, f.Selections).write))
 	}
 	panic("no field Process." + f.Name) // unreachable: such a query is invalid
 }
@@ -2304,6 +2316,32 @@ func truncationField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return func(w *jsonWriter, v *Truncation) { w.optionalString(v.After) }
 	}
 	panic("no field Truncation." + f.Name) // unreachable: such a query is invalid
+}
+
+var variantImplementors = []string{"Variant"}
+
+// newVariantWriter returns a writer of the selected fields of Variant.
+func newVariantWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*variant] {
+	return newObjectWriter(ctx, selected, variantImplementors, variantField)
+}
+
+// variantField returns the writer of one selected field of Variant.
+func variantField(ctx context.Context, f graphql.CollectedField) fieldWriter[*variant] {
+	switch f.Name {
+	case "reads":
+		return writeField(f, func(v *variant) []*dataStore { return v.Reads }, each(newDataStoreWriter(ctx, f.Selections).write))
+	case "writes":
+		return writeField(f, func(v *variant) []*dataStore { return v.Writes }, each(newDataStoreWriter(ctx, f.Selections).write))
+	case "firstSeen":
+		return func(w *jsonWriter, v *variant) { w.time(v.FirstSeen) }
+	case "lastSeen":
+		return func(w *jsonWriter, v *variant) { w.time(v.LastSeen) }
+	case "intervalSeconds":
+		return func(w *jsonWriter, v *variant) { w.optionalFloat(v.IntervalSeconds) }
+	case "activity":
+		return func(w *jsonWriter, v *variant) { w.activity(v.Activity) }
+	}
+	panic("no field Variant." + f.Name) // unreachable: such a query is invalid
 }
 
 var writeRecordImplementors = []string{"WriteRecord"}
