@@ -40,7 +40,7 @@ type leads struct {
 	complete bool
 
 	// examined belongs to the computation of jobs.
-	examined map[graph.ID]doubt.Lead
+	examined map[graph.ID][]doubt.Lead
 }
 
 // leadsKey is the name under which the log has the offset at which the node stopped, followed by the IDs in leads.tagged.
@@ -50,7 +50,7 @@ const leadsKey = "doubts/jobs"
 func (n *Node) openLeads() error {
 	l := &n.leads
 	l.jobs, l.twins = newLazyPart("the jobs that were not understood", n.findDoubtfulJobs), newLazyPart("tables with two names", n.findTwins)
-	l.tagged, l.examined = map[graph.ID]bool{}, map[graph.ID]doubt.Lead{}
+	l.tagged, l.examined = map[graph.ID]bool{}, map[graph.ID][]doubt.Lead{}
 	stored, err := n.log.Meta(leadsKey)
 	ids, isCurrent := bytes.CutPrefix(stored, binary.BigEndian.AppendUint64(nil, n.applied.Position))
 	if l.complete = isCurrent || n.applied.Position == 0; isCurrent {
@@ -106,12 +106,18 @@ func (n *Node) noteLeads(b *plan.Batch) {
 		}
 	}
 	for i := range b.Refreshes {
-		if r := &b.Refreshes[i]; r.Record != nil && r.Key.Subject.Kind() == graph.ProcessKind && r.Record.HasOnlyFailed() {
+		if r := &b.Refreshes[i]; r.Record != nil && r.Key.Subject.Kind() == graph.ProcessKind &&
+			(r.Record.HasOnlyFailed() || !l.isTagged(r.Key.Subject) && hasDoubtfulVariants(r.Record)) {
 			l.tagged[r.Key.Subject], ofJobs = true, append(ofJobs, r.Key.Subject)
 		}
 	}
 	l.jobs.invalidate(ofJobs, nil)
 	l.twins.invalidate(ofTwins, added)
+}
+
+func (l *leads) isTagged(id graph.ID) bool {
+	_, known := l.tagged[id]
+	return known
 }
 
 func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Facts) }
@@ -181,7 +187,9 @@ func (n *Node) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int
 		return nil, 0, err
 	}
 
-	all = slices.SortedFunc(maps.Values(l.examined), func(a, b doubt.Lead) int { return a.Job.Compare(b.Job) })
+	for _, id := range slices.SortedFunc(maps.Keys(l.examined), graph.ID.Compare) {
+		all = append(all, l.examined[id]...)
+	}
 	return all, len(all), nil
 }
 
@@ -210,6 +218,15 @@ func (n *Node) findTagged(ctx context.Context) error {
 	}
 	const perView = 1000
 	pace := n.newPacer(scanRest)
+	for r, err := range n.store.Contributions(ctx, graph.Key{}) {
+		if err != nil && !reconcile.IsDamaged(err) {
+			return err
+		}
+		if hasDoubtfulVariants(&r) {
+			found = append(found, r.Subject.ID())
+		}
+		pace.yield(ctx)
+	}
 	for batch := range slices.Chunk(graph.SortedSet(ids), perView) {
 		if err := n.inBackgroundView(ctx, func(v view.View) error {
 			_, err := v.Nodes(ctx, batch, view.WantUncached, func(job view.Node) error {
@@ -243,8 +260,16 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 		if err != nil && !reconcile.IsDamaged(err) {
 			return err
 		}
-		if delete(n.leads.examined, id); lead.Reason != "" {
-			n.leads.examined[id] = lead
+		leads, err := leadsOfVariants(ctx, v, id)
+		if err != nil && !reconcile.IsDamaged(err) {
+			return err
+		}
+		if lead.Reason != "" {
+			leads = append(leads, lead)
+		}
+		delete(n.leads.examined, id)
+		if len(leads) > 0 {
+			n.leads.examined[id] = leads
 		}
 		pace.yield(ctx)
 	}

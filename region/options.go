@@ -54,6 +54,8 @@ type Options struct {
 	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken. It also
 	// makes it follow the variants of jobs, and mark those that no longer run.
 	Jobs bool
+	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted, by the clock of its reporter.
+	RetireAfter time.Duration
 	// Interval, unless nil, returns the longest pause of the schedule in the facets of a job, or 0.
 	Interval func(facet func(name string) []byte) time.Duration
 	// Renamings are carried out from the start on, as by Node.ReplaceRenamed.

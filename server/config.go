@@ -38,7 +38,9 @@ type RegionConfig struct {
 	StoreKey  string    `yaml:"storeKey"`
 	TLS       TLSConfig `yaml:"tls"`
 	Retention Duration  `yaml:"retention"`
-	MinFree   Size      `yaml:"minFree"`
+	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted.
+	RetireAfter Duration `yaml:"retireAfter"`
+	MinFree     Size     `yaml:"minFree"`
 	// Durability is when an event is acknowledged: once it is on disk (local), or on that of a standby, too (replicated).
 	Durability string `yaml:"durability"`
 	// Failover has the addresses of all copies of the region, and FailoverAfter is how long they wait for their primary; see RunRegion.
@@ -162,6 +164,8 @@ func (c *RegionConfig) check() error {
 		return errors.New("data: must not be empty; use the path of a folder")
 	case c.Region == "":
 		return errors.New("region: must not be empty; use the name of the region")
+	case c.RetireAfter < 0:
+		return errors.New("retire-after: must not be negative; 0d keeps all jobs")
 	case c.Retention == 0:
 		return errors.New("retention: must not be 0; -1d keeps old versions forever")
 	case c.Cache == 0:
@@ -212,6 +216,7 @@ func (c *RegionConfig) settings() []setting {
 		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},
 		{"store-key", "PEM `file` with the key of store-cert", (*Text)(&c.StoreKey)},
 		{"retention", "how long old versions are kept, as a `duration` like 90d; -1d keeps them forever", &c.Retention},
+		{"retire-after", "delete jobs that have been dormant or one-offs for this `duration`, like 180d; by default they stay", &c.RetireAfter},
 		{"min-free", "refuse events while less disk space than this `size` is free", &c.MinFree},
 		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},
 		{"cache", "memory for cached rows, as a `size`; flows take about 80 bytes each in addition. With NebulaGraph, less than the default also shrinks buffers and batches", &c.Cache},

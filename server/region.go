@@ -164,7 +164,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	}
 	s.history = c.RunsConfig.newStore()
 	o.Splicer, o.History = s.splicer, s.history
-	o.Interval = scheduledInterval
+	o.Interval, o.RetireAfter = scheduledInterval, time.Duration(c.RetireAfter)
 	o.BatchBytes = int(c.buffer(192))
 	if c.ServeGateways {
 		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, graphWithIndexes{s.graphForStandbys(), filepath.Join(c.Data, "graph")}, logger); err != nil {

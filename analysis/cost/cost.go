@@ -68,13 +68,25 @@ func NewModel(s *snapshot.Snapshot, spent []Amount) *Model {
 		}
 		m.tasks++
 	}
-	m.dag = dag.New(s.Len()+s.Hubs(), func(list []snapshot.Node, n snapshot.Node) []snapshot.Node {
-		if list = m.fed(list, n); s.IsProcess(n) {
+	return m.without(nil)
+}
+
+// without returns the model in which some tasks need no data from some of their inputs. inactive may be nil.
+func (m *Model) without(inactive func(store, task snapshot.Node) bool) *Model {
+	s, next := m.graph, *m
+	next.dag = dag.New(s.Len()+s.Hubs(), func(list []snapshot.Node, n snapshot.Node) []snapshot.Node {
+		from := len(list)
+		list = m.fed(list, n)
+		switch {
+		case s.IsProcess(n):
 			list = m.waiting(list, n)
+		case s.IsDataStore(n) && inactive != nil:
+			active := slices.DeleteFunc(list[from:], func(to snapshot.Node) bool { return s.IsProcess(to) && inactive(n, to) })
+			list = list[:from+len(active)]
 		}
 		return list
 	})
-	return m
+	return &next
 }
 
 // fed appends the nodes that get data from one.

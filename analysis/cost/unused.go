@@ -41,6 +41,8 @@ type UnusedQuery struct {
 	Gaps bool
 	// Core has the nodes with a deadline or a priority, which somebody wants.
 	Core map[snapshot.Node]bool
+	// Inactive, unless nil, reports whether a task no longer reads a data store: that flow is dormant or a one-off.
+	Inactive func(store, task snapshot.Node) bool
 	// FewReads is up to how many reads and calls are little use.
 	FewReads int
 	// MinDays is on how many days a query log must cover a data store for the absence of reads to count.
@@ -91,6 +93,9 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	if q.Gaps {
 		r.Notes = []string{"Nothing is called unused while a region is missing: that region may use it."}
 		return r, nil
+	}
+	if q.Inactive != nil {
+		u.Model = m.without(q.Inactive)
 	}
 	brief := u.dropBriefLogs()
 	u.findShown()
@@ -319,7 +324,7 @@ func (u *unused) findColumns() (unexamined int, err error) {
 	s := u.graph
 	var candidates []snapshot.Node
 	for n := range s.DataStores() {
-		if c := s.Columns(n); c.Read < c.All && u.isStorage(n) && u.isMade(n) && u.isReadByColumn(n) {
+		if c := s.Columns(n); c.Read < c.All && u.isStorage(n) && u.isMade(n) && u.isReadByColumn(n) && !u.isAbandoned(n) {
 			candidates = append(candidates, n)
 		}
 	}
@@ -341,6 +346,13 @@ func (u *unused) findColumns() (unexamined int, err error) {
 		}
 	}
 	return len(candidates) - len(examined), nil
+}
+
+// isAbandoned reports whether only dormant and one-off flows read a data store.
+func (u *unused) isAbandoned(n snapshot.Node) bool {
+	readers := u.graph.Readers(n)
+	isActive := func(task snapshot.Node) bool { return u.Inactive == nil || !u.Inactive(n, task) }
+	return len(readers) > 0 && !slices.ContainsFunc(readers, isActive)
 }
 
 // isReadByColumn reports whether a data store is read, and nothing in the graph reads it without saying which columns.

@@ -60,6 +60,9 @@ func (u *unused) Explain(i int) (e report.Explanation) {
 	case noColumnReader:
 		e.Reason = fmt.Sprintf("No flow leaves %s: %s. No query log says whether people read them.", some, report.Enumerate(columns))
 	}
+	if u.isAbandoned(row.node) {
+		e.Reason += " The jobs that have read it no longer do."
+	}
 	var only []string
 	if row.stores > 1 {
 		only = append(only, report.Plural(int(row.stores)-1, "other data store"))

@@ -20,7 +20,7 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"internal/calendar", "graph", "graph/codec"},
+	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec"},
 	"graph/view":  {"graph", "graph/plan"},
 	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
 
@@ -158,7 +158,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
+	"region":                    {"region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
 	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log", "internal/dated"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
@@ -245,7 +245,7 @@ var layout = map[string][]string{
 	"internal/sqlscore/score": {"ingest/sql"},
 
 	// Development tools and test helpers, which the product does not import.
-	"internal/bench":      {"*"},
+	"internal/bench":      {"internal/simyear", "*"},
 	"internal/bustest":    {"graph", "graph/plan", "graph/view", "region/bus"},
 	"internal/dist":       {},
 	"internal/graphtest":  {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},

@@ -66,7 +66,15 @@ var unusedReport = Definition{
 		}); err != nil {
 			return nil, fmt.Errorf("deadlines: %w", err)
 		}
+		inactive, err := in.inactiveJobs(ctx, s)
+		if err != nil {
+			return nil, err
+		}
 		r, err := m.Unused(cost.UnusedQuery{
+			Inactive: func(store, task snapshot.Node) bool {
+				job := inactive[s.ID(task)]
+				return job != nil && !job.Flow(s.ID(store), graph.ID{}).IsActive()
+			},
 			Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
 			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 				return in.unreadColumns(ctx, s, demand, stores)

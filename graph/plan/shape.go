@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/dated"
 )
 
 // HasOwnRuns reports whether the runs of the record are those of a job. What the region derives from them only borrows
@@ -67,7 +68,8 @@ func (c *Contribution) runsWithShapes() (runs []Run, err error) {
 
 var shapeTable = crc64.MakeTable(crc64.ECMA)
 
-// shape returns Run.Shape for a run whose parts have been loaded. Shapes are stored, so the hash must stay as it is.
+// shape returns Run.Shape for a run whose parts have been loaded. Shapes are stored: after a change of the hash,
+// the next run of each variant looks like a change of its job.
 func (c *Contribution) shape(run *Run) (uint64, error) {
 	if !c.Record.hasShape(run) {
 		return 0, nil
@@ -98,11 +100,9 @@ func (c *Contribution) shape(run *Run) (uint64, error) {
 	return max(crc64.Checksum(b, shapeTable), 1), nil
 }
 
-// dateDigits is the length from which a number in a name is taken for a date.
-const dateDigits = 6
-
 // appendStatements appends the words of SQL without what differs from run to run: literals, comments and dates.
 func appendStatements(b []byte, sql string) []byte {
+	sql, _, _ = dated.Replace(sql)
 	inWord := false
 	for sql != "" {
 		c, rest := sql[0], sql[1:]
@@ -116,9 +116,8 @@ func appendStatements(b []byte, sql string) []byte {
 		case strings.HasPrefix(sql, "/*"):
 			_, rest, _ = strings.Cut(rest, "*/")
 		case '0' <= c && c <= '9':
-			rest = strings.TrimLeft(sql, "0123456789")
-			if digits := sql[:len(sql)-len(rest)]; wasInWord && len(digits) < dateDigits {
-				b = append(b, digits...)
+			if wasInWord {
+				b, inWord = append(b, c), true
 			}
 		case 'a' <= c|0x20 && c|0x20 <= 'z':
 			b, inWord = append(b, c|0x20), true

@@ -148,6 +148,11 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 	}
 	for _, id := range ids {
 		node, ok := facts.node(id, want)
+		if !ok && want&WantFormer != 0 {
+			if node, ok, err = v.formerColumn(ctx, facts, names, id); err != nil {
+				return err
+			}
+		}
 		if !ok {
 			continue
 		}

@@ -82,6 +82,8 @@ const (
 	WantDocumented
 	// WantReports adds the Reports of a data store.
 	WantReports
+	// WantFormer also finds a column that only ended flows refer to, if its data store has no schema.
+	WantFormer
 )
 
 // Union returns what satisfies both.

@@ -32,8 +32,8 @@ func (q *LineageQuery) hash() uint64 {
 	if f.Deleted != SkipDeleted {
 		fmt.Fprintf(h, " Deleted:%d", f.Deleted)
 	}
-	if f.ActiveOnly {
-		fmt.Fprint(h, " ActiveOnly")
+	if f.ActiveOnly || len(f.Environments) > 0 {
+		fmt.Fprintf(h, " ActiveOnly:%v Environments:%q", f.ActiveOnly, f.Environments)
 	}
 	return h.Sum64()
 }

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -21,12 +22,14 @@ type NodeFilter struct {
 	PassThrough bool
 	// Deleted determines what happens at deleted data stores.
 	Deleted DeletedMode
+	// Environments has "production" for the nodes without one.
+	Environments []string `json:",omitempty"`
 	// ActiveOnly omits dormant and one-off flows.
 	ActiveOnly bool `json:",omitempty"`
 }
 
 func (f *NodeFilter) selects() bool {
-	return f.Deleted == FilterDeleted ||
+	return f.Deleted == FilterDeleted || len(f.Environments) > 0 ||
 		len(f.Namespaces)+len(f.Regions)+len(f.DataStoreKinds)+len(f.ProcessKinds)+len(f.Platforms)+len(f.Owners)+len(f.Tags) > 0
 }
 
@@ -62,5 +65,5 @@ func (f *NodeFilter) matches(n *view.Node) bool {
 	}
 	return any(f.Namespaces, n.Name.Namespace) && any(f.Regions, n.Name.Region) &&
 		any(kinds, n.Facts.Kind) && (len(f.Platforms) == 0 || n.Name.Kind == graph.ProcessKind || any(f.Platforms, n.Facts.Platform)) &&
-		any(f.Owners, n.Facts.Owners...) && any(f.Tags, tags...)
+		any(f.Owners, n.Facts.Owners...) && any(f.Tags, tags...) && any(f.Environments, cmp.Or(n.Environment, "production"))
 }

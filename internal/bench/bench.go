@@ -16,6 +16,8 @@ import (
 
 // Options select what is measured. Every field has a default.
 type Options struct {
+	// Server is the URL of the server for the benchmark year, if that is not to start one.
+	Server string
 	// Tasks is the size of the generated platform. Default: 100,000.
 	Tasks int
 	// Sizes are the sizes of the platforms that growth and open compare. Default: 10,000 and 100,000.
@@ -63,6 +65,7 @@ var benchmarks = []benchmark{
 	{"memory", "bytes of memory per flow and node", (*suite).memory},
 	{"queries", "GraphQL queries per second over HTTP, and their latency", (*suite).queries},
 	{"ingest", "events per second, new and unchanged, and events per fsync", (*suite).ingest},
+	{"year", "how right the lineage of 2,000 changing jobs is on each tenth day of a year", (*suite).year},
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
 	{"programs", "the same for 5,000 files of Python, of which a tenth move data", (*suite).programs},
@@ -98,7 +101,7 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"doubts", "sizing", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
+var optional = []string{"year", "doubts", "sizing", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

@@ -43,6 +43,7 @@ func main() {
 		"storaged1 to storaged3; or ngql and statements")
 	flag.StringVar(&o.Marquez, "marquez", "", "`URL` of a running Marquez with an empty database, which marquez fills")
 	flag.StringVar(&o.MarquezPIDs, "marquez-pids", "", "the `processes` of that Marquez and of its PostgreSQL, separated by commas, for their memory")
+	flag.StringVar(&o.Server, "server", "", "`URL` of an empty server of any release, which year fills in place of its own")
 	against := flag.String("against", "",
 		"also run the benchmarks of this git `revision`, and fail if a rate, time or size is over 10% worse than there")
 	rounds := flag.Int("rounds", 3, "with -against: how many `times` each side runs")

@@ -61,6 +61,7 @@ var withheldMessages = map[Kind]string{
 	PartlyUnderstood: "a job on the way was only partly understood",
 	Unread:           "a file that was not understood may have flows that are missing here",
 	GuessedName:      "a name on the way is a guess",
+	Lapsed:           "a job has lately stopped reading it, and may do so again",
 	Twin:             "a data store on the way probably has a second name, with further flows",
 }
 

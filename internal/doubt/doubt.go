@@ -32,11 +32,12 @@ const (
 	NoLog            Kind = "NO_LOG"
 	NoTags           Kind = "NO_TAGS"
 	Pending          Kind = "PENDING"
+	Lapsed           Kind = "LAPSED"
 	Depth            Kind = "DEPTH"
 )
 
 // Kinds has all kinds, in the order in which answers list them.
-var Kinds = []Kind{Gap, Cut, PartlyUnderstood, Unread, Twin, GuessedName, FailingSource, NoRuns, NoLog, NoTags, Pending, Depth}
+var Kinds = []Kind{Gap, Cut, PartlyUnderstood, Unread, Twin, GuessedName, Lapsed, FailingSource, NoRuns, NoLog, NoTags, Pending, Depth}
 
 // A Doubt is one reason why an answer may be short or wrong.
 type Doubt struct {
@@ -76,6 +77,7 @@ var remedies = map[Kind]string{
 		"then exclude the file in .headwater.yml.",
 	Twin:          "If they are one table, join them: headwater doctor prints the lines.",
 	GuessedName:   "State the value in .headwater.yml, or with the flags of headwater scan.",
+	Lapsed:        "Look at the job, or wait for its next runs. Scanning its definition settles such questions.",
 	FailingSource: "Mend the source or scan it again; headwater doctor shows its state.",
 	NoRuns:        "Have the scheduler send OpenLineage events, or load dbt's run results.",
 	NoLog:         "Connect the query log of the database.",

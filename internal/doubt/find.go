@@ -26,6 +26,8 @@ type Scope struct {
 	Everything bool
 	// Logs is set if it rests on the logs of queries.
 	Logs bool
+	// Lapses is set if it also concerns the jobs that have lately stopped reading the root.
+	Lapses bool
 }
 
 // maxStores is the number of data stores beyond which a scope counts as the whole graph.
@@ -52,7 +54,12 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 	if f.Everything {
 		f.hitEverything()
 	}
+	lapses, err := f.describeLapses(ctx)
+	if err != nil {
+		return nil, err
+	}
 	doubts, err := f.describeHits(ctx)
+	doubts = append(doubts, lapses...)
 	if err == nil && (f.Everything || len(s.Readers)+len(s.Writers) > 0) {
 		var pending []Doubt
 		pending, err = f.describePending(ctx)

@@ -15,7 +15,7 @@ import (
 
 // A Lead is something that may hold flows which the graph lacks.
 type Lead struct {
-	// Kind is PartlyUnderstood, Unread, GuessedName or Twin.
+	// Kind is PartlyUnderstood, Unread, GuessedName, Twin or Lapsed.
 	Kind   Kind
 	Reason string
 	// Causes are the reasons that concern some of its tables more.
@@ -115,7 +115,8 @@ func (l *Lead) isSubstantial() bool {
 type Part struct {
 	// Version differs whenever the leads do.
 	Version uint64
-	Leads   []Lead
+	// Lapses has the leads of the kind Lapsed, which few answers need, and Leads the others.
+	Leads, Lapses []Lead
 
 	once sync.Once
 	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that use tables whose
@@ -136,10 +137,18 @@ type posting struct {
 
 // Replace returns a part with other leads, or p if it has the same. p may be nil.
 func (p *Part) Replace(leads []Lead) *Part {
-	if p != nil && reflect.DeepEqual(p.Leads, leads) {
+	next := &Part{Version: rand.Uint64()}
+	for _, l := range leads {
+		if l.Kind == Lapsed {
+			next.Lapses = append(next.Lapses, l)
+		} else {
+			next.Leads = append(next.Leads, l)
+		}
+	}
+	if p != nil && reflect.DeepEqual(p.Leads, next.Leads) && reflect.DeepEqual(p.Lapses, next.Lapses) {
 		return p
 	}
-	return &Part{Version: rand.Uint64(), Leads: leads}
+	return next
 }
 
 // indexed returns p once it has its maps.

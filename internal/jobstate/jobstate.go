@@ -159,7 +159,7 @@ func (x *Index) findViews(ctx context.Context, jobs []graph.ID) error {
 	}
 	isView := map[graph.ID]bool{}
 	more, err := x.view.Nodes(ctx, graph.SortedSet(stores), 0, func(n view.Node) error {
-		isView[n.ID] = strings.HasSuffix(n.Facts.Kind, "VIEW")
+		isView[n.ID] = strings.HasSuffix(n.Facts.Kind, "VIEW") && n.Environment == ""
 		return nil
 	})
 	for job, list := range outputs {
@@ -203,7 +203,7 @@ func (j *Job) Flow(from, to graph.ID) State {
 		state = j.State
 	}
 
-	// A view depends on its inputs for as long as it exists.
+	// A view depends on its inputs for as long as it exists. Those of sandboxes are seldom reported to be dropped.
 	if feedsView {
 		return State{LastRun: state.LastRun}
 	}

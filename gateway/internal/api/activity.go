@@ -113,3 +113,6 @@ func (n *affectedNode) Activity() Activity { return activityOf(n.Entry.Activity)
 
 // LastRunAt implements the GraphQL field Affected.lastRunAt.
 func (n *affectedNode) LastRunAt() Time { return Time(n.Entry.LastRun) }
+
+// Environment implements the GraphQL fields DataStore.environment and Process.environment.
+func (n listedNode) Environment() *string { return optional(n.Node.Environment) }

@@ -133,7 +133,7 @@ func checkFilter(f *LineageFilter) error {
 		return nil
 	}
 	n := len(f.Namespaces) + len(f.Regions) + len(f.DataStoreKinds) + len(f.ProcessKinds) + len(f.Platforms) +
-		len(f.Owners) + len(f.Tags) + len(f.Origins) + len(f.Operators)
+		len(f.Owners) + len(f.Tags) + len(f.Origins) + len(f.Operators) + len(f.Environments)
 	if n > maxFilterValues {
 		return badInput("filter: has %d values; the maximum is %d", n, maxFilterValues)
 	}
@@ -149,7 +149,7 @@ func newNodeFilter(f *LineageFilter) walk.NodeFilter {
 		Namespaces: f.Namespaces, Regions: f.Regions, DataStoreKinds: f.DataStoreKinds, ProcessKinds: f.ProcessKinds,
 		Platforms: f.Platforms, Owners: f.Owners, Tags: f.Tags, Origins: f.Origins,
 		PassThrough: f.PassThrough == nil || *f.PassThrough, Deleted: deletedMode(f.ThroughDeleted),
-		ActiveOnly: f.ActiveOnly != nil && *f.ActiveOnly,
+		ActiveOnly: f.ActiveOnly != nil && *f.ActiveOnly, Environments: f.Environments,
 	}
 }
 

@@ -460,6 +460,7 @@ var objectBindings = []executor.Object{
 		{Name: "producers", Go: (*dataStore).Producers},
 		{Name: "consumers", Go: (*dataStore).Consumers},
 		{Name: "reportedBy", Go: (*dataStore).ReportedBy},
+		{Name: "environment", Go: (*dataStore).Environment},
 	}},
 	{Name: "DayRange", Go: (*DayRange)(nil), Fields: []executor.Field{
 		{Name: "from", Go: "From"},
@@ -978,6 +979,7 @@ var objectBindings = []executor.Object{
 		{Name: "reportedBy", Go: (*process).ReportedBy},
 		{Name: "activity", Go: (*process).Activity},
 		{Name: "variants", Go: (*process).Variants},
+		{Name: "environment", Go: (*process).Environment},
 	}},
 	{Name: "Query", Go: ResolverRoot.Query, Fields: []executor.Field{
 		{Name: "node", Go: QueryResolver.Node, Args: []string{"of"}},
@@ -1519,6 +1521,7 @@ var inputBindings = []executor.Input{
 		{Name: "showUnimportant", Go: "ShowUnimportant"},
 		{Name: "throughDeleted", Go: "ThroughDeleted"},
 		{Name: "activeOnly", Go: "ActiveOnly"},
+		{Name: "environments", Go: "Environments"},
 	}),
 	executor.NewInput[catalog.Pattern]("NodePattern", []executor.Field{
 		{Name: "namespace", Go: "Namespace"},
@@ -1838,6 +1841,8 @@ input LineageFilter {
   throughDeleted: Boolean @deprecated(reason: "Omit it: lineage passes through deleted data stores.")
   "Leave out dormant and one-off flows, and what only they lead to. Default: false."
   activeOnly: Boolean
+  "Only nodes of these environments. ` + "`" + `production` + "`" + ` selects those that have none."
+  environments: [String!]
 }
 
 "The fields that data stores, columns and processes have in common."
@@ -2212,6 +2217,8 @@ type DataStore implements Node {
   consumers: [Process!]! @filtered @cost(times: "10")
   "The sources that describe the data store, and the processes that do so when they write it."
   reportedBy: [NodeSource!]! @filtered @cost(times: "10")
+  "The build of a pull request or the sandbox that it belongs to, by its name or by a rule. It is null for production."
+  environment: String @filtered
 }
 
 "A column of a data store. Its region, namespace, name, owners and times are those of the data store."
@@ -2331,6 +2338,8 @@ type Process implements Node {
   runs are alike, and with ` + "`" + `asOf` + "`" + `.
   """
   variants: [Variant!]! @filtered @cost(times: "3")
+  "The build of a pull request or the sandbox that it belongs to, by its name or by a rule. It is null for production."
+  environment: String @filtered
 }
 
 """
@@ -2402,6 +2411,8 @@ enum DoubtKind {
   PENDING
   "The lineage goes on beyond the depth that was asked for."
   DEPTH
+  "A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet."
+  LAPSED
 }
 
 """

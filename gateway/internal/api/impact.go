@@ -82,19 +82,19 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, err
 	}
 	s.prefetch(v, of, &walk.LineageQuery{Depth: walk.Unlimited, Limit: limit}, 0)
-	root, gaps, err := s.findNode(ctx, v, "of", of, 0)
+	root, analyzed, gaps, err := s.findChanging(ctx, v, of)
 	if err != nil {
 		return nil, err
 	}
 	o.Roots = []view.Node{*root}
 	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
-	result, err := affected.Analyze(analysisCtx, v.View, o)
+	result, err := affected.Analyze(analysisCtx, analyzed, o)
 	if err != nil {
 		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
 	}
 	m := &impact{result: result, asOf: v.asOf, Truncated: s.truncation(result.Cut)}
-	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(v.View), restricted: v.restricted, asOf: v.asOf}, root.ID)
+	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(analyzed), restricted: v.restricted, asOf: v.asOf}, root.ID)
 	if err != nil {
 		return nil, fmt.Errorf("details of the impact of %s: %w", root.Name, err)
 	}
@@ -102,6 +102,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	m.Complete = m.Truncated == nil && len(m.Gaps) == 0
 	if wantsDoubts(ctx) {
 		scope := scopeOfImpact(root.ID, result)
+		scope.Lapses = v.asOf == ""
 		if change != affected.Data && root.ID.Kind() == graph.DataStoreKind { // what writes it may break, too
 			scope.Writers = []graph.ID{root.ID}
 		}

@@ -512,6 +512,8 @@ type LineageFilter struct {
 	ThroughDeleted *bool `json:"throughDeleted"`
 	// Leave out dormant and one-off flows, and what only they lead to. Default: false.
 	ActiveOnly *bool `json:"activeOnly"`
+	// Only nodes of these environments. `production` selects those that have none.
+	Environments []string `json:"environments"`
 }
 
 // Which materialized views serve queries.
@@ -1934,6 +1936,8 @@ const (
 	DoubtKindPending DoubtKind = "PENDING"
 	// The lineage goes on beyond the depth that was asked for.
 	DoubtKindDepth DoubtKind = "DEPTH"
+	// A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet.
+	DoubtKindLapsed DoubtKind = "LAPSED"
 )
 
 var AllDoubtKind = []DoubtKind{
@@ -1949,11 +1953,12 @@ var AllDoubtKind = []DoubtKind{
 	DoubtKindNoTags,
 	DoubtKindPending,
 	DoubtKindDepth,
+	DoubtKindLapsed,
 }
 
 func (e DoubtKind) IsValid() bool {
 	switch e {
-	case DoubtKindGap, DoubtKindCut, DoubtKindPartlyUnderstood, DoubtKindUnread, DoubtKindTwin, DoubtKindGuessedName, DoubtKindSource, DoubtKindNoRuns, DoubtKindNoLog, DoubtKindNoTags, DoubtKindPending, DoubtKindDepth:
+	case DoubtKindGap, DoubtKindCut, DoubtKindPartlyUnderstood, DoubtKindUnread, DoubtKindTwin, DoubtKindGuessedName, DoubtKindSource, DoubtKindNoRuns, DoubtKindNoLog, DoubtKindNoTags, DoubtKindPending, DoubtKindDepth, DoubtKindLapsed:
 		return true
 	}
 	return false

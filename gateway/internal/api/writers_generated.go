@@ -596,6 +596,8 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 		return writeRelated(ctx, f, (*dataStore).consumers, newProcessWriter(ctx, f.Selections))
 	case "reportedBy":
 		return writeField(f, (*dataStore).ReportedBy, each(newNodeSourceWriter(ctx, f.Selections).write))
+	case "environment":
+		return func(w *jsonWriter, v *dataStore) { w.optionalString(v.Environment()) }
 	}
 	panic("no field DataStore." + f.Name) // unreachable: such a query is invalid
 }
@@ -1608,6 +1610,8 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 		return func(w *jsonWriter, v *process) { w.activity(v.Activity()) }
 	case "variants":
 		return writeLoaded(ctx, f, (*process).Variants, each(newVariantWriter(ctx, f.Selections).write))
+	case "environment":
+		return func(w *jsonWriter, v *process) { w.optionalString(v.Environment()) }
 	}
 	panic("no field Process." + f.Name) // unreachable: such a query is invalid
 }

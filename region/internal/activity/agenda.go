@@ -78,7 +78,7 @@ func (a *Agenda) Add(job graph.ID, r *plan.Record, due func(graph.ID)) {
 }
 
 // Load is Add for a record that was stored before the start. It makes no job due.
-func (a *Agenda) Load(r *plan.Record) {
+func (a *Agenda) Load(r *plan.Record, rests bool) {
 	days := r.RunDays()
 	if days.IsZero() {
 		return
@@ -90,11 +90,11 @@ func (a *Agenda) Load(r *plan.Record) {
 	rep.days = rep.days.Union(days)
 	if _, known := rep.jobs[jobKey(job[:])]; !known {
 		last := days.Last()
-		rep.jobs[jobKey(job[:])] = entry{last: last, due: last + casualAfter, rests: r.Activity != graph.Active}
+		rep.jobs[jobKey(job[:])] = entry{last: last, due: last + casualAfter, rests: rests}
 	}
 }
 
-// Due returns the active jobs that have not run for some days.
+// Due returns the jobs that have not run for some days, and do not rest.
 func (a *Agenda) Due() (jobs []graph.ID) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

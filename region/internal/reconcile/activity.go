@@ -61,7 +61,7 @@ func (a *activities) examine(ctx context.Context, b *batch) error {
 			if err != nil && !IsDamaged(err) {
 				return err
 			}
-			a.agenda.Load(&record)
+			a.agenda.Load(&record, record.Activity != graph.Active && r.options.RetireAfter == 0)
 			yield(ctx)
 		}
 		a.filled.Store(true)
@@ -87,12 +87,14 @@ func (a *activities) examine(ctx context.Context, b *batch) error {
 	return b.conclude(ctx, deltas, nil)
 }
 
-// conclude returns the tasks that give all records of a job its activity. It is active if any source shows that.
+// conclude returns the tasks that give all records of a job its activity, or the deletions that retire it. It is
+// active if any source shows that.
 func (a *activities) conclude(g *jobGraph, job graph.ID) (deltas []graph.Delta) {
 	records := slices.DeleteFunc(g.records(job), func(r *plan.Record) bool {
 		return !r.HasOwnRuns() || len(r.Runs) == 0 || r.Origin == graph.JoinOrigin || graph.IsDeclaration(r.Origin)
 	})
-	state, since := graph.OneOff, int64(0)
+	state := graph.OneOff
+	var since, reported int64
 	for _, r := range records {
 		own, day, rests := graph.Active, calendar.Day(0), true
 		switch {
@@ -100,16 +102,23 @@ func (a *activities) conclude(g *jobGraph, job graph.ID) (deltas []graph.Delta) 
 			own = state // it has no say
 		case !isStanding(r):
 			own, day = a.judge(g, job, r)
-			rests = own != graph.Active
+			rests, reported = own != graph.Active, max(reported, a.agenda.Days(r).Last().Start())
 		}
 		a.agenda.Postpone(r, day, rests)
 		state, since = min(state, own), max(since, day.Start())
 	}
+	after := int64(a.reconciler.options.RetireAfter)
+	retires := after > 0 && state != graph.Active && reported != 0 && !a.outputsOf(g, job).hasView
 
 	for _, r := range records {
 		d := graph.Delta{Task: graph.SetActivity, Subject: r.Subject, Origin: r.Origin}
 		if state != graph.Active && r.DeletedAt() == 0 {
 			d.Activity, d.Time = state, since
+			if retires && reported-since >= after {
+				d = graph.Delta{Subject: r.Subject, Origin: r.Origin, State: graph.Deleting, Time: since + after}
+			} else if retires {
+				a.agenda.Postpone(r, calendar.DayOf(since)+calendar.DayOf(after), false)
+			}
 		}
 		if d.Activity != r.Activity || d.Time != r.InactiveSince {
 			deltas = append(deltas, d)
@@ -134,28 +143,37 @@ func (a *activities) judge(g *jobGraph, job graph.ID, r *plan.Record) (graph.Act
 		report.Interval = o.Interval(func(name string) []byte { return g.Facet(r.Subject.ID(), name) })
 	}
 
-	// What the job writes shows whether it is meant to last.
-	var outputs []graph.ID
-	for _, f := range g.uses(job, graph.Downstream) {
-		outputs = append(outputs, f.To)
-	}
-	isSandbox := func(name graph.Name) bool { return o.Environment != nil && o.Environment(name) != "" }
-	inSandbox, createsView := len(outputs) > 0, false
-	_, err := g.view.Nodes(g.ctx, graph.SortedSet(outputs), view.WantUncached, func(n view.Node) error {
-		inSandbox = inSandbox && isSandbox(n.Name)
-		createsView = createsView || n.Deleted == 0 && strings.HasSuffix(n.Facts.Kind, "VIEW")
-		return nil
-	})
-	g.fail(err)
-	inSandbox = inSandbox || isSandbox(r.Subject)
-
 	// The statement that has created a view is its definition.
+	writes := a.outputsOf(g, job)
+	inSandbox := writes.inSandbox || a.isSandbox(r.Subject)
 	isLogged := graph.AuthorityOf(r.Origin, "") == graph.ByObservation
-	if createsView && !inSandbox && (report.Once || isLogged) {
+	if writes.hasView && (report.Once || isLogged) {
 		return graph.Active, report.Reporter.Last() + viewRecheck
 	}
 	report.Casual = inSandbox || isLogged && strings.HasPrefix(r.Subject.Name, "CREATE ")
 	return activity.Judge(report)
+}
+
+// outputs shows whether what a job writes is meant to last.
+type outputs struct{ inSandbox, hasView bool }
+
+func (a *activities) outputsOf(g *jobGraph, job graph.ID) (o outputs) {
+	var ids []graph.ID
+	for _, f := range g.uses(job, graph.Downstream) {
+		ids, o.inSandbox = append(ids, f.To), true
+	}
+	_, err := g.view.Nodes(g.ctx, graph.SortedSet(ids), view.WantUncached, func(n view.Node) error {
+		o.inSandbox = o.inSandbox && a.isSandbox(n.Name)
+		o.hasView = o.hasView || n.Deleted == 0 && strings.HasSuffix(n.Facts.Kind, "VIEW") && !a.isSandbox(n.Name)
+		return nil
+	})
+	g.fail(err)
+	return o
+}
+
+func (a *activities) isSandbox(name graph.Name) bool {
+	environment := a.reconciler.options.Environment
+	return environment != nil && environment(name) != ""
 }
 
 // viewRecheck is the number of days after which the creator of a view is judged again, since the view may be gone.

@@ -64,6 +64,8 @@ type Options struct {
 	Tables func(ctx context.Context, v view.View, subject graph.Name, c *graph.Content) *graph.Content
 	// Interval returns the longest pause of the schedule in the facets of a job, or 0.
 	Interval func(facet func(name string) []byte) time.Duration
+	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted.
+	RetireAfter time.Duration
 	// Environment returns that of a name, or "" for production.
 	Environment func(graph.Name) string
 	// Replaces enables the stage of lifetimes.

@@ -1,0 +1,57 @@
+package doubt
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// OfLapsedInput returns the lead for a data store that the latest runs of a job no longer read.
+func OfLapsedInput(job graph.ID, input graph.LapsedInput) Lead {
+	day := time.Unix(0, input.Last).UTC().Format(time.DateOnly)
+	return Lead{Kind: Lapsed, Job: job, Reads: []graph.ID{input.Name.ID()}, Reason: day}
+}
+
+// describeLapses returns a doubt for each job that has lately stopped reading the root. Its next run may read it again.
+func (f *finder) describeLapses(ctx context.Context) (doubts []Doubt, _ error) {
+	root := f.Root.Base()
+	if !f.Lapses || !slices.ContainsFunc(f.Parts, func(p *Part) bool { return len(p.Lapses) > 0 }) {
+		return nil, nil
+	}
+	names, err := f.load(ctx, []graph.ID{root}, 0)
+	if err != nil {
+		return nil, err
+	}
+	var leads []Lead
+	var ids []graph.ID
+	for _, p := range f.Parts {
+		for _, l := range p.Lapses {
+			if names[l.Reads[0]] != nil {
+				leads, ids = append(leads, l), append(ids, l.Job)
+			}
+		}
+	}
+	jobs, err := f.load(ctx, ids, 0)
+	if err != nil || len(jobs) == 0 {
+		return nil, err
+	}
+
+	// Another source of the job may still have the flow.
+	readers, gaps, err := view.Uses(ctx, f.view, []graph.ID{root}, graph.Downstream)
+	f.gaps = append(f.gaps, gaps...)
+	for _, l := range leads {
+		switch job := jobs[l.Job]; {
+		case job == nil || slices.Contains(readers[root], job.ID):
+		case f.withheld:
+			doubts = append(doubts, f.withhold(Lapsed, []graph.ID{root}))
+		default:
+			const format = "the job %s last read %s on %s: it was changed, or reads it only in some runs"
+			store := names[l.Reads[0]].Name.Name
+			doubts = append(doubts, New(Lapsed, []graph.ID{job.ID, root}, format, job.Name.Name, store, l.Reason))
+		}
+	}
+	return doubts, err
+}

@@ -1,0 +1,75 @@
+package region
+
+import (
+	"context"
+	"fmt"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/doubt"
+	"headwater/region/internal/variants"
+)
+
+// tooManyVariants is the reason to doubt a job whose variation is cut.
+var tooManyVariants = fmt.Sprintf("its runs differ in too many ways, so older ones are left out (at most %d variants, "+
+	"and %d that have run once)", variants.MaxVariants, variants.MaxSeenOnce)
+
+// hasDoubtfulVariants reports whether a record has flows that the graph may lack.
+func hasDoubtfulVariants(r *plan.Record) bool {
+	return r.Variation != nil && (r.Variation.Cut || len(r.Variation.Lapsed) > 0) && r.DeletedAt() == 0
+}
+
+// leadsOfVariants returns the leads for the inputs that a process has lately stopped reading, and for the data stores
+// of the variants that are cut.
+func leadsOfVariants(ctx context.Context, v view.View, id graph.ID) (leads []doubt.Lead, _ error) {
+	contributions, err := view.StoredContributions(ctx, v, id)
+	for _, c := range contributions {
+		if !hasDoubtfulVariants(&c.Record) || c.Record.Activity != graph.Active {
+			continue
+		}
+		for _, input := range c.Record.Variation.Lapsed {
+			leads = append(leads, doubt.OfLapsedInput(id, input))
+		}
+		if c.Record.Variation.Cut {
+			lead, err := leadOfCut(id, c, contributions)
+			if err != nil {
+				return nil, err
+			}
+			leads = append(leads, lead)
+		}
+	}
+	return leads, err
+}
+
+// leadOfCut returns the lead with the data stores that only the earlier runs of a contribution have, or their SQL.
+func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution) (doubt.Lead, error) {
+	shown := map[graph.ID]bool{}
+	for _, variant := range cut.Record.Variants() {
+		for _, store := range variant.Writes {
+			shown[store] = true
+		}
+	}
+	lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id, Reason: tooManyVariants}
+	for _, c := range all {
+		if c != cut && c.Record.Origin != graph.DerivedOrigin(cut.Record.Origin) {
+			continue
+		}
+		contents, err := c.Contents()
+		if err != nil {
+			return lead, err
+		}
+		for _, content := range contents {
+			for i := range content.Writes {
+				if w := &content.Writes[i]; !shown[w.Name.ID()] {
+					lead.Writes = append(lead.Writes, w.Name.ID())
+					content.InputsOf(w).EachSource(func(s *graph.Source) {
+						lead.Reads = append(lead.Reads, s.Name.DataStore().ID())
+					})
+				}
+			}
+		}
+	}
+	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)
+	return lead, nil
+}
