@@ -31,6 +31,7 @@ func (g *Gateway) Runs(ctx context.Context, q health.Question) (all health.Answe
 		return a, err
 	})
 	for _, a := range answers {
+		all.Oldest = health.Later(all.Oldest, a.value.Oldest)
 		all.Found, all.Tasks, all.Cut = append(all.Found, a.value.Found...), append(all.Tasks, a.value.Tasks...), all.Cut || a.value.Cut
 	}
 	return all, gaps, nil

@@ -311,7 +311,7 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 		scripts = nil // all of their tables are known
 	}
 	if lead.Reason == "" && len(lead.Writes) == 0 {
-		return leadOfFailures(id, contributions)
+		return n.leadOfFailures(ctx, v, id, contributions)
 	}
 	if lead.Reason == "" {
 		return lead, nil
@@ -338,19 +338,44 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 
 // leadOfFailures returns the lead for a process that has tried to write data stores, and has no lineage since all its runs have failed.
 // It has no reason for any other process.
-func leadOfFailures(id graph.ID, contributions []*plan.Contribution) (doubt.Lead, error) {
+func (n *Node) leadOfFailures(ctx context.Context, v view.View, id graph.ID, contributions []*plan.Contribution) (doubt.Lead, error) {
 	lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id, OnlyFailed: true}
 	for _, stored := range contributions {
 		attempt, err := stored.Attempted()
+		if attempt != nil && len(attempt.Writes) == 0 && n.options.Derive != nil {
+			attempt, err = n.deriveAttempt(ctx, v, stored.Record.Subject, attempt)
+		}
 		if err != nil {
 			return doubt.Lead{}, err
 		}
-		for _, d := range cmp.Or(attempt, &graph.Content{}).Writes {
+		if attempt == nil {
+			continue
+		}
+		for _, d := range attempt.Reads {
+			lead.TriedReads = append(lead.TriedReads, d.Name.ID())
+		}
+		for _, d := range attempt.Writes {
 			lead.Reason, lead.Writes = "all of its runs have failed, so it has no lineage", append(lead.Writes, d.Name.ID())
 		}
 	}
 	lead.Writes = graph.SortedSet(lead.Writes)
 	return lead, nil
+}
+
+// deriveAttempt returns the lineage of the SQL of a failed run, or nil.
+func (n *Node) deriveAttempt(ctx context.Context, v view.View, job graph.Name, c *graph.Content) (_ *graph.Content, failed error) {
+	defer func() {
+		if r := recover(); r != nil {
+			n.logPanic("reading SQL", &graph.Delta{Subject: job}, r)
+		}
+	}()
+	noColumns := func(graph.Name) ([]string, bool) { return nil, false }
+	derived, _ := n.options.Derive.Content(job, c, noColumns, func(table []string) (graph.Name, bool) {
+		name, ok, err := FindTable(ctx, v, job, c.Dialect, table)
+		failed = cmp.Or(failed, err)
+		return name, ok
+	})
+	return confine(derived, c.Writable), failed
 }
 
 // reliesOnSQL reports whether only its SQL says what a job reads. A producer that lists inputs, or a rename or a drop, has named all

@@ -49,7 +49,7 @@ func (s *Region) routes() (http.Handler, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
 		},
-		Declare: s.declareForClient, Usage: s.usageForClient, Runs: s.Runs, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
+		Declare: s.declareForClient, Usage: s.usageForClient, Runs: s.runsWithLineage, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
 	})
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func (s *Region) routes() (http.Handler, error) {
 
 // routeGateways adds the routes on which the region answers gateways.
 func (s *Region) routeGateways() (err error) {
-	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Usage: s.usage, Runs: s.answerRuns, Doubts: s.doubts, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
+	s.partialWalks, err = rpc.NewHandler(rpc.HandlerOptions{Region: s.config.Region, Reader: s.Node, Write: s.write, Usage: s.usage, Runs: s.answerRunsWithLineage, Doubts: s.doubts, Log: s.logger, Status: func(context.Context) (rpc.Status, error) {
 		st := s.Node.Status()
 		head, _ := s.Node.Head()
 		return rpc.Status{

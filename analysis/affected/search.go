@@ -84,7 +84,29 @@ type link struct {
 	stated         bool // it is from the definition of a page or an API
 }
 
+// addTasks adds the tasks of a root such as a DAG to the roots.
+func (s *search) addTasks(ctx context.Context) error {
+	s.Roots = slices.Clip(s.Roots)
+	for _, root := range s.Roots {
+		tasks, cut, gaps, err := view.Tasks(ctx, s.view, &root)
+		if err != nil {
+			return err
+		}
+		s.result.Gaps = append(s.result.Gaps, gaps...)
+		if cut {
+			s.result.Cut = walk.CutLimit
+		}
+		for _, id := range tasks {
+			s.Roots, s.result.Tasks = append(s.Roots, view.Node{ID: id}), append(s.result.Tasks, id)
+		}
+	}
+	return nil
+}
+
 func (s *search) run(ctx context.Context) error {
+	if err := s.addTasks(ctx); err != nil {
+		return err
+	}
 	for _, root := range s.Roots {
 		if n := s.result.nodes[root.ID.Base()]; n == nil {
 			n = s.add(root.ID.Base())

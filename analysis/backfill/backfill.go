@@ -141,6 +141,9 @@ func (p *planner) spread(ctx context.Context) error {
 	for _, root := range p.Roots {
 		roots, p.changes[root.ID.Base()] = append(roots, root.ID.Base()), change{p.Column, p.Days}
 	}
+	for _, task := range p.result.Tasks {
+		roots, p.changes[task] = append(roots, task), change{p.Column, p.Days}
+	}
 	if err := p.scripts.Load(ctx, tasks); err != nil {
 		return err
 	}

@@ -9,10 +9,11 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/runuse"
 )
 
 // partitionNames are the names by which the column with the day is recognized, the most likely first.
-var partitionNames = []string{"dt", "ds", "pt", "p_date", "partition_date", "event_date", "date", "day"}
+var partitionNames = runuse.DayColumns
 
 // A change is the part of a data store that changes.
 type change struct {

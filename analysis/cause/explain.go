@@ -29,6 +29,8 @@ type Sources struct {
 	Reader   view.Reader
 	Runs     health.Source
 	Declared health.Declarations
+	// Attempts may be nil. Jobs that have only failed are then upstream of nothing.
+	Attempts upstream.Attempts
 }
 
 // A Finding is a problem, or a change as a problem that has not ended.

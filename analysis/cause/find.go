@@ -68,7 +68,7 @@ func Find(ctx context.Context, s Sources, q Query) (a Answer, err error) {
 			return a, err
 		}
 	}
-	g, err := upstream.Load(ctx, s.View, []graph.ID{q.Root.Base()}, upstream.Options{Limit: q.Limit, Keep: r.columns.stores()})
+	g, err := upstream.Load(ctx, s.View, []graph.ID{q.Root.Base()}, upstream.Options{Limit: q.Limit, Keep: r.columns.stores(), Attempts: s.Attempts})
 	if err != nil {
 		return a, err
 	}

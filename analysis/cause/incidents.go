@@ -46,7 +46,7 @@ func Incidents(ctx context.Context, s Sources, w Watch) (r Report, err error) {
 			return r, err
 		}
 	}
-	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{Limit: w.Limit})
+	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{Limit: w.Limit, Attempts: s.Attempts})
 	if err != nil {
 		return r, err
 	}
@@ -133,7 +133,7 @@ func comparePaths(a, b []graph.ID) int {
 
 // troubled returns the roots that have a problem themselves.
 func troubled(ctx context.Context, s Sources, w Watch) (roots []graph.ID, _ []view.Gap, _ error) {
-	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{WritersOnly: true})
+	g, err := upstream.Load(ctx, s.View, w.Roots, upstream.Options{WritersOnly: true, Attempts: s.Attempts})
 	if err != nil {
 		return nil, nil, err
 	}

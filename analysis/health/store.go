@@ -35,6 +35,8 @@ type Question struct {
 	IDs           []graph.ID `json:"-"`
 	// Regions has the region of each name, for gateways.
 	Regions []string `json:"-"`
+	// Run, unless empty, limits the topic Uses to the run with this ID.
+	Run string `json:",omitempty"`
 }
 
 // An Answer has what one or several regions know.
@@ -43,6 +45,8 @@ type Answer struct {
 	Tasks []runs.Task
 	// Cut is set if there are more than MaxTasks.
 	Cut bool
+	// Oldest is when the retention begins. It is set for the topics about lineage.
+	Oldest time.Time `json:",omitzero"`
 }
 
 // MaxTasks is how many tasks with a deadline a region lists.
@@ -54,6 +58,8 @@ type Found struct {
 	History *runs.History
 	// Spent is set for the topic Spending, whose histories are empty.
 	Spent runs.Spent `json:",omitzero"`
+	// Processes is set for the topics Readers and Writers, whose histories are empty.
+	Processes []graph.ID `json:",omitempty"`
 	// problems are those of the history, if they are known.
 	problems []Problem
 }

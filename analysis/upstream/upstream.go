@@ -32,7 +32,13 @@ type Options struct {
 	WritersOnly bool
 	// Keep, unless nil, selects the data stores.
 	Keep func(graph.ID) bool
+	// Attempts adds the jobs that have no flows because they have only failed. It may be nil.
+	Attempts Attempts
 }
+
+// Attempts has the flows that jobs would have if one of their runs had completed.
+// It maps a data store to the jobs that have tried to write it, and a job to what it has tried to read.
+type Attempts map[graph.ID][]graph.ID
 
 // Index returns the index of a node.
 func (g *Graph) Index(id graph.ID) (int, bool) {
@@ -67,6 +73,7 @@ func Load(ctx context.Context, v view.View, roots []graph.ID, o Options) (*Graph
 	}
 	var err error
 	if o.WritersOnly {
+		l.linkAttempts(l.stores)
 		err = l.follow(ctx, l.stores, graph.UseLayer, l.linkEnds)
 	} else {
 		err = l.search(ctx)
@@ -84,6 +91,8 @@ func (l *loader) search(ctx context.Context) error {
 	for len(l.stores)+len(l.hubs)+len(l.processes) > 0 {
 		stores, hubs, processes := l.stores, l.hubs, l.processes
 		l.stores, l.hubs, l.processes = nil, nil, nil
+		l.linkAttempts(stores)
+		l.linkAttempts(processes)
 		if err := l.follow(ctx, stores, graph.UseLayer, l.linkEnds); err != nil {
 			return err
 		}
@@ -112,6 +121,17 @@ func (l *loader) follow(ctx context.Context, frontier []graph.ID, layer graph.La
 	})
 	l.Gaps = append(l.Gaps, gaps...)
 	return err
+}
+
+func (l *loader) linkAttempts(frontier []graph.ID) {
+	if len(l.Attempts) == 0 {
+		return
+	}
+	for _, to := range frontier {
+		for _, from := range l.Attempts[to] {
+			l.link(from, to)
+		}
+	}
 }
 
 func (l *loader) linkEnds(f *view.Flow) { l.link(f.To, f.From) }

@@ -16,6 +16,7 @@ func backfillCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 		from := f.String("from", "", "first `day` that has changed, such as 2026-03-01 (default: the earliest)")
 		to := f.String("to", "", "last `day` that has changed (default: the latest)")
 		column := f.String("partition-column", "", "`column` with the day, unless it has a usual name such as dt or ds")
+		run := f.String("run", "", "start at the tables and days that the run of the task with this `ID` has written")
 		var first, last []string
 		var filter apiclient.BackfillFilter
 		for _, o := range []struct {
@@ -58,6 +59,10 @@ func backfillCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 				return refs
 			}
 			a := connect().asker(out, *asJSON)
+			if *run != "" {
+				r, err := apiclient.BackfillOfRun(ctx, a, of, *from, *to, *column, ends(first), ends(last), filter, followed(*direct), *limit, *run)
+				return a.show(err, (*backfillReport)(&r.Answer))
+			}
 			r, err := apiclient.Backfill(ctx, a, of, *from, *to, *column, ends(first), ends(last), filter, followed(*direct), *limit)
 			return a.show(err, (*backfillReport)(&r.Answer))
 		}

@@ -45,7 +45,7 @@ var layout = map[string][]string{
 	"ingest/trace":       {"ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/derive":      {"internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
+	"ingest/derive":      {"internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget"},
@@ -97,8 +97,8 @@ var layout = map[string][]string{
 	"impact/repository": {"internal/dbttarget", "impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.
-	"ingest/runs":       {"graph", "graph/codec", "ingest"},
-	"analysis/health":   {"internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs"},
+	"ingest/runs":       {"graph", "graph/codec", "ingest", "internal/mention", "internal/runuse"},
+	"analysis/health":   {"internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/runuse"},
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
@@ -109,7 +109,7 @@ var layout = map[string][]string{
 	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/affected": {"internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
-	"analysis/backfill": {"analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/backfill": {"internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
 	"analysis/quality":       {"analysis/report", "graph/snapshot"},
@@ -203,7 +203,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated"},
+	"gateway/internal/api": {"internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -236,7 +236,7 @@ var layout = map[string][]string{
 	"tracelog": {},
 
 	// Programs, and what they share.
-	"server":                       {"*"},
+	"server":                       {"internal/runuse", "*"},
 	"server/internal/platformtest": {},
 	"demo":                         {"*"},
 	"demo/shop":                    {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
@@ -265,6 +265,9 @@ var layout = map[string][]string{
 	"internal/testreport": {},
 	"internal/synthetic":  {"graph"},
 	// Jobs with SQL for tests of analyses.
+	"internal/runuse":             {"graph"},
+	"gateway/internal/runlineage": {"analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/runuse"},
+
 	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/graphtest"},
 	// Snapshots for tests of reports.
 	"internal/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},

@@ -47,6 +47,7 @@ func jobs(out, log io.Writer) []job {
 		{"incidents", "", "what fails or is late now, with its error, its owner and what it endangers", incidentsCommand(plain)},
 		{"changes", "[[NAMESPACE] NAME[#COLUMN]]", "what has changed lately, anywhere or at and upstream of a node", changesCommand(plain)},
 		{"runs", "[NAMESPACE] NAME", "the runs of a task or the writes of a table, its tests, and when it is due", runsCommand(plain)},
+		{"run-lineage", "[NAMESPACE] NAME", "what one run read and wrote, and the runs before and after it", runLineageCommand(plain)},
 		{"deadlines", "[NAME] | set NAME [NAMESPACE] NODE | remove NAME | sign NAME OWNER", "whether core tasks and tables will be ready in time", deadlinesCommand(plain)},
 		{"usage", "[NAMESPACE] NAME | views | check", "how often a table is read; which materialized views serve queries; where HDFS disagrees", usageCommand(plain)},
 		{"reads", "[[NAMESPACE] NAME]", "who has read a tagged table, or which ones a user has read", readsCommand(plain)},

@@ -19,6 +19,7 @@ func runsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []stri
 		at := timeFlag(f, "at", "only what had happened by this `time`")
 		first := f.Int("first", 20, "maximum number of `runs` or writes, the newest first")
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		ids := f.Bool("ids", false, "also print the IDs of the runs, for run-lineage and backfill")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})
@@ -30,12 +31,15 @@ func runsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []stri
 			}
 			a := connect().asker(out, *asJSON)
 			r, err := apiclient.Runs(ctx, a, nodeArgument(args[0], args[1], *region), *first, *at)
-			return a.show(err, (*runsReport)(&r.Answer))
+			return a.show(err, &runsReport{&r.Answer, *ids})
 		}
 	}
 }
 
-type runsReport apiclient.RunsAnswer
+type runsReport struct {
+	*apiclient.RunsAnswer
+	ids bool
+}
 
 func numberOrDash(n *float64) string {
 	if n == nil {
@@ -66,6 +70,9 @@ func (r *runsReport) print(out io.Writer) error {
 		}
 		message, _, _ := strings.Cut(strings.TrimSpace(run.Error), "\n")
 		runs = append(runs, []any{run.StartedAt, took, run.State, run.NominalTime, numberOrDash(run.Rows), numberOrDash(run.Cost), message})
+		if r.ids {
+			runs[len(runs)-1] = append([]any{run.RunId}, runs[len(runs)-1]...)
+		}
 	}
 	for _, w := range r.Writes {
 		partitions := strings.Join(w.Partitions, ", ")
@@ -73,8 +80,15 @@ func (r *runsReport) print(out io.Writer) error {
 			partitions = fmt.Sprintf("%s to %s (%d)", w.Partitions[0], w.Partitions[n-1], n)
 		}
 		writes = append(writes, []any{w.Time, cmp.Or(w.Process.Name, "-"), numberOrDash(w.Rows), partitions})
+		if r.ids {
+			writes[len(writes)-1] = append([]any{cmp.Or(w.RunId, "-")}, writes[len(writes)-1]...)
+		}
 	}
-	err := cmp.Or(printTable(out, "STARTED\tTOOK\tSTATE\tNOMINAL\tROWS\tCOST\tERROR", runs), printTable(out, "WRITTEN\tBY\tROWS\tPARTITIONS", writes))
+	var id string
+	if r.ids {
+		id = "RUN\t"
+	}
+	err := cmp.Or(printTable(out, id+"STARTED\tTOOK\tSTATE\tNOMINAL\tROWS\tCOST\tERROR", runs), printTable(out, id+"WRITTEN\tBY\tROWS\tPARTITIONS", writes))
 	passed := 0
 	for _, t := range r.Tests {
 		if t.Passed {

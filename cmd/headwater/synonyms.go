@@ -7,7 +7,8 @@ import "flag"
 var commonNames = map[string]map[string]string{
 	"max": {
 		"lineage": "limit", "why": "first", "runs": "first", "deadlines": "first", "reads": "limit", "report": "first", "affected": "limit",
-		"backfill": "limit", "shadow": "limit", "switch": "limit", "tag": "limit", "notify": "limit", "admin": "limit", "dead": "limit",
+		"run-lineage": "limit",
+		"backfill":    "limit", "shadow": "limit", "switch": "limit", "tag": "limit", "notify": "limit", "admin": "limit", "dead": "limit",
 		"scan": "problems", "load": "faults",
 	},
 	"values-only": {"affected": "select-only", "backfill": "select-only"},

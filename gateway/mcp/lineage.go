@@ -22,6 +22,7 @@ type lineageArguments struct {
 	Since      string   `json:"since,omitempty" jsonschema:"list only the flows that came, went or changed since then: 2026-03-01, or 12h or 7d ago"`
 	ValuesOnly bool     `json:"values_only,omitempty" jsonschema:"leave out what only joins, filters, groups or sorts"`
 	AsOf       string   `json:"as_of,omitempty" jsonschema:"the lineage as it was: 2026-03-01, or 12h or 7d for that long ago"`
+	Run        string   `json:"run,omitempty" jsonschema:"ID of a run of the job, or latest: what it read and wrote, and the runs before and after"`
 	Paging
 }
 
@@ -112,6 +113,9 @@ func (in *lineageArguments) query(ctx context.Context, c *call, root node, of ap
 }
 
 func lineage(ctx context.Context, c *call, in lineageArguments) error {
+	if in.Run != "" {
+		return runLineage(ctx, c, in)
+	}
 	var asOf time.Time
 	if in.AsOf != "" {
 		var err error

@@ -51,7 +51,7 @@ type collector struct {
 }
 
 func newCollector(v view.View, q LineageQuery) *collector {
-	g := &collector{view: v, handles: view.HandlesOf(v, q.Root), query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
+	g := &collector{view: v, handles: view.HandlesOf(v, append([]graph.ID{q.Root}, q.Tasks...)...), query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
 	if !q.NodesOnly {
 		g.edges = newEdgeSet()
 	}
@@ -104,15 +104,23 @@ func (g *collector) start(ctx context.Context) error {
 	g.root = root
 	g.nodes = append(g.nodes, collectedNode{handle: root, up: -1, down: -1})
 	*g.indexes.at(root) = 1
+	roots := []view.Handle{root}
+	for _, task := range q.Tasks {
+		h, _ := g.handles.Handle(task)
+		roots = append(roots, h)
+	}
 	for _, dir := range []graph.Direction{graph.Upstream, graph.Downstream} {
 		if q.Direction != graph.Both && q.Direction != dir {
 			continue
 		}
 		o := WalkOptions{Direction: dir, Granularity: q.Granularity, Depth: q.Depth, Kinds: q.Kinds, Origins: q.Filter.Origins}
-		seeds := []handleSeed{{handle: root}}
+		var seeds []handleSeed
+		for _, h := range roots {
+			seeds = append(seeds, handleSeed{handle: h})
+		}
 		switch process := q.Root.Kind() == graph.ProcessKind; {
 		case process && q.Granularity != graph.Processes:
-			written, err := g.uses(ctx, root, graph.Downstream)
+			written, err := g.uses(ctx, graph.Downstream, roots...)
 			if err != nil {
 				return err
 			}
@@ -124,7 +132,7 @@ func (g *collector) start(ctx context.Context) error {
 				break
 			}
 			if dir == graph.Upstream {
-				if seeds, err = g.uses(ctx, root, graph.Upstream); err != nil {
+				if seeds, err = g.uses(ctx, graph.Upstream, roots...); err != nil {
 					return err
 				}
 				for i, s := range seeds {
@@ -135,7 +143,7 @@ func (g *collector) start(ctx context.Context) error {
 				}
 			}
 		case !process && q.Granularity == graph.Processes:
-			used, err := g.uses(ctx, g.handles.Base(root), dir)
+			used, err := g.uses(ctx, dir, g.handles.Base(root))
 			if err != nil {
 				return err
 			}
@@ -153,6 +161,18 @@ func (g *collector) start(ctx context.Context) error {
 			seeds = slices.DeleteFunc(seeds, func(s handleSeed) bool { return s.distance > 0 })
 		}
 		w := newWalker(g.walked, seeds, o, g.edges)
+		if !o.First.IsZero() {
+			read, err := g.uses(ctx, graph.Upstream, roots...)
+			if err != nil {
+				return err
+			}
+			for _, s := range read {
+				if w.outputs[s.handle] {
+					w.updated = append(w.updated, s.handle)
+				}
+			}
+			w.tasks = q.Tasks
+		}
 		if q.Filter.selects() {
 			w.filter = g.filter
 		}
@@ -171,11 +191,11 @@ func (g *collector) addRootEdge(from, to view.Handle, coarse bool) {
 	}
 }
 
-// uses returns what one node uses, or is used by, as seeds at distance 0.
-func (g *collector) uses(ctx context.Context, h view.Handle, dir graph.Direction) ([]handleSeed, error) {
+// uses returns what some nodes use, or are used by, as seeds at distance 0.
+func (g *collector) uses(ctx context.Context, dir graph.Direction, nodes ...view.Handle) ([]handleSeed, error) {
 	var to []handleSeed
 	ask := view.FlowQuery{Layer: graph.UseLayer, Dir: dir}
-	gaps, err := g.walked.Hops(ctx, []view.Handle{h}, &ask, nil, view.Emit{Hops: func(hops []view.Hop) error {
+	gaps, err := g.walked.Hops(ctx, nodes, &ask, nil, view.Emit{Hops: func(hops []view.Hop) error {
 		for _, f := range hops {
 			to = append(to, handleSeed{handle: f.To, deleted: f.ToDeleted})
 		}

@@ -22,7 +22,26 @@ func (w *walker) expandLevel(ctx context.Context, frontier []view.Handle) error 
 		}
 		frontier, w.pending = w.pending, nil
 	}
+	w.returnToUpdated()
 	return nil
+}
+
+// returnToUpdated comes back to the outputs that the first process also reads, since no table flow leads from a data store to itself.
+// If flows have led back to some columns of one, only these count.
+func (w *walker) returnToUpdated() {
+	if len(w.updated) == 0 {
+		return
+	}
+	exact := map[view.Handle]bool{}
+	for h := range w.returned {
+		exact[w.handles.Base(h)] = true
+	}
+	for _, h := range w.updated {
+		if !exact[h] {
+			w.returned[h], w.again = true, append(w.again, h)
+		}
+	}
+	w.updated = nil
 }
 
 // expand reads the flows of the frontier.
@@ -170,7 +189,7 @@ func (w *walker) receive(hops []view.Hop) error {
 	if w.firstHop && !w.options.First.IsZero() {
 		own := hops[:0]
 		for _, f := range hops {
-			if w.handles.Contribution(f.Contribution).Subject == w.options.First {
+			if by := w.handles.Contribution(f.Contribution).Subject; by == w.options.First || slices.Contains(w.tasks, by) {
 				own = append(own, f)
 			}
 		}

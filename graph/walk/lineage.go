@@ -28,6 +28,8 @@ type LineageQuery struct {
 	ListPassed bool
 	// Hiding, unless nil, leaves out unimportant nodes.
 	Hiding *Hiding
+	// Tasks are processes whose lineage counts as that of the root, which is their parent; see [view.Tasks].
+	Tasks []graph.ID
 }
 
 // An Answer is the lineage of a node, or one page of it.

@@ -166,6 +166,9 @@ type walker struct {
 	// columns, all of their flows count: returned has those that it has come back to, and again those that wait for the next level.
 	outputs, returned map[view.Handle]bool
 	again             []view.Handle
+	// updated has the seeds that the process also reads, and tasks the processes whose flows count as its own.
+	updated []view.Handle
+	tasks   []graph.ID
 	*walkMemory
 	hubs map[view.Handle]*hub // hubs that were entered
 	// deleted has the deleted data stores that were visited. pending are those, or columns of theirs, that are to be

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"math"
@@ -34,6 +35,8 @@ type event struct {
 	// These are for a data store. by is the subject of the delta.
 	by         graph.ID
 	partitions []string
+	// read has the partitions that the run has read. They are stored in its report.
+	read []string
 }
 
 // skipped is the state of an event that shows its run to have done nothing. Such a run is left out of the history.
@@ -148,6 +151,12 @@ func (e *event) addAirflowSchedule(dag []byte) {
 // addDatasetFacet reads a facet of a data store.
 func (e *event) addDatasetFacet(name string, facet []byte) {
 	switch name[strings.IndexByte(name, '.')+1:] { // a facet that was sent in two groups has a prefix
+	case "readPartitions":
+		e.read = append(e.read, decode[[]string](facet)...)
+	case "subset":
+		if bytes.Contains(facet, []byte("inputCondition")) {
+			e.read = append(e.read, decode[struct{ InputCondition *condition }](facet).InputCondition.partitions()...)
+		}
 	case "outputStatistics":
 		if rows := decode[struct{ RowCount *int64 }](facet).RowCount; rows != nil && *rows >= 0 {
 			e.rows = *rows

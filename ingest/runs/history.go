@@ -1,10 +1,13 @@
 // Package runs keeps the history of runs in the state of a region: when processes ran and how that ended, what they wrote, and
 // the results of tests. None of it is a part of the graph.
 //
-// Each event is stored under a key of its own, so recording reads nothing, and neither the order of events nor a repeated one
+// Each event is stored under a key of its own, so recording needs no transaction, and neither the order of events nor a repeated one
 // matters. Reading folds them into a [History]. Keys begin with their week, so that a week expires as a whole:
 //
 //	run/week/WEEK/ID TIME HASH   an event about a process or a data store, the newest first
+//	run/week/WEEKsID HASH        a shape: the data stores and the SQL that runs of a process have in common
+//	run/week/WEEKuID RUN HASH    the shape of an event of a run, with its dates and partitions
+//	run/week/WEEKrID PROCESS     a process that has read a data store; with w, one that has written it
 //	run/plan/ID                  what the definition of a task says about its runs
 //	run/deadline/ID              the name of a task that has a deadline
 //
@@ -16,6 +19,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/runuse"
 )
 
 // A History is what has been reported about one name within the retention. It is shared, and must not be modified.
@@ -53,6 +57,8 @@ type Run struct {
 	// Streaming is set if it is not meant to end.
 	Streaming bool   `json:",omitempty"`
 	Tests     []Test `json:",omitempty"`
+	// Uses is only set by ReadLineage, and nil if nothing was recorded.
+	Uses *runuse.Set `json:",omitempty"`
 }
 
 // NoRows means that the number of rows is not known.
@@ -175,6 +181,14 @@ func (h *History) Settled(writers map[graph.ID]*History) *History {
 
 // fold adds events, the oldest first.
 func (h *History) fold(kind graph.Kind, events []event) {
+	h.addEvents(kind, events)
+	h.sort()
+	h.joinEnds()
+	h.markBackfills()
+}
+
+// addEvents adds events to the runs and writes with their IDs.
+func (h *History) addEvents(kind graph.Kind, events []event) {
 	type key struct {
 		by  graph.ID
 		run string
@@ -211,9 +225,6 @@ func (h *History) fold(kind graph.Kind, events []event) {
 		h.Plan = Plan{}
 	}
 	h.Runs = slices.DeleteFunc(h.Runs, func(r Run) bool { return r.State == skipped })
-	h.sort()
-	h.joinEnds()
-	h.markBackfills()
 }
 
 // ends reports whether the event is the end of its run.

@@ -27,6 +27,7 @@ func (r *Run) absorb(o *Run) {
 		r.State = o.State
 	}
 	r.Error, r.Parent, r.Nominal, r.Cost = cmp.Or(r.Error, o.Error), cmp.Or(r.Parent, o.Parent), cmp.Or(r.Nominal, o.Nominal), cmp.Or(r.Cost, o.Cost)
+	r.Uses = r.Uses.With(o.Uses)
 	if r.Rows == NoRows {
 		r.Rows = o.Rows
 	}

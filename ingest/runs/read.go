@@ -14,24 +14,8 @@ import (
 
 // Read returns the history of a name from one time through another.
 func Read(s ingest.StateReader, id graph.ID, from, through int64) (h *History, err error) {
-	h = &History{}
-	var events []event
-	for t := through; t >= from && !h.Cut && err == nil; t = t/week*week - 1 {
-		first := eventKey(id, t)
-		timeAt := len(first) - 8
-		s.Scan(string(first), string(eventKey(id, max(from, t/week*week)))+"\xff\xff\xff\xff\xff", func(key string, value []byte) bool {
-			if h.Cut = len(events) == MaxEvents; h.Cut {
-				return false
-			}
-			e, c := event{time: int64(^binary.BigEndian.Uint64([]byte(key[timeAt:])))}, codec.Decoder(value)
-			if e.code(&c, id.Kind()); !c.Done() {
-				err = fmt.Errorf("an event in the history of %s: %w", id, graph.ErrFormat)
-			}
-			events = append(events, e)
-			return err == nil
-		})
-	}
-	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.state, b.state)) })
+	events, cut, err := readEvents(s, id, from, through, MaxEvents)
+	h = &History{Cut: cut}
 	h.fold(id.Kind(), events)
 	if id.Kind() != graph.ProcessKind {
 		return h, err
@@ -46,6 +30,27 @@ func Read(s ingest.StateReader, id graph.ID, from, through int64) (h *History, e
 		}
 	}
 	return h, err
+}
+
+// readEvents returns the newest events of a name, the oldest first, and whether there are more than limit.
+func readEvents(s ingest.StateReader, id graph.ID, from, through int64, limit int) (events []event, cut bool, err error) {
+	for t := through; t >= from && !cut && err == nil; t = t/week*week - 1 {
+		first := eventKey(id, t)
+		timeAt := len(first) - 8
+		s.Scan(string(first), string(eventKey(id, max(from, t/week*week)))+"\xff\xff\xff\xff\xff", func(key string, value []byte) bool {
+			if cut = len(events) == limit; cut {
+				return false
+			}
+			e, c := event{time: int64(^binary.BigEndian.Uint64([]byte(key[timeAt:])))}, codec.Decoder(value)
+			if e.code(&c, id.Kind()); !c.Done() {
+				err = fmt.Errorf("an event in the history of %s: %w", id, graph.ErrFormat)
+			}
+			events = append(events, e)
+			return err == nil
+		})
+	}
+	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.state, b.state)) })
+	return events, cut, err
 }
 
 // A Task is one whose definition has a deadline.

@@ -63,11 +63,14 @@ func (r *Recorder) Record(d *graph.Delta) {
 		return
 	}
 	run := event{time: d.Time, state: d.State, run: d.Run, rows: NoRows, streaming: d.Content.Streaming, byDbt: d.Content.Facts.Kind == "DBT"}
+	var partitions []usedPartitions
 	for i := range d.Observed {
 		seen := &d.Observed[i]
 		switch {
 		case seen.Name.Kind == graph.DataStoreKind:
-			r.recordDataStore(seen, subject, &run)
+			if read := r.recordDataStore(seen, subject, &run); len(read)+len(seen.Partitions) > 0 {
+				partitions = append(partitions, usedPartitions{seen.Name.DataStore().ID(), allOrNone(read), allOrNone(seen.Partitions)})
+			}
 		case seen.Name == d.Subject:
 			_ = graph.EachFacet(seen.Facets, func(name string, facet []byte) { // malformed ones become dead letters
 				if name == "task" && d.Run == "" {
@@ -88,16 +91,28 @@ func (r *Recorder) Record(d *graph.Delta) {
 	if d.Subject.Kind == graph.ProcessKind && d.Run != "" && (d.State != graph.Running || run.hasResults()) {
 		r.add(subject, &run)
 	}
+	if d.Subject.Kind == graph.ProcessKind && d.Run != "" {
+		r.recordLineage(d, subject, partitions)
+	}
 }
 
-// recordDataStore records what is reported about a data store, and adds it to the event of the run.
-func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, run *event) {
+// allOrNone returns nil for too many partitions. They are then unknown, whereas a part of them would hide consumers.
+func allOrNone(partitions []string) []string {
+	if len(partitions) > maxPartitions {
+		return nil
+	}
+	return partitions
+}
+
+// recordDataStore records what is reported about a data store, and adds it to the event of the run. It returns the
+// partitions that the run has read.
+func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, run *event) (read []string) {
 	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: subject, byDbt: run.byDbt}
 	e.partitions = seen.Partitions[max(len(seen.Partitions)-maxPartitions, 0):]
 	_ = graph.EachFacet(seen.Facets, e.addDatasetFacet)
 	run.skippedTests = run.skippedTests || e.skippedTests
 	if !e.hasResults() {
-		return
+		return e.read
 	}
 	r.add(seen.Name.DataStore().ID(), &e)
 	if e.rows != NoRows {
@@ -107,6 +122,7 @@ func (r *Recorder) recordDataStore(seen *graph.Observation, subject graph.ID, ru
 		run.addTest(t)
 		run.ownTests = false
 	}
+	return e.read
 }
 
 func (r *Recorder) add(id graph.ID, e *event) {

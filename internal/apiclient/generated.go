@@ -333,6 +333,15 @@ func (v *BackfillFilter) GetKinds() []string { return v.Kinds }
 // GetWithoutTags returns BackfillFilter.WithoutTags, and is useful for accessing the field via an interface.
 func (v *BackfillFilter) GetWithoutTags() []string { return v.WithoutTags }
 
+// BackfillOfRunResponse is returned by BackfillOfRun on success.
+type BackfillOfRunResponse struct {
+	// Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves.
+	Answer BackfillAnswer `json:"answer"`
+}
+
+// GetAnswer returns BackfillOfRunResponse.Answer, and is useful for accessing the field via an interface.
+func (v *BackfillOfRunResponse) GetAnswer() BackfillAnswer { return v.Answer }
+
 // BackfillResponse is returned by Backfill on success.
 type BackfillResponse struct {
 	// Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves.
@@ -2933,6 +2942,43 @@ type LineageResponse struct {
 // GetLineage returns LineageResponse.Lineage, and is useful for accessing the field via an interface.
 func (v *LineageResponse) GetLineage() LineageAnswer { return v.Lineage }
 
+// LineageRun includes the GraphQL fields of LineageRun requested by the fragment LineageRun.
+// The GraphQL type's documentation follows.
+//
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type LineageRun struct {
+	// Its process.
+	Process Node `json:"process"`
+	// The ID that the producer gave the run.
+	RunId string `json:"runId"`
+	// START, COMPLETE, FAIL or ABORT.
+	State string `json:"state"`
+	// The time of its earliest event.
+	StartedAt time.Time `json:"startedAt"`
+	// When it ended, or null if it has not.
+	EndedAt time.Time `json:"endedAt"`
+	// What it has written.
+	Outputs []RunData `json:"outputs"`
+}
+
+// GetProcess returns LineageRun.Process, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetProcess() Node { return v.Process }
+
+// GetRunId returns LineageRun.RunId, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetRunId() string { return v.RunId }
+
+// GetState returns LineageRun.State, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetState() string { return v.State }
+
+// GetStartedAt returns LineageRun.StartedAt, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetStartedAt() time.Time { return v.StartedAt }
+
+// GetEndedAt returns LineageRun.EndedAt, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetEndedAt() time.Time { return v.EndedAt }
+
+// GetOutputs returns LineageRun.Outputs, and is useful for accessing the field via an interface.
+func (v *LineageRun) GetOutputs() []RunData { return v.Outputs }
+
 // ListImpactImpact includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
@@ -4904,6 +4950,443 @@ func (v *RowCondition) GetFrom() string { return v.From }
 // GetTo returns RowCondition.To, and is useful for accessing the field via an interface.
 func (v *RowCondition) GetTo() string { return v.To }
 
+// RunData includes the GraphQL fields of RunData requested by the fragment RunData.
+// The GraphQL type's documentation follows.
+//
+// A data store as one run has read or written it.
+type RunData struct {
+	// The namespace of the data store.
+	Namespace string `json:"namespace"`
+	// The name of the data store.
+	Name string `json:"name"`
+	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	Partitions []string `json:"partitions"`
+	// How it is known that the run has used the data store.
+	Basis string `json:"basis"`
+	// When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers.
+	ReplacedAt time.Time `json:"replacedAt"`
+}
+
+// GetNamespace returns RunData.Namespace, and is useful for accessing the field via an interface.
+func (v *RunData) GetNamespace() string { return v.Namespace }
+
+// GetName returns RunData.Name, and is useful for accessing the field via an interface.
+func (v *RunData) GetName() string { return v.Name }
+
+// GetPartitions returns RunData.Partitions, and is useful for accessing the field via an interface.
+func (v *RunData) GetPartitions() []string { return v.Partitions }
+
+// GetBasis returns RunData.Basis, and is useful for accessing the field via an interface.
+func (v *RunData) GetBasis() string { return v.Basis }
+
+// GetReplacedAt returns RunData.ReplacedAt, and is useful for accessing the field via an interface.
+func (v *RunData) GetReplacedAt() time.Time { return v.ReplacedAt }
+
+// RunLineageAnswer includes the requested fields of the GraphQL type RunLineage.
+// The GraphQL type's documentation follows.
+//
+// The lineage of one run.
+type RunLineageAnswer struct {
+	// The run.
+	Run RunLineageAnswerRunLineageRun `json:"run"`
+	// The links from the runs whose writes were in its inputs when it read them, the newest first.
+	Producers []RunLineageAnswerProducersRunLink `json:"producers"`
+	// One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first.
+	Consumers []RunLineageAnswerConsumersRunLink `json:"consumers"`
+	// Runs before this time have expired, and are not among the producers.
+	RetainedSince time.Time `json:"retainedSince"`
+	// Whether no limit was reached and all regions responded.
+	Complete bool `json:"complete"`
+	// Why the answer was cut, or null. It cannot be continued.
+	Truncated Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetRun returns RunLineageAnswer.Run, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetRun() RunLineageAnswerRunLineageRun { return v.Run }
+
+// GetProducers returns RunLineageAnswer.Producers, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetProducers() []RunLineageAnswerProducersRunLink { return v.Producers }
+
+// GetConsumers returns RunLineageAnswer.Consumers, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetConsumers() []RunLineageAnswerConsumersRunLink { return v.Consumers }
+
+// GetRetainedSince returns RunLineageAnswer.RetainedSince, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetRetainedSince() time.Time { return v.RetainedSince }
+
+// GetComplete returns RunLineageAnswer.Complete, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetComplete() bool { return v.Complete }
+
+// GetTruncated returns RunLineageAnswer.Truncated, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetTruncated() Truncation { return v.Truncated }
+
+// GetGaps returns RunLineageAnswer.Gaps, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns RunLineageAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns RunLineageAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswer) GetDoubts() []Doubt { return v.Doubts }
+
+// RunLineageAnswerConsumersRunLink includes the requested fields of the GraphQL type RunLink.
+// The GraphQL type's documentation follows.
+//
+// Data that one run has written and another has read.
+type RunLineageAnswerConsumersRunLink struct {
+	// The run that has read them, directly or through views.
+	Reader RunLineageAnswerConsumersRunLinkReaderLineageRun `json:"reader"`
+	// The run that has written them.
+	Writer RunLineageAnswerConsumersRunLinkWriterLineageRun `json:"writer"`
+	// The output of the writer, with those of its partitions that the reader may have read.
+	Through RunLineageAnswerConsumersRunLinkThroughRunData `json:"through"`
+	// What the link is inferred from.
+	Evidence string `json:"evidence"`
+	// The number of links from the run that was asked about, including this one.
+	Distance int `json:"distance"`
+}
+
+// GetReader returns RunLineageAnswerConsumersRunLink.Reader, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLink) GetReader() RunLineageAnswerConsumersRunLinkReaderLineageRun {
+	return v.Reader
+}
+
+// GetWriter returns RunLineageAnswerConsumersRunLink.Writer, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLink) GetWriter() RunLineageAnswerConsumersRunLinkWriterLineageRun {
+	return v.Writer
+}
+
+// GetThrough returns RunLineageAnswerConsumersRunLink.Through, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLink) GetThrough() RunLineageAnswerConsumersRunLinkThroughRunData {
+	return v.Through
+}
+
+// GetEvidence returns RunLineageAnswerConsumersRunLink.Evidence, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLink) GetEvidence() string { return v.Evidence }
+
+// GetDistance returns RunLineageAnswerConsumersRunLink.Distance, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLink) GetDistance() int { return v.Distance }
+
+// RunLineageAnswerConsumersRunLinkReaderLineageRun includes the requested fields of the GraphQL type LineageRun.
+// The GraphQL type's documentation follows.
+//
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type RunLineageAnswerConsumersRunLinkReaderLineageRun struct {
+	LineageRun `json:"-"`
+}
+
+// GetProcess returns RunLineageAnswerConsumersRunLinkReaderLineageRun.Process, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetProcess() Node {
+	return v.LineageRun.Process
+}
+
+// GetRunId returns RunLineageAnswerConsumersRunLinkReaderLineageRun.RunId, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetRunId() string {
+	return v.LineageRun.RunId
+}
+
+// GetState returns RunLineageAnswerConsumersRunLinkReaderLineageRun.State, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetState() string {
+	return v.LineageRun.State
+}
+
+// GetStartedAt returns RunLineageAnswerConsumersRunLinkReaderLineageRun.StartedAt, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetStartedAt() time.Time {
+	return v.LineageRun.StartedAt
+}
+
+// GetEndedAt returns RunLineageAnswerConsumersRunLinkReaderLineageRun.EndedAt, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetEndedAt() time.Time {
+	return v.LineageRun.EndedAt
+}
+
+// GetOutputs returns RunLineageAnswerConsumersRunLinkReaderLineageRun.Outputs, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) GetOutputs() []RunData {
+	return v.LineageRun.Outputs
+}
+
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) UnmarshalJSON(b []byte) error {
+
+	if string(b) == "null" {
+		return nil
+	}
+
+	var firstPass struct {
+		*RunLineageAnswerConsumersRunLinkReaderLineageRun
+		graphql.NoUnmarshalJSON
+	}
+	firstPass.RunLineageAnswerConsumersRunLinkReaderLineageRun = v
+
+	err := json.Unmarshal(b, &firstPass)
+	if err != nil {
+		return err
+	}
+
+	err = json.Unmarshal(
+		b, &v.LineageRun)
+	if err != nil {
+		return err
+	}
+	return nil
+}
+
+type __premarshalRunLineageAnswerConsumersRunLinkReaderLineageRun struct {
+	Process Node `json:"process"`
+
+	RunId string `json:"runId"`
+
+	State string `json:"state"`
+
+	StartedAt time.Time `json:"startedAt"`
+
+	EndedAt time.Time `json:"endedAt"`
+
+	Outputs []RunData `json:"outputs"`
+}
+
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) MarshalJSON() ([]byte, error) {
+	premarshaled, err := v.__premarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(premarshaled)
+}
+
+func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) __premarshalJSON() (*__premarshalRunLineageAnswerConsumersRunLinkReaderLineageRun, error) {
+	var retval __premarshalRunLineageAnswerConsumersRunLinkReaderLineageRun
+
+	retval.Process = v.LineageRun.Process
+	retval.RunId = v.LineageRun.RunId
+	retval.State = v.LineageRun.State
+	retval.StartedAt = v.LineageRun.StartedAt
+	retval.EndedAt = v.LineageRun.EndedAt
+	retval.Outputs = v.LineageRun.Outputs
+	return &retval, nil
+}
+
+// RunLineageAnswerConsumersRunLinkThroughRunData includes the requested fields of the GraphQL type RunData.
+// The GraphQL type's documentation follows.
+//
+// A data store as one run has read or written it.
+type RunLineageAnswerConsumersRunLinkThroughRunData struct {
+	// The namespace of the data store.
+	Namespace string `json:"namespace"`
+	// The name of the data store.
+	Name string `json:"name"`
+	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	Partitions []string `json:"partitions"`
+}
+
+// GetNamespace returns RunLineageAnswerConsumersRunLinkThroughRunData.Namespace, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkThroughRunData) GetNamespace() string { return v.Namespace }
+
+// GetName returns RunLineageAnswerConsumersRunLinkThroughRunData.Name, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkThroughRunData) GetName() string { return v.Name }
+
+// GetPartitions returns RunLineageAnswerConsumersRunLinkThroughRunData.Partitions, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkThroughRunData) GetPartitions() []string {
+	return v.Partitions
+}
+
+// RunLineageAnswerConsumersRunLinkWriterLineageRun includes the requested fields of the GraphQL type LineageRun.
+// The GraphQL type's documentation follows.
+//
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type RunLineageAnswerConsumersRunLinkWriterLineageRun struct {
+	// The ID that the producer gave the run.
+	RunId string `json:"runId"`
+}
+
+// GetRunId returns RunLineageAnswerConsumersRunLinkWriterLineageRun.RunId, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerConsumersRunLinkWriterLineageRun) GetRunId() string { return v.RunId }
+
+// RunLineageAnswerProducersRunLink includes the requested fields of the GraphQL type RunLink.
+// The GraphQL type's documentation follows.
+//
+// Data that one run has written and another has read.
+type RunLineageAnswerProducersRunLink struct {
+	// The run that has written them.
+	Writer RunLineageAnswerProducersRunLinkWriterLineageRun `json:"writer"`
+	// The output of the writer, with those of its partitions that the reader may have read.
+	Through RunLineageAnswerProducersRunLinkThroughRunData `json:"through"`
+	// What the link is inferred from.
+	Evidence string `json:"evidence"`
+}
+
+// GetWriter returns RunLineageAnswerProducersRunLink.Writer, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLink) GetWriter() RunLineageAnswerProducersRunLinkWriterLineageRun {
+	return v.Writer
+}
+
+// GetThrough returns RunLineageAnswerProducersRunLink.Through, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLink) GetThrough() RunLineageAnswerProducersRunLinkThroughRunData {
+	return v.Through
+}
+
+// GetEvidence returns RunLineageAnswerProducersRunLink.Evidence, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLink) GetEvidence() string { return v.Evidence }
+
+// RunLineageAnswerProducersRunLinkThroughRunData includes the requested fields of the GraphQL type RunData.
+// The GraphQL type's documentation follows.
+//
+// A data store as one run has read or written it.
+type RunLineageAnswerProducersRunLinkThroughRunData struct {
+	// The namespace of the data store.
+	Namespace string `json:"namespace"`
+	// The name of the data store.
+	Name string `json:"name"`
+	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	Partitions []string `json:"partitions"`
+}
+
+// GetNamespace returns RunLineageAnswerProducersRunLinkThroughRunData.Namespace, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkThroughRunData) GetNamespace() string { return v.Namespace }
+
+// GetName returns RunLineageAnswerProducersRunLinkThroughRunData.Name, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkThroughRunData) GetName() string { return v.Name }
+
+// GetPartitions returns RunLineageAnswerProducersRunLinkThroughRunData.Partitions, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkThroughRunData) GetPartitions() []string {
+	return v.Partitions
+}
+
+// RunLineageAnswerProducersRunLinkWriterLineageRun includes the requested fields of the GraphQL type LineageRun.
+// The GraphQL type's documentation follows.
+//
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type RunLineageAnswerProducersRunLinkWriterLineageRun struct {
+	// Its process.
+	Process Node `json:"process"`
+	// The ID that the producer gave the run.
+	RunId string `json:"runId"`
+	// START, COMPLETE, FAIL or ABORT.
+	State string `json:"state"`
+	// The time of its earliest event.
+	StartedAt time.Time `json:"startedAt"`
+}
+
+// GetProcess returns RunLineageAnswerProducersRunLinkWriterLineageRun.Process, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkWriterLineageRun) GetProcess() Node { return v.Process }
+
+// GetRunId returns RunLineageAnswerProducersRunLinkWriterLineageRun.RunId, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkWriterLineageRun) GetRunId() string { return v.RunId }
+
+// GetState returns RunLineageAnswerProducersRunLinkWriterLineageRun.State, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkWriterLineageRun) GetState() string { return v.State }
+
+// GetStartedAt returns RunLineageAnswerProducersRunLinkWriterLineageRun.StartedAt, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerProducersRunLinkWriterLineageRun) GetStartedAt() time.Time {
+	return v.StartedAt
+}
+
+// RunLineageAnswerRunLineageRun includes the requested fields of the GraphQL type LineageRun.
+// The GraphQL type's documentation follows.
+//
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type RunLineageAnswerRunLineageRun struct {
+	LineageRun `json:"-"`
+	// What it has read.
+	Inputs []RunData `json:"inputs"`
+}
+
+// GetInputs returns RunLineageAnswerRunLineageRun.Inputs, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetInputs() []RunData { return v.Inputs }
+
+// GetProcess returns RunLineageAnswerRunLineageRun.Process, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetProcess() Node { return v.LineageRun.Process }
+
+// GetRunId returns RunLineageAnswerRunLineageRun.RunId, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetRunId() string { return v.LineageRun.RunId }
+
+// GetState returns RunLineageAnswerRunLineageRun.State, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetState() string { return v.LineageRun.State }
+
+// GetStartedAt returns RunLineageAnswerRunLineageRun.StartedAt, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetStartedAt() time.Time { return v.LineageRun.StartedAt }
+
+// GetEndedAt returns RunLineageAnswerRunLineageRun.EndedAt, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetEndedAt() time.Time { return v.LineageRun.EndedAt }
+
+// GetOutputs returns RunLineageAnswerRunLineageRun.Outputs, and is useful for accessing the field via an interface.
+func (v *RunLineageAnswerRunLineageRun) GetOutputs() []RunData { return v.LineageRun.Outputs }
+
+func (v *RunLineageAnswerRunLineageRun) UnmarshalJSON(b []byte) error {
+
+	if string(b) == "null" {
+		return nil
+	}
+
+	var firstPass struct {
+		*RunLineageAnswerRunLineageRun
+		graphql.NoUnmarshalJSON
+	}
+	firstPass.RunLineageAnswerRunLineageRun = v
+
+	err := json.Unmarshal(b, &firstPass)
+	if err != nil {
+		return err
+	}
+
+	err = json.Unmarshal(
+		b, &v.LineageRun)
+	if err != nil {
+		return err
+	}
+	return nil
+}
+
+type __premarshalRunLineageAnswerRunLineageRun struct {
+	Inputs []RunData `json:"inputs"`
+
+	Process Node `json:"process"`
+
+	RunId string `json:"runId"`
+
+	State string `json:"state"`
+
+	StartedAt time.Time `json:"startedAt"`
+
+	EndedAt time.Time `json:"endedAt"`
+
+	Outputs []RunData `json:"outputs"`
+}
+
+func (v *RunLineageAnswerRunLineageRun) MarshalJSON() ([]byte, error) {
+	premarshaled, err := v.__premarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(premarshaled)
+}
+
+func (v *RunLineageAnswerRunLineageRun) __premarshalJSON() (*__premarshalRunLineageAnswerRunLineageRun, error) {
+	var retval __premarshalRunLineageAnswerRunLineageRun
+
+	retval.Inputs = v.Inputs
+	retval.Process = v.LineageRun.Process
+	retval.RunId = v.LineageRun.RunId
+	retval.State = v.LineageRun.State
+	retval.StartedAt = v.LineageRun.StartedAt
+	retval.EndedAt = v.LineageRun.EndedAt
+	retval.Outputs = v.LineageRun.Outputs
+	return &retval, nil
+}
+
+// RunLineageResponse is returned by RunLineage on success.
+type RunLineageResponse struct {
+	// Returns what one run has read and written, which runs had written its inputs, and which have consumed its outputs since.
+	// The error is NOT_FOUND if the run was not reported or has expired.
+	Answer RunLineageAnswer `json:"answer"`
+}
+
+// GetAnswer returns RunLineageResponse.Answer, and is useful for accessing the field via an interface.
+func (v *RunLineageResponse) GetAnswer() RunLineageAnswer { return v.Answer }
+
 // RunsAnswer includes the requested fields of the GraphQL type RunHistory.
 // The GraphQL type's documentation follows.
 //
@@ -6734,6 +7217,50 @@ func (v *__BackfillInput) GetDependencies() []string { return v.Dependencies }
 // GetLimit returns __BackfillInput.Limit, and is useful for accessing the field via an interface.
 func (v *__BackfillInput) GetLimit() int { return v.Limit }
 
+// __BackfillOfRunInput is used internally by genqlient
+type __BackfillOfRunInput struct {
+	Of           []NodeRef      `json:"of"`
+	From         string         `json:"from"`
+	To           string         `json:"to"`
+	Column       string         `json:"column"`
+	First        []NodeRef      `json:"first"`
+	Last         []NodeRef      `json:"last"`
+	Filter       BackfillFilter `json:"filter"`
+	Dependencies []string       `json:"dependencies"`
+	Limit        int            `json:"limit"`
+	Run          string         `json:"run"`
+}
+
+// GetOf returns __BackfillOfRunInput.Of, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetOf() []NodeRef { return v.Of }
+
+// GetFrom returns __BackfillOfRunInput.From, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetFrom() string { return v.From }
+
+// GetTo returns __BackfillOfRunInput.To, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetTo() string { return v.To }
+
+// GetColumn returns __BackfillOfRunInput.Column, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetColumn() string { return v.Column }
+
+// GetFirst returns __BackfillOfRunInput.First, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetFirst() []NodeRef { return v.First }
+
+// GetLast returns __BackfillOfRunInput.Last, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetLast() []NodeRef { return v.Last }
+
+// GetFilter returns __BackfillOfRunInput.Filter, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetFilter() BackfillFilter { return v.Filter }
+
+// GetDependencies returns __BackfillOfRunInput.Dependencies, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetDependencies() []string { return v.Dependencies }
+
+// GetLimit returns __BackfillOfRunInput.Limit, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetLimit() int { return v.Limit }
+
+// GetRun returns __BackfillOfRunInput.Run, and is useful for accessing the field via an interface.
+func (v *__BackfillOfRunInput) GetRun() string { return v.Run }
+
 // __CausesInput is used internally by genqlient
 type __CausesInput struct {
 	Of      NodeRef   `json:"of"`
@@ -7621,6 +8148,22 @@ func (v *__RootCauseInput) GetFirst() int { return v.First }
 
 // GetLimit returns __RootCauseInput.Limit, and is useful for accessing the field via an interface.
 func (v *__RootCauseInput) GetLimit() int { return v.Limit }
+
+// __RunLineageInput is used internally by genqlient
+type __RunLineageInput struct {
+	Of    NodeRef `json:"of"`
+	Run   string  `json:"run"`
+	Limit int     `json:"limit"`
+}
+
+// GetOf returns __RunLineageInput.Of, and is useful for accessing the field via an interface.
+func (v *__RunLineageInput) GetOf() NodeRef { return v.Of }
+
+// GetRun returns __RunLineageInput.Run, and is useful for accessing the field via an interface.
+func (v *__RunLineageInput) GetRun() string { return v.Run }
+
+// GetLimit returns __RunLineageInput.Limit, and is useful for accessing the field via an interface.
+func (v *__RunLineageInput) GetLimit() int { return v.Limit }
 
 // __RunsInput is used internally by genqlient
 type __RunsInput struct {
@@ -8601,6 +9144,120 @@ func Backfill(
 	}
 
 	data_ = &BackfillResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by BackfillOfRun.
+const BackfillOfRun_Operation = `
+query BackfillOfRun ($of: [NodeRef!]!, $from: String, $to: String, $column: String, $first: [NodeRef!], $last: [NodeRef!], $filter: BackfillFilter!, $dependencies: [DependencyKind!], $limit: Int!, $run: String!) {
+	answer: backfill(of: $of, from: $from, to: $to, partitionColumn: $column, first: $first, last: $last, filter: $filter, dependencies: $dependencies, limit: $limit, runId: $run) {
+		steps {
+			wave
+			task {
+				__typename @skip(if: true)
+				... named
+			}
+			runs {
+				from
+				to
+			}
+			sequential
+			outputs {
+				__typename @skip(if: true)
+				... named
+			}
+			partitions {
+				from
+				to
+			}
+			path
+			reason
+			unknownWindow
+			doubt
+		}
+		skipped {
+			task {
+				__typename @skip(if: true)
+				... named
+			}
+			reason
+		}
+		complete
+		truncated {
+			reason
+		}
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+fragment named on Node {
+	id
+	region
+	namespace
+	name
+	... on DataStore {
+		kind
+	}
+	... on Process {
+		kind
+	}
+}
+`
+
+// Servers of earlier releases refuse a query that has the argument runId, even without a value.
+func BackfillOfRun(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of []NodeRef,
+	from string,
+	to string,
+	column string,
+	first []NodeRef,
+	last []NodeRef,
+	filter BackfillFilter,
+	dependencies []string,
+	limit int,
+	run string,
+) (data_ *BackfillOfRunResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "BackfillOfRun",
+		Query:  BackfillOfRun_Operation,
+		Variables: &__BackfillOfRunInput{
+			Of:           of,
+			From:         from,
+			To:           to,
+			Column:       column,
+			First:        first,
+			Last:         last,
+			Filter:       filter,
+			Dependencies: dependencies,
+			Limit:        limit,
+			Run:          run,
+		},
+	}
+
+	data_ = &BackfillOfRunResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -12812,6 +13469,123 @@ func RootCause(
 	}
 
 	data_ = &RootCauseResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by RunLineage.
+const RunLineage_Operation = `
+query RunLineage ($of: NodeRef!, $run: String, $limit: Int!) {
+	answer: runLineage(of: $of, runId: $run, limit: $limit) {
+		run {
+			... LineageRun
+			inputs {
+				... RunData
+			}
+		}
+		producers {
+			writer {
+				process {
+					id
+					namespace
+					name
+				}
+				runId
+				state
+				startedAt
+			}
+			through {
+				namespace
+				name
+				partitions
+			}
+			evidence
+		}
+		consumers {
+			reader {
+				... LineageRun
+			}
+			writer {
+				runId
+			}
+			through {
+				namespace
+				name
+				partitions
+			}
+			evidence
+			distance
+		}
+		retainedSince
+		complete
+		truncated {
+			reason
+		}
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+fragment LineageRun on LineageRun {
+	process {
+		id
+		namespace
+		name
+	}
+	runId
+	state
+	startedAt
+	endedAt
+	outputs {
+		... RunData
+	}
+}
+fragment RunData on RunData {
+	namespace
+	name
+	partitions
+	basis
+	replacedAt
+}
+`
+
+func RunLineage(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+	run string,
+	limit int,
+) (data_ *RunLineageResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "RunLineage",
+		Query:  RunLineage_Operation,
+		Variables: &__RunLineageInput{
+			Of:    of,
+			Run:   run,
+			Limit: limit,
+		},
+	}
+
+	data_ = &RunLineageResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -51,4 +51,6 @@ bindings:
   NotificationReceiverKind: {type: string}
   NotificationStatus: {type: string}
   ReportValueType: {type: string}
+  RunDataBasis: {type: string}
+  RunEvidence: {type: string}
   Symptom: {type: string}

@@ -93,3 +93,18 @@ func (k *Knowledge) Decode(b []byte) (*Knowledge, error) {
 	}
 	return next, nil
 }
+
+// FailedJobs returns the leads of the jobs that have no lineage because all of their runs have failed.
+func (k *Knowledge) FailedJobs() (leads []*Lead) {
+	if k == nil {
+		return nil
+	}
+	for _, p := range k.Parts {
+		for i := range p.Leads {
+			if p.Leads[i].OnlyFailed {
+				leads = append(leads, &p.Leads[i])
+			}
+		}
+	}
+	return leads
+}

@@ -26,6 +26,8 @@ type Lead struct {
 	Job graph.ID
 	// OnlyFailed is set for a job none of whose runs has completed. Writes are what the last has tried to write.
 	OnlyFailed bool
+	// TriedReads are what that run has tried to read. They cast no doubt.
+	TriedReads []graph.ID `json:",omitempty"`
 	// ColumnsOnly is set if all its tables are known.
 	ColumnsOnly bool
 	// Unresolved is set if all that it lacks is the tables of some columns. Mentions.Columns then has the columns that it concerns.

@@ -9,6 +9,7 @@ import (
 	"headwater/analysis/backfill"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // maxBackfillRefs is how many nodes each argument of Query.backfill can name.
@@ -38,7 +39,7 @@ type backfillStep struct {
 
 // Backfill implements the GraphQL field Query.backfill. Its response is never cached (see trackReads).
 func (q *query) Backfill(ctx context.Context, of []*NodeRef, from, to, partitionColumn *string, first, last []*NodeRef,
-	filter *BackfillFilter, dependencies []graph.Kinds, limit int) (*backfillPlan, error) {
+	filter *BackfillFilter, dependencies []graph.Kinds, limit int, runID *string) (*backfillPlan, error) {
 	if err := q.checkBounds(0, limit); err != nil {
 		return nil, err
 	}
@@ -66,6 +67,12 @@ func (q *query) Backfill(ctx context.Context, of []*NodeRef, from, to, partition
 	if l.err != nil {
 		return nil, l.err
 	}
+	var ofRun []doubt.Doubt
+	if runID != nil {
+		if ofRun, err = l.startAtRun(ctx, &o, *runID); err != nil {
+			return nil, err
+		}
+	}
 	planCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	plan, err := backfill.NewPlan(planCtx, v.View, o)
@@ -81,7 +88,7 @@ func (q *query) Backfill(ctx context.Context, of []*NodeRef, from, to, partition
 	}
 	p.Gaps = s.allGaps(v.gaps, plan.Gaps, l.gaps)
 	p.Complete = p.Truncated == nil && len(p.Gaps) == 0
-	b := basis{complete: p.Complete, truncated: p.Truncated, gaps: p.Gaps}
+	b := basis{complete: p.Complete, truncated: p.Truncated, gaps: p.Gaps, own: ofRun}
 	for _, root := range o.Roots {
 		b.Readers, b.ByColumn = append(b.Readers, root.ID), b.ByColumn || root.ID.IsColumn()
 	}

@@ -78,6 +78,7 @@ type QueryResolver interface {
 	Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error)
 	RecentChanges(ctx context.Context, first int, meaningful bool) (*RecentChanges, error)
 	Runs(ctx context.Context, of NodeRef, first int, at *string) (*RunHistory, error)
+	RunLineage(ctx context.Context, of NodeRef, runID *string, limit int) (*RunLineage, error)
 	Health(ctx context.Context, of []string, at *string) (*Health, error)
 	RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at *string, since *string, first int, limit int) (*RootCause, error)
 	Incidents(ctx context.Context, at *string, first *int, after *string) (*connection[*Incident], error)
@@ -92,7 +93,7 @@ type QueryResolver interface {
 	TagSettings(ctx context.Context) (*TagSettings, error)
 	TagRuleDryRun(ctx context.Context, rules []*TagRuleInput, first int) (*TagRuleDryRun, error)
 	Impact(ctx context.Context, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds, scope []*RowCondition, asOf *string, limit int) (*impact, error)
-	Backfill(ctx context.Context, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int) (*backfillPlan, error)
+	Backfill(ctx context.Context, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int, runID *string) (*backfillPlan, error)
 	AnalyzeSQL(ctx context.Context, sql string, dialect string, namespace *string, catalog *string, database *string) (*SQLAnalysis, error)
 	Paths(ctx context.Context, from NodeRef, to NodeRef, granularity graph.Granularity, dependencies []graph.Kinds, asOf *string, maxDepth int, first int) (*paths, error)
 	ServiceMap(ctx context.Context, application *string, from *string, to *string) (*ServiceMap, error)
@@ -728,6 +729,15 @@ var objectBindings = []executor.Object{
 		{Name: "upstream", Go: (*lineageNode).Upstream},
 		{Name: "downstream", Go: (*lineageNode).Downstream},
 	}},
+	{Name: "LineageRun", Go: (*LineageRun)(nil), Fields: []executor.Field{
+		{Name: "process", Go: "Process"},
+		{Name: "runId", Go: "RunID"},
+		{Name: "state", Go: "State"},
+		{Name: "startedAt", Go: "StartedAt"},
+		{Name: "endedAt", Go: "EndedAt"},
+		{Name: "inputs", Go: "Inputs"},
+		{Name: "outputs", Go: "Outputs"},
+	}},
 	{Name: "MaterializedViewUsage", Go: (*MaterializedViewUsage)(nil), Fields: []executor.Field{
 		{Name: "from", Go: "From"},
 		{Name: "views", Go: "Views"},
@@ -991,6 +1001,7 @@ var objectBindings = []executor.Object{
 		{Name: "overview", Go: QueryResolver.Overview, Args: []string{"by", "open", "limit"}},
 		{Name: "recentChanges", Go: QueryResolver.RecentChanges, Args: []string{"first", "meaningful"}},
 		{Name: "runs", Go: QueryResolver.Runs, Args: []string{"of", "first", "at"}},
+		{Name: "runLineage", Go: QueryResolver.RunLineage, Args: []string{"of", "runId", "limit"}},
 		{Name: "health", Go: QueryResolver.Health, Args: []string{"of", "at"}},
 		{Name: "rootCause", Go: QueryResolver.RootCause, Args: []string{"of", "symptom", "at", "since", "first", "limit"}},
 		{Name: "incidents", Go: QueryResolver.Incidents, Args: []string{"at", "first", "after"}},
@@ -1005,7 +1016,7 @@ var objectBindings = []executor.Object{
 		{Name: "tagSettings", Go: QueryResolver.TagSettings},
 		{Name: "tagRuleDryRun", Go: QueryResolver.TagRuleDryRun, Args: []string{"rules", "first"}},
 		{Name: "impact", Go: QueryResolver.Impact, Args: []string{"of", "change", "to", "dependencies", "scope", "asOf", "limit"}},
-		{Name: "backfill", Go: QueryResolver.Backfill, Args: []string{"of", "from", "to", "partitionColumn", "first", "last", "filter", "dependencies", "limit"}},
+		{Name: "backfill", Go: QueryResolver.Backfill, Args: []string{"of", "from", "to", "partitionColumn", "first", "last", "filter", "dependencies", "limit", "runId"}},
 		{Name: "analyzeSql", Go: QueryResolver.AnalyzeSQL, Args: []string{"sql", "dialect", "namespace", "catalog", "database"}},
 		{Name: "paths", Go: QueryResolver.Paths, Args: []string{"from", "to", "granularity", "dependencies", "asOf", "maxDepth", "first"}},
 		{Name: "serviceMap", Go: QueryResolver.ServiceMap, Args: []string{"application", "from", "to"}},
@@ -1165,6 +1176,14 @@ var objectBindings = []executor.Object{
 		{Name: "startedAt", Go: "StartedAt"},
 		{Name: "endedAt", Go: "EndedAt"},
 	}},
+	{Name: "RunData", Go: (*RunData)(nil), Fields: []executor.Field{
+		{Name: "nodeId", Go: "NodeID"},
+		{Name: "namespace", Go: "Namespace"},
+		{Name: "name", Go: "Name"},
+		{Name: "partitions", Go: "Partitions"},
+		{Name: "basis", Go: "Basis"},
+		{Name: "replacedAt", Go: "ReplacedAt"},
+	}},
 	{Name: "RunHistory", Go: (*RunHistory)(nil), Fields: []executor.Field{
 		{Name: "node", Go: "Node"},
 		{Name: "due", Go: "Due"},
@@ -1177,6 +1196,24 @@ var objectBindings = []executor.Object{
 		{Name: "doubts", Go: "Doubts"},
 		{Name: "certain", Go: "Certain"},
 		{Name: "gaps", Go: "Gaps"},
+	}},
+	{Name: "RunLineage", Go: (*RunLineage)(nil), Fields: []executor.Field{
+		{Name: "run", Go: "Run"},
+		{Name: "producers", Go: "Producers"},
+		{Name: "consumers", Go: "Consumers"},
+		{Name: "retainedSince", Go: "RetainedSince"},
+		{Name: "complete", Go: "Complete"},
+		{Name: "doubts", Go: "Doubts"},
+		{Name: "certain", Go: "Certain"},
+		{Name: "truncated", Go: "Truncated"},
+		{Name: "gaps", Go: "Gaps"},
+	}},
+	{Name: "RunLink", Go: (*RunLink)(nil), Fields: []executor.Field{
+		{Name: "writer", Go: "Writer"},
+		{Name: "reader", Go: "Reader"},
+		{Name: "through", Go: "Through"},
+		{Name: "evidence", Go: "Evidence"},
+		{Name: "distance", Go: "Distance"},
 	}},
 	{Name: "RunRecord", Go: (*RunRecord)(nil), Fields: []executor.Field{
 		{Name: "runId", Go: "RunID"},
@@ -2401,7 +2438,7 @@ enum DoubtKind {
   GUESSED_NAME
   "A source that may have more fails, or has not been read for long."
   SOURCE
-  "The question needs the runs of jobs that report none."
+  "The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired."
   NO_RUNS
   "The question needs a query log, and none covers the data store."
   NO_LOG
@@ -4053,6 +4090,18 @@ type Query {
     "Only what had happened by this time. Default: now."
     at: DateTime
   ): RunHistory! @requires(right: READ) @filtered @cost(times: "first", walks: true)
+  """
+  Returns what one run has read and written, which runs had written its inputs, and which have consumed its outputs since.
+  The error is NOT_FOUND if the run was not reported or has expired.
+  """
+  runLineage(
+    "The process."
+    of: NodeRef!
+    "The ID that a producer gave the run. Default: the latest run."
+    runId: String
+    "The maximum number of producers, and of consumers. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 1000
+  ): RunLineage! @requires(right: READ) @unfiltered @cost(times: "limit", walks: true)
   "Returns which of some nodes have a problem, such as those of a lineage."
   health(
     "The IDs of the nodes, up to 10000."
@@ -4218,6 +4267,11 @@ type Query {
     dependencies: [DependencyKind!]
     "The maximum number of data stores to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
     limit: Int! = 1000
+    """
+    A run of the one process in ` + "`" + `of` + "`" + `. The plan then starts at what this run has written, and ` + "`" + `from` + "`" + `, ` + "`" + `to` + "`" + ` and ` + "`" + `partitionColumn` + "`" + `
+    default to its partitions. Restricted readers cannot use it.
+    """
+    runId: String
   ): Backfill! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
   """
   Analyses a SQL script: which tables and columns each statement reads and writes, how every output column is computed,
@@ -5765,6 +5819,98 @@ type Announcement {
   who: String! @filtered
   "When that was."
   at: DateTime! @filtered
+}
+
+"The lineage of one run."
+type RunLineage {
+  "The run."
+  run: LineageRun! @filtered
+  "The links from the runs whose writes were in its inputs when it read them, the newest first."
+  producers: [RunLink!]! @filtered
+  "One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first."
+  consumers: [RunLink!]! @filtered
+  "Runs before this time have expired, and are not among the producers."
+  retainedSince: DateTime! @filtered
+  "Whether no limit was reached and all regions responded."
+  complete: Boolean! @filtered
+  "Why the answer may be short or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Whether there is no doubt."
+  certain: Boolean! @filtered
+  "Why the answer was cut, or null. It cannot be continued."
+  truncated: Truncation @filtered
+  "The regions that did not respond."
+  gaps: [Gap!]! @filtered
+}
+
+"A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use."
+type LineageRun {
+  "Its process."
+  process: Process! @filtered
+  "The ID that the producer gave the run."
+  runId: String! @filtered
+  "START, COMPLETE, FAIL or ABORT."
+  state: String! @filtered
+  "The time of its earliest event."
+  startedAt: DateTime! @filtered
+  "When it ended, or null if it has not."
+  endedAt: DateTime @filtered
+  "What it has read."
+  inputs: [RunData!]! @filtered
+  "What it has written."
+  outputs: [RunData!]! @filtered
+}
+
+"A data store as one run has read or written it."
+type RunData {
+  "The ID of the data store, or null if it is not in the graph, for example because only failed runs name it."
+  nodeId: ID @filtered
+  "The namespace of the data store."
+  namespace: String! @filtered
+  "The name of the data store."
+  name: String! @filtered
+  "The partitions, or none if they are not known. A read can have a range of days, with open ends: ` + "`" + `dt=2026-03-01..2026-03-07` + "`" + `."
+  partitions: [String!]! @filtered
+  "How it is known that the run has used the data store."
+  basis: RunDataBasis! @filtered
+  "When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers."
+  replacedAt: DateTime @filtered
+}
+
+"How it is known that a run has used a data store."
+enum RunDataBasis {
+  "An event of the run lists it."
+  REPORTED
+  "The SQL of the run names it."
+  SQL
+  "It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release."
+  JOB
+}
+
+"Data that one run has written and another has read."
+type RunLink {
+  "The run that has written them."
+  writer: LineageRun! @filtered
+  "The run that has read them, directly or through views."
+  reader: LineageRun! @filtered
+  "The output of the writer, with those of its partitions that the reader may have read."
+  through: RunData! @filtered
+  "What the link is inferred from."
+  evidence: RunEvidence! @filtered
+  "The number of links from the run that was asked about, including this one."
+  distance: Int! @filtered
+}
+
+"What a link between two runs is inferred from."
+enum RunEvidence {
+  "Both name the same partition, and the reader started after it was written and before it was written again."
+  PARTITION
+  "Times alone: the reader started after the data store was written and before it was written again."
+  TIME
+  "The writer had not completed when the reader started, so the reader may not have seen its data."
+  OVERLAP
+  "The times fit, but for one of the runs only its job is known to use the data store."
+  JOB
 }
 `},
 }

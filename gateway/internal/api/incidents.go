@@ -117,7 +117,10 @@ func (a *runAnalysis) findIncidents(ctx context.Context, all inventory, b *basis
 	if err != nil || len(troubled) == 0 {
 		return nil, err
 	}
-	sources := cause.Sources{View: a.view.View, Reader: a.options.Reader, Runs: a.options.Runs, Declared: declared}
+	sources, err := a.causeSources(readCtx, declared)
+	if err != nil {
+		return nil, err
+	}
 	report, err := cause.Incidents(readCtx, sources, cause.Watch{Roots: troubled, Upstream: true, From: a.at, Through: a.at, Limit: maxUpstream})
 	if err != nil {
 		return nil, err

@@ -162,6 +162,11 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	walkQuery.Root, walkQuery.Filter.MoreTags = root.ID, v.markedTags(&walkQuery.Filter, s.curation.tags)
 	walkCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
+	tasks, tasksCut, taskGaps, err := view.Tasks(walkCtx, v.View, root)
+	if err != nil {
+		return nil, fmt.Errorf("tasks of %s: %w", root.Name, err)
+	}
+	walkQuery.Tasks = tasks
 	answer, err := q.walk(walkCtx, v.View, walkQuery)
 	if err != nil {
 		return nil, fmt.Errorf("lineage of %s: %w", root.Name, err)
@@ -184,11 +189,11 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	if err != nil {
 		return nil, fmt.Errorf("details of the lineage of %s: %w", root.Name, err)
 	}
-	l.Gaps = s.allGaps(v.gaps, gaps, answer.Gaps, more)
+	l.Gaps = s.allGaps(v.gaps, gaps, taskGaps, answer.Gaps, more)
 	if len(l.Gaps) > 0 {
 		s.preventCaching()
 	}
-	l.Complete = answer.Truncated == nil && len(l.Gaps) == 0
+	l.Complete = answer.Truncated == nil && len(l.Gaps) == 0 && !tasksCut
 	if !walkQuery.ListPassed {
 		return l, nil
 	}
@@ -197,6 +202,9 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 		return nil, fmt.Errorf("doubts about the lineage of %s: %w", root.Name, err)
 	}
 	b.complete, b.truncated, b.gaps, b.usesTags = l.Complete, l.Truncated, l.Gaps, walkQuery.Filter.MoreTags != nil
+	if tasksCut {
+		b.cut = "there are too many processes to find all tasks of this one"
+	}
 	if len(answer.Nodes) <= 1 {
 		b.own = append(b.own, s.doubtOfAbsence(ctx, v, root)...)
 	}

@@ -516,6 +516,24 @@ type LineageFilter struct {
 	Environments []string `json:"environments"`
 }
 
+// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+type LineageRun struct {
+	// Its process.
+	Process *process `json:"process"`
+	// The ID that the producer gave the run.
+	RunID string `json:"runId"`
+	// START, COMPLETE, FAIL or ABORT.
+	State string `json:"state"`
+	// The time of its earliest event.
+	StartedAt string `json:"startedAt"`
+	// When it ended, or null if it has not.
+	EndedAt *string `json:"endedAt"`
+	// What it has read.
+	Inputs []*RunData `json:"inputs"`
+	// What it has written.
+	Outputs []*RunData `json:"outputs"`
+}
+
 // Which materialized views serve queries.
 type MaterializedViewUsage struct {
 	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
@@ -1115,6 +1133,22 @@ type Run struct {
 	EndedAt *string `json:"endedAt"`
 }
 
+// A data store as one run has read or written it.
+type RunData struct {
+	// The ID of the data store, or null if it is not in the graph, for example because only failed runs name it.
+	NodeID *string `json:"nodeId"`
+	// The namespace of the data store.
+	Namespace string `json:"namespace"`
+	// The name of the data store.
+	Name string `json:"name"`
+	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	Partitions []string `json:"partitions"`
+	// How it is known that the run has used the data store.
+	Basis RunDataBasis `json:"basis"`
+	// When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers.
+	ReplacedAt *string `json:"replacedAt"`
+}
+
 // What has happened to a data store or a process, within the retention of runs.
 type RunHistory struct {
 	// The node.
@@ -1139,6 +1173,42 @@ type RunHistory struct {
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
+}
+
+// The lineage of one run.
+type RunLineage struct {
+	// The run.
+	Run *LineageRun `json:"run"`
+	// The links from the runs whose writes were in its inputs when it read them, the newest first.
+	Producers []*RunLink `json:"producers"`
+	// One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first.
+	Consumers []*RunLink `json:"consumers"`
+	// Runs before this time have expired, and are not among the producers.
+	RetainedSince string `json:"retainedSince"`
+	// Whether no limit was reached and all regions responded.
+	Complete bool `json:"complete"`
+	// Why the answer may be short or wrong. See Doubt.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether there is no doubt.
+	Certain bool `json:"certain"`
+	// Why the answer was cut, or null. It cannot be continued.
+	Truncated *Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// Data that one run has written and another has read.
+type RunLink struct {
+	// The run that has written them.
+	Writer *LineageRun `json:"writer"`
+	// The run that has read them, directly or through views.
+	Reader *LineageRun `json:"reader"`
+	// The output of the writer, with those of its partitions that the reader may have read.
+	Through *RunData `json:"through"`
+	// What the link is inferred from.
+	Evidence RunEvidence `json:"evidence"`
+	// The number of links from the run that was asked about, including this one.
+	Distance int `json:"distance"`
 }
 
 // A run in the history of a process.
@@ -1926,7 +1996,7 @@ const (
 	DoubtKindGuessedName DoubtKind = "GUESSED_NAME"
 	// A source that may have more fails, or has not been read for long.
 	DoubtKindSource DoubtKind = "SOURCE"
-	// The question needs the runs of jobs that report none.
+	// The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired.
 	DoubtKindNoRuns DoubtKind = "NO_RUNS"
 	// The question needs a query log, and none covers the data store.
 	DoubtKindNoLog DoubtKind = "NO_LOG"
@@ -2780,6 +2850,103 @@ func (e *Right) UnmarshalGQL(v any) error {
 }
 
 func (e Right) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// How it is known that a run has used a data store.
+type RunDataBasis string
+
+const (
+	// An event of the run lists it.
+	RunDataBasisReported RunDataBasis = "REPORTED"
+	// The SQL of the run names it.
+	RunDataBasisSQL RunDataBasis = "SQL"
+	// It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release.
+	RunDataBasisJob RunDataBasis = "JOB"
+)
+
+var AllRunDataBasis = []RunDataBasis{
+	RunDataBasisReported,
+	RunDataBasisSQL,
+	RunDataBasisJob,
+}
+
+func (e RunDataBasis) IsValid() bool {
+	switch e {
+	case RunDataBasisReported, RunDataBasisSQL, RunDataBasisJob:
+		return true
+	}
+	return false
+}
+
+func (e RunDataBasis) String() string {
+	return string(e)
+}
+
+func (e *RunDataBasis) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = RunDataBasis(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid RunDataBasis", str)
+	}
+	return nil
+}
+
+func (e RunDataBasis) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What a link between two runs is inferred from.
+type RunEvidence string
+
+const (
+	// Both name the same partition, and the reader started after it was written and before it was written again.
+	RunEvidencePartition RunEvidence = "PARTITION"
+	// Times alone: the reader started after the data store was written and before it was written again.
+	RunEvidenceTime RunEvidence = "TIME"
+	// The writer had not completed when the reader started, so the reader may not have seen its data.
+	RunEvidenceOverlap RunEvidence = "OVERLAP"
+	// The times fit, but for one of the runs only its job is known to use the data store.
+	RunEvidenceJob RunEvidence = "JOB"
+)
+
+var AllRunEvidence = []RunEvidence{
+	RunEvidencePartition,
+	RunEvidenceTime,
+	RunEvidenceOverlap,
+	RunEvidenceJob,
+}
+
+func (e RunEvidence) IsValid() bool {
+	switch e {
+	case RunEvidencePartition, RunEvidenceTime, RunEvidenceOverlap, RunEvidenceJob:
+		return true
+	}
+	return false
+}
+
+func (e RunEvidence) String() string {
+	return string(e)
+}
+
+func (e *RunEvidence) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = RunEvidence(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid RunEvidence", str)
+	}
+	return nil
+}
+
+func (e RunEvidence) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

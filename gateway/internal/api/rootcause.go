@@ -3,9 +3,12 @@ package api
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"headwater/analysis/cause"
+	"headwater/analysis/health"
+	"headwater/analysis/upstream"
 	"headwater/graph"
 	"headwater/internal/doubt"
 )
@@ -85,5 +88,31 @@ func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answ
 	if err != nil {
 		return cause.Answer{}, err
 	}
-	return cause.Find(ctx, cause.Sources{View: a.view.View, Reader: a.options.Reader, Runs: a.options.Runs, Declared: declared}, q)
+	sources, err := a.causeSources(ctx, declared)
+	if err != nil {
+		return cause.Answer{}, err
+	}
+	return cause.Find(ctx, sources, q)
+}
+
+// causeSources returns what a search for causes reads, including the jobs that have only failed.
+func (a *runAnalysis) causeSources(ctx context.Context, declared health.Declarations) (cause.Sources, error) {
+	s := cause.Sources{View: a.view.View, Reader: a.options.Reader, Runs: a.options.Runs, Declared: declared}
+	inputs := upstream.Attempts{}
+	for _, lead := range a.knowledge(ctx).FailedJobs() {
+		ids, err := a.view.restricted.Conceal(ctx, slices.Concat([]graph.ID{lead.Job}, lead.Writes, lead.TriedReads)...)
+		for i := 0; i < len(ids) && err == nil; i++ {
+			ids[i], err = a.view.Resolve(ctx, ids[i])
+		}
+		if err != nil {
+			return s, err
+		}
+		job, writes, reads := ids[0], ids[1:1+len(lead.Writes)], ids[1+len(lead.Writes):]
+		for _, store := range writes {
+			inputs[store] = append(inputs[store], job)
+		}
+		inputs[job] = append(inputs[job], reads...)
+	}
+	s.Attempts = inputs
+	return s, nil
 }

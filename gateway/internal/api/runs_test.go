@@ -32,6 +32,13 @@ query runs($of: NodeRef!, $id: ID!) {
 }
 mutation deadlines {
   setDeadline(name: "a", of: {id: "x"}) { version } removeDeadline(name: "a") { version } signDeadline(name: "a", owner: "b") { version }
+}
+query runLineage($of: NodeRef!) {
+  runLineage(of: $of) {
+    run { process { name } runId state startedAt endedAt inputs { nodeId namespace name partitions basis } outputs { replacedAt } }
+    producers { writer { runId } reader { runId } through { name } evidence distance } consumers { distance }
+    retainedSince complete certain doubts { kind } truncated { reason } gaps { region }
+  }
 }`
 
 func TestRunsWithoutASource(t *testing.T) {

@@ -32,6 +32,8 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newRecentChangesWriter(ctx, selected).write)
 	case *RunHistory:
 		return marshalValue(ctx, v, newRunHistoryWriter(ctx, selected).write)
+	case *RunLineage:
+		return marshalValue(ctx, v, newRunLineageWriter(ctx, selected).write)
 	case *Health:
 		return marshalValue(ctx, v, newHealthWriter(ctx, selected).write)
 	case *RootCause:
@@ -1218,6 +1220,34 @@ func lineageNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	panic("no field LineageNode." + f.Name) // unreachable: such a query is invalid
 }
 
+var lineageRunImplementors = []string{"LineageRun"}
+
+// newLineageRunWriter returns a writer of the selected fields of LineageRun.
+func newLineageRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*LineageRun] {
+	return newObjectWriter(ctx, selected, lineageRunImplementors, lineageRunField)
+}
+
+// lineageRunField returns the writer of one selected field of LineageRun.
+func lineageRunField(ctx context.Context, f graphql.CollectedField) fieldWriter[*LineageRun] {
+	switch f.Name {
+	case "process":
+		return writeField(f, func(v *LineageRun) *process { return v.Process }, newProcessWriter(ctx, f.Selections).write)
+	case "runId":
+		return func(w *jsonWriter, v *LineageRun) { w.string(v.RunID) }
+	case "state":
+		return func(w *jsonWriter, v *LineageRun) { w.string(v.State) }
+	case "startedAt":
+		return func(w *jsonWriter, v *LineageRun) { w.string(v.StartedAt) }
+	case "endedAt":
+		return func(w *jsonWriter, v *LineageRun) { w.optionalString(v.EndedAt) }
+	case "inputs":
+		return writeField(f, func(v *LineageRun) []*RunData { return v.Inputs }, each(newRunDataWriter(ctx, f.Selections).write))
+	case "outputs":
+		return writeField(f, func(v *LineageRun) []*RunData { return v.Outputs }, each(newRunDataWriter(ctx, f.Selections).write))
+	}
+	panic("no field LineageRun." + f.Name) // unreachable: such a query is invalid
+}
+
 var nodeConnectionImplementors = []string{"NodeConnection"}
 
 // newNodeConnectionWriter returns a writer of the selected fields of NodeConnection.
@@ -1924,6 +1954,32 @@ func runField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Run] {
 	panic("no field Run." + f.Name) // unreachable: such a query is invalid
 }
 
+var runDataImplementors = []string{"RunData"}
+
+// newRunDataWriter returns a writer of the selected fields of RunData.
+func newRunDataWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunData] {
+	return newObjectWriter(ctx, selected, runDataImplementors, runDataField)
+}
+
+// runDataField returns the writer of one selected field of RunData.
+func runDataField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RunData] {
+	switch f.Name {
+	case "nodeId":
+		return func(w *jsonWriter, v *RunData) { w.optionalString(v.NodeID) }
+	case "namespace":
+		return func(w *jsonWriter, v *RunData) { w.string(v.Namespace) }
+	case "name":
+		return func(w *jsonWriter, v *RunData) { w.string(v.Name) }
+	case "partitions":
+		return func(w *jsonWriter, v *RunData) { w.strings(v.Partitions) }
+	case "basis":
+		return func(w *jsonWriter, v *RunData) { writeEnum(w, &v.Basis) }
+	case "replacedAt":
+		return func(w *jsonWriter, v *RunData) { w.optionalString(v.ReplacedAt) }
+	}
+	panic("no field RunData." + f.Name) // unreachable: such a query is invalid
+}
+
 var runHistoryImplementors = []string{"RunHistory"}
 
 // newRunHistoryWriter returns a writer of the selected fields of RunHistory.
@@ -1958,6 +2014,62 @@ func runHistoryField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return writeField(f, func(v *RunHistory) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
 	}
 	panic("no field RunHistory." + f.Name) // unreachable: such a query is invalid
+}
+
+var runLineageImplementors = []string{"RunLineage"}
+
+// newRunLineageWriter returns a writer of the selected fields of RunLineage.
+func newRunLineageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunLineage] {
+	return newObjectWriter(ctx, selected, runLineageImplementors, runLineageField)
+}
+
+// runLineageField returns the writer of one selected field of RunLineage.
+func runLineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RunLineage] {
+	switch f.Name {
+	case "run":
+		return writeField(f, func(v *RunLineage) *LineageRun { return v.Run }, newLineageRunWriter(ctx, f.Selections).write)
+	case "producers":
+		return writeField(f, func(v *RunLineage) []*RunLink { return v.Producers }, each(newRunLinkWriter(ctx, f.Selections).write))
+	case "consumers":
+		return writeField(f, func(v *RunLineage) []*RunLink { return v.Consumers }, each(newRunLinkWriter(ctx, f.Selections).write))
+	case "retainedSince":
+		return func(w *jsonWriter, v *RunLineage) { w.string(v.RetainedSince) }
+	case "complete":
+		return func(w *jsonWriter, v *RunLineage) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *RunLineage) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *RunLineage) { w.bool(v.Certain) }
+	case "truncated":
+		return orNull(writeField(f, func(v *RunLineage) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *RunLineage) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field RunLineage." + f.Name) // unreachable: such a query is invalid
+}
+
+var runLinkImplementors = []string{"RunLink"}
+
+// newRunLinkWriter returns a writer of the selected fields of RunLink.
+func newRunLinkWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunLink] {
+	return newObjectWriter(ctx, selected, runLinkImplementors, runLinkField)
+}
+
+// runLinkField returns the writer of one selected field of RunLink.
+func runLinkField(ctx context.Context, f graphql.CollectedField) fieldWriter[*RunLink] {
+	switch f.Name {
+	case "writer":
+		return writeField(f, func(v *RunLink) *LineageRun { return v.Writer }, newLineageRunWriter(ctx, f.Selections).write)
+	case "reader":
+		return writeField(f, func(v *RunLink) *LineageRun { return v.Reader }, newLineageRunWriter(ctx, f.Selections).write)
+	case "through":
+		return writeField(f, func(v *RunLink) *RunData { return v.Through }, newRunDataWriter(ctx, f.Selections).write)
+	case "evidence":
+		return func(w *jsonWriter, v *RunLink) { writeEnum(w, &v.Evidence) }
+	case "distance":
+		return func(w *jsonWriter, v *RunLink) { w.int(v.Distance) }
+	}
+	panic("no field RunLink." + f.Name) // unreachable: such a query is invalid
 }
 
 var runRecordImplementors = []string{"RunRecord"}

@@ -28,16 +28,17 @@ var aboutTheCluster = []string{"regions", "catalog"}
 // aboutTheGraph has all others. A new query must be added to one of the lists.
 var aboutTheGraph = strings.Fields(`node search browse incidents reports report lineage overview recentChanges runs health rootCause deadlines usage reads
 	materializedViewUsage lineageCheck sqlChain flowFlags tagged tagSettings tagRuleDryRun impact backfill analyzeSql paths serviceMap
-	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements`)
+	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements runLineage`)
 
 // uncompared has the fields that are left out, each with the reason.
 var uncompared = map[string]string{
-	"Lineage.groups":          "they are the regions",
-	"NodeGroup.count":         "of a schema that several regions report, it is the largest of their counts",
-	"Doubt.nodes":             "they are the first few by ID",
-	"FlowFlag.number":         "it is a version of the catalog",
-	"NotificationDryRun.from": "it is the time of the query",
-	"Notification.link":       "it has the address of the server",
+	"Lineage.groups":           "they are the regions",
+	"NodeGroup.count":          "of a schema that several regions report, it is the largest of their counts",
+	"Doubt.nodes":              "they are the first few by ID",
+	"FlowFlag.number":          "it is a version of the catalog",
+	"NotificationDryRun.from":  "it is the time of the query",
+	"RunLineage.retainedSince": "it follows from the time of the query",
+	"Notification.link":        "it has the address of the server",
 }
 
 // A spread sends the same messages to one server, and at random to three regions.

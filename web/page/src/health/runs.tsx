@@ -9,6 +9,7 @@ import {showDeadlines, useView} from '../view'
 import {useChange} from './change'
 import {formatDuration, nameOfDeadline} from './format'
 import {timeOf} from './problems'
+import {RunLineage} from './runlineage'
 
 export function Runs({id}: {id: string}) {
   const result = useApi(RunsDocument, {of: {id}, at: timeOf(useView())})
@@ -21,12 +22,13 @@ export function Runs({id}: {id: string}) {
     <section className="runs" aria-label={t('runs')}>
       <h2>{t('runs')}</h2>
       <Notes notes={notes} />
-      {history && <History history={history} />}
+      {history && <History key={id} id={id} history={history} />}
     </section>
   )
 }
 
-function History({history: {due, runs, writes, tests}}: {history: RunsQuery['runs']}) {
+function History({id, history: {due, runs, writes, tests}}: {id: string; history: RunsQuery['runs']}) {
+const [open, setOpen] = useState<string | null>(null)
   const rowsOf = (rows: number | null) => (rows === null ? '' : t('rowCount', rows))
   return (
     <>
@@ -38,12 +40,13 @@ function History({history: {due, runs, writes, tests}}: {history: RunsQuery['run
       <ul>
         {runs.map(r => (
           <li key={r.runId} title={r.error ?? ''}>
-            <time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time>
+            <button className="link" title={t('runLineage')} aria-expanded={open === r.runId} onClick={() => setOpen(open === r.runId ? null : r.runId)}><time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time></button>
             <span className={r.state === 'FAIL' || r.state === 'ABORT' ? 'bad' : ''}>
               {term(r.state)}
               {r.endedAt && ` · ${formatDuration(Date.parse(r.endedAt) - Date.parse(r.startedAt))}`}
             </span>
             <small>{rowsOf(r.rows)}</small>
+{open === r.runId && <RunLineage id={id} runId={r.runId} />}
           </li>
         ))}
         {writes.map((w, i) => (
