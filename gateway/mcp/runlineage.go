@@ -30,7 +30,7 @@ func runLineage(ctx context.Context, c *call, in lineageArguments) error {
 	found := &data.Answer
 	c.cover(found.Complete, found.Gaps, found.Truncated)
 	c.doubt(found.Doubts)
-	c.result = fmt.Sprintf("%s. Found %s that consumed its outputs.", found.Title(), plural(len(found.Consumers), "run"))
+	c.result = fmt.Sprintf("%s. Consumed by %s.", found.Title(), plural(len(found.Consumers), "run"))
 	for _, e := range found.Entries() {
 		c.add(e.Section, e.Text, e.Details...)
 	}

@@ -43,7 +43,8 @@ func (d *Deriver) Uses(ctx context.Context, subject graph.Name, c *graph.Content
 			add(&uses.Writes, c.Writes, runuse.Use{Name: name, Partitions: partitions, Mode: modeOf(a, t)})
 		}
 	}
-	uses.Partial = !listed && (a.TimedOut || len(names.Unresolved()) > 0)
+	skipped := slices.ContainsFunc(a.Statements, func(s *sql.Statement) bool { return len(s.Warnings) > 0 })
+	uses.Partial = !listed && (a.TimedOut || skipped || len(names.Unresolved()) > 0)
 	return uses
 }
 
@@ -59,7 +60,9 @@ func modeOf(a *sql.Analysis, t *sql.Target) runuse.Mode {
 		}
 	case "UPDATE", "DELETE", "MERGE", "INSERT", "COPY":
 		// A script that clears a table before it inserts may replace any part of it.
-		deletes := func(o *sql.Target) bool { return o.Table == t.Table && (o.Mode == "DELETE") != (t.Mode == "DELETE") }
+		deletes := func(o *sql.Target) bool {
+			return o.Table == t.Table && (o.Mode == "DELETE") != (t.Mode == "DELETE")
+		}
 		changes := func(c sql.Change) bool { return c.Table == t.Table }
 		if !slices.ContainsFunc(a.Targets, deletes) && !slices.ContainsFunc(a.Changes, changes) {
 			return runuse.Adds
@@ -121,7 +124,9 @@ func partitionsScanned(t *sql.Target, bounds []sql.Bound) (partitions []string) 
 	byColumn := map[string][]sql.Bound{}
 	for _, b := range bounds {
 		column := strings.ToLower(b.Column)
-		ofTarget := slices.ContainsFunc(t.Partitions, func(p sql.Bound) bool { return strings.EqualFold(p.Column, column) })
+		ofTarget := slices.ContainsFunc(t.Partitions, func(p sql.Bound) bool {
+			return strings.EqualFold(p.Column, column)
+		})
 		if isConstant(b) && (b.Partition || ofTarget || slices.Contains(runuse.DayColumns, column)) {
 			if byColumn[column] == nil {
 				columns = append(columns, column)

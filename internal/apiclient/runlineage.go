@@ -43,7 +43,8 @@ func (a *RunLineageAnswer) Entries() (entries []RunEntry) {
 	}
 	for _, l := range a.Consumers {
 		r := l.Reader
-		details := []string{"read " + withPartitions(l.Through.Name, l.Through.Partitions) + "; " + evidenceTexts[l.Evidence]}
+		read := withPartitions(l.Through.Name, l.Through.Partitions)
+		details := []string{"read " + read + "; " + evidenceTexts[l.Evidence]}
 		for _, d := range r.Outputs {
 			details = append(details, "output: "+d.text())
 		}

@@ -76,7 +76,8 @@ func (s *session) findRun(ctx context.Context, v *sharedView, q runlineage.Query
 	}
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
-	found, err := runlineage.Find(ctx, runlineage.Sources{View: v.View, Reader: s.options.Reader, Runs: s.options.Runs}, q)
+	sources := runlineage.Sources{View: v.View, Reader: s.options.Reader, Runs: s.options.Runs}
+	found, err := runlineage.Find(ctx, sources, q)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("lineage of a run of %s: %w", name, err)

@@ -83,7 +83,8 @@ func (s *search) usesOfJob(ctx context.Context, key jobAt) (uses []jobUse, err e
 		q := view.FlowQuery{Layer: graph.UseLayer, Dir: dir}
 		gaps, err := v.Flows(ctx, []graph.ID{key.job}, q, func(flows []view.Flow) error {
 			for _, f := range flows {
-				uses, stores = append(uses, jobUse{f.To, dir, graph.System(f.Contribution.Origin)}), append(stores, f.To)
+				uses = append(uses, jobUse{f.To, dir, graph.System(f.Contribution.Origin)})
+				stores = append(stores, f.To)
 			}
 			return nil
 		})

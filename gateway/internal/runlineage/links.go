@@ -129,7 +129,9 @@ func (s *search) findProducers(ctx context.Context, root *Run) error {
 	slices.SortStableFunc(all, func(a, b Link) int {
 		return cmp.Or(cmp.Compare(b.Writer.Start, a.Writer.Start), a.Through.Name.Compare(b.Through.Name))
 	})
-	all = slices.CompactFunc(all, func(a, b Link) bool { return a.Writer.is(b.Writer) && a.Through.Name == b.Through.Name })
+	all = slices.CompactFunc(all, func(a, b Link) bool {
+		return a.Writer.is(b.Writer) && a.Through.Name == b.Through.Name
+	})
 	s.Answer.Producers, s.Cut = all[:min(len(all), s.Limit)], len(all) > s.Limit
 	return nil
 }
@@ -216,7 +218,8 @@ func (s *search) findConsumers(ctx context.Context, root *Run) error {
 	}
 	for run, store := range excluded {
 		if distances[run] == 0 {
-			s.doubt(store, reportMode, "the next write of %s is assumed to have replaced it, so later readers are left out")
+			s.doubt(store, reportMode,
+				"the next write of %s is assumed to have replaced it, so later readers are left out")
 		}
 	}
 	slices.SortStableFunc(s.Answer.Consumers, func(a, b Link) int {

@@ -238,7 +238,9 @@ func (s *search) throughViews(ctx context.Context, store *view.Node, dir graph.D
 			continue
 		}
 		var ids []graph.ID
-		gaps, err := view.TableFlows(ctx, s.View, []graph.ID{all[i].ID}, dir, func(f view.Flow) { ids = append(ids, f.To) })
+		gaps, err := view.TableFlows(ctx, s.View, []graph.ID{all[i].ID}, dir, func(f view.Flow) {
+			ids = append(ids, f.To)
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -210,7 +210,7 @@ func (s *search) doubt(n *view.Node, remedy, format string) {
 // doubtUses adds the doubts about some uses of a run in the answer.
 func (s *search) doubtUses(r *Run, uses ...Use) {
 	if slices.ContainsFunc(uses, func(u Use) bool { return u.Basis == runuse.Job }) {
-		s.doubt(r.Job, reportDatasets, "what a run of %s has used was not recorded, and is taken from the job's lineage")
+		s.doubt(r.Job, reportDatasets, "what a run of %s used was not recorded, and is taken from the job's lineage")
 	}
 	if r.Uses != nil && r.Uses.Partial {
 		s.doubt(r.Job, reportDatasets, "not all data stores of a run of %s are known")

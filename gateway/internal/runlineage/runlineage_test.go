@@ -61,15 +61,16 @@ func TestConsumers(t *testing.T) {
 		"overwritten": {runs: "w-1 a > t" + fmt.Sprintf(rest, "insert overwrite table t"), want: "r-1 TIME"},
 		"appended":    {runs: "w-1 a > t" + fmt.Sprintf(rest, "insert into t"), want: "r-1 TIME, r-2 TIME"},
 		"truncated": {
-			runs: "w-1 a > t" + fmt.Sprintf(rest, "truncate table t; insert into t"), want: "r-1 TIME", doubt: "assumed",
+			runs: "w-1 a > t" + fmt.Sprintf(rest, "truncate table t; insert into t"),
+			want: "r-1 TIME", doubt: "assumed",
 		},
-		"updated":    {runs: "w-1 a > t|d-1 t > t|r-1 t > u", want: "d-1 TIME, r-1 TIME"},
-		"view":       {runs: "w-1 a > t|v-1 t > view|r-1 view > u", want: "r-1 TIME"},
-		"dated":      {runs: "w-1 a > t@2026-03-01|r-1 t@2026-02-28 > u|r-2 t@2026-03-01 > u", want: "r-2 PARTITION"},
-		"old":        {runs: "w-1 a > t|r-1 t > u", old: true, want: "r-1 JOB", doubt: "not recorded"},
-		"joined":     {runs: "w-1|spark-1 a > t|r-1 t > u", joined: true, want: "r-1 TIME"},
-		"limit":      {runs: "w-1 a > t|r-1 t|r-2 t|r-3 t", want: "r-1 TIME, r-2 TIME, cut"},
-		"broken_sql": {runs: "w-1; insert into t select * from a; insert ) ( x|r-1 t", want: "r-1 TIME", doubt: "not all"},
+		"updated": {runs: "w-1 a > t|d-1 t > t|r-1 t > u", want: "d-1 TIME, r-1 TIME"},
+		"view":    {runs: "w-1 a > t|v-1 t > view|r-1 view > u", want: "r-1 TIME"},
+		"dated":   {runs: "w-1 a > t@2026-03-01|r-1 t@2026-02-28 > u|r-2 t@2026-03-01 > u", want: "r-2 PARTITION"},
+		"old":     {runs: "w-1 a > t|r-1 t > u", old: true, want: "r-1 JOB", doubt: "not recorded"},
+		"joined":  {runs: "w-1|spark-1 a > t|r-1 t > u", joined: true, want: "r-1 TIME"},
+		"limit":   {runs: "w-1 a > t|r-1 t|r-2 t|r-3 t", want: "r-1 TIME, r-2 TIME, cut"},
+		"broken":  {runs: "w-1; insert into t select * from a; insert ) ( x|r-1 t", want: "r-1 TIME", doubt: "not all"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			model, store, stored := graphtest.NewModel("local"), health.NewStore(24*time.Hour), state{statetest.Map{}}
@@ -102,7 +103,8 @@ func TestConsumers(t *testing.T) {
 				job.Aliases = []graph.Name{jobName("spark")}
 			}
 
-			a, err := Find(t.Context(), Sources{v, model, source}, Query{Job: job, Run: "w-1", Consumers: true, Limit: 2})
+			q := Query{Job: job, Run: "w-1", Consumers: true, Limit: 2}
+			a, err := Find(t.Context(), Sources{v, model, source}, q)
 			if err != nil {
 				t.Fatal(err)
 			}

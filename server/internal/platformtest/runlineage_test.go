@@ -86,7 +86,8 @@ func TestLineageOfRuns(t *testing.T) {
 		expect("load-1", "run { inputs { name } }", "[map[name:dw.fixes] map[name:dw.raw]]")
 		expect("load-2", "run { inputs { name } }", "[map[name:dw.raw]]")
 		expect("load-9", "complete", "NOT_FOUND")
-		expect("week-1", "run { inputs { basis partitions } }", "[map[basis:SQL partitions:[dt=2026-03-01..2026-03-07]]]")
+		expect("week-1", "run { inputs { basis partitions } }",
+			"[map[basis:SQL partitions:[dt=2026-03-01..2026-03-07]]]")
 		expect("week-1", "producers { w: writer { runId } }", "[map[w:map[runId:load-2]] map[w:map[runId:load-1]]]")
 		expect("daily.sum-3", "producers { w: writer { runId } }", "[map[w:map[runId:load-3]]]")
 		expect("sync-1", "consumers { r: reader { runId } }", "[map[r:map[runId:copy-1]]]")
@@ -94,8 +95,10 @@ func TestLineageOfRuns(t *testing.T) {
 			"[map[d:1 e:PARTITION r:map[runId:daily.sum-1]] map[d:1 e:PARTITION r:map[runId:week-1]] "+
 				"map[d:1 e:TIME r:map[runId:try-1]] map[d:2 e:TIME r:map[runId:mail-1]]]")
 
-		awaitAnswer(t, url, "name:daily.sum", `{ backfill(of: [{name: "load"}], runId: "load-1") { steps { task { name } } } }`)
-		awaitAnswer(t, url, "name:try", `{ rootCause(of: {name: "dw.letters"}) { suspects { cause { node { name } } } } }`)
+		awaitAnswer(t, url, "name:daily.sum",
+			`{ backfill(of: [{name: "load"}], runId: "load-1") { steps { task { name } } } }`)
+		awaitAnswer(t, url, "name:try",
+			`{ rootCause(of: {name: "dw.letters"}) { suspects { cause { node { name } } } } }`)
 		const lineage = `{ lineage(of: %s, direction: UPSTREAM, granularity: %s) { nodes { node { name } } } }`
 		awaitAnswer(t, url, "name:dw.c", lineage, refTo("jobs", "dedupe"), "DATASTORE")
 		awaitAnswer(t, url, "name:load", lineage, refTo("jobs", "daily"), "PROCESS")

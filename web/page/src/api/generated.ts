@@ -142,7 +142,7 @@ export type DoubtKind =
   | 'GUESSED_NAME'
   /** The question needs a query log, and none covers the data store. */
   | 'NO_LOG'
-  /** The question needs the runs of jobs that report none. */
+  /** The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired. */
   | 'NO_RUNS'
   /** The question needs a tag that no node has. */
   | 'NO_TAGS'
@@ -368,6 +368,26 @@ export type RowCondition = {
   /** The values that the column can have. */
   values?: Array<string> | null | undefined;
 };
+
+/** How it is known that a run has used a data store. */
+export type RunDataBasis =
+  /** It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release. */
+  | 'JOB'
+  /** An event of the run lists it. */
+  | 'REPORTED'
+  /** The SQL of the run names it. */
+  | 'SQL';
+
+/** What a link between two runs is inferred from. */
+export type RunEvidence =
+  /** The times fit, but for one of the runs only its job is known to use the data store. */
+  | 'JOB'
+  /** The writer had not completed when the reader started, so the reader may not have seen its data. */
+  | 'OVERLAP'
+  /** Both name the same partition, and the reader started after it was written and before it was written again. */
+  | 'PARTITION'
+  /** Times alone: the reader started after the data store was written and before it was written again. */
+  | 'TIME';
 
 /** What is wrong with a node. */
 export type Symptom =
@@ -873,6 +893,18 @@ export type UnwatchMutationVariables = Exact<{
 
 
 export type UnwatchMutation = { removeNotificationRule: { version: number } };
+
+export type RunDataFragment = { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null };
+
+export type LinkedRunFragment = { runId: string, state: string, startedAt: string, process: { id: string, name: string } };
+
+export type RunLineageQueryVariables = Exact<{
+  of: NodeRef;
+  runId: string;
+}>;
+
+
+export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AffectedQueryVariables = Exact<{
   of: NodeRef;
@@ -1380,6 +1412,26 @@ export const ProblemFragmentDoc = new TypedDocumentString(`
   }
 }
     `, {"fragmentName":"Problem"}) as unknown as TypedDocumentString<ProblemFragment, unknown>;
+export const RunDataFragmentDoc = new TypedDocumentString(`
+    fragment RunData on RunData {
+  nodeId
+  name
+  partitions
+  basis
+  replacedAt
+}
+    `, {"fragmentName":"RunData"}) as unknown as TypedDocumentString<RunDataFragment, unknown>;
+export const LinkedRunFragmentDoc = new TypedDocumentString(`
+    fragment LinkedRun on LineageRun {
+  process {
+    id
+    name
+  }
+  runId
+  state
+  startedAt
+}
+    `, {"fragmentName":"LinkedRun"}) as unknown as TypedDocumentString<LinkedRunFragment, unknown>;
 export const PlanOperatorFragmentDoc = new TypedDocumentString(`
     fragment PlanOperator on PlanNode {
   number
@@ -2758,6 +2810,66 @@ export const UnwatchDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<UnwatchMutation, UnwatchMutationVariables>;
+export const RunLineageDocument = new TypedDocumentString(`
+    query RunLineage($of: NodeRef!, $runId: String!) {
+  runLineage(of: $of, runId: $runId, limit: 100) {
+    run {
+      inputs {
+        ...RunData
+      }
+      outputs {
+        ...RunData
+      }
+    }
+    producers {
+      writer {
+        ...LinkedRun
+      }
+      through {
+        ...RunData
+      }
+      evidence
+    }
+    consumers {
+      reader {
+        ...LinkedRun
+        outputs {
+          ...RunData
+        }
+      }
+      evidence
+    }
+    complete
+    truncated {
+      reason
+    }
+    doubts {
+      kind
+      message
+      remedy
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment RunData on RunData {
+  nodeId
+  name
+  partitions
+  basis
+  replacedAt
+}
+fragment LinkedRun on LineageRun {
+  process {
+    id
+    name
+  }
+  runId
+  state
+  startedAt
+}`) as unknown as TypedDocumentString<RunLineageQuery, RunLineageQueryVariables>;
 export const AffectedDocument = new TypedDocumentString(`
     query Affected($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $asOf: DateTime) {
   impact(

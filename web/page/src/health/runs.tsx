@@ -28,7 +28,7 @@ export function Runs({id}: {id: string}) {
 }
 
 function History({id, history: {due, runs, writes, tests}}: {id: string; history: RunsQuery['runs']}) {
-const [open, setOpen] = useState<string | null>(null)
+  const [open, setOpen] = useState<string | null>(null)
   const rowsOf = (rows: number | null) => (rows === null ? '' : t('rowCount', rows))
   return (
     <>
@@ -40,13 +40,20 @@ const [open, setOpen] = useState<string | null>(null)
       <ul>
         {runs.map(r => (
           <li key={r.runId} title={r.error ?? ''}>
-            <button className="link" title={t('runLineage')} aria-expanded={open === r.runId} onClick={() => setOpen(open === r.runId ? null : r.runId)}><time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time></button>
+            <button
+              className="link"
+              title={t('runLineage')}
+              aria-expanded={open === r.runId}
+              onClick={() => setOpen(open === r.runId ? null : r.runId)}
+            >
+              <time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time>
+            </button>
             <span className={r.state === 'FAIL' || r.state === 'ABORT' ? 'bad' : ''}>
               {term(r.state)}
               {r.endedAt && ` · ${formatDuration(Date.parse(r.endedAt) - Date.parse(r.startedAt))}`}
             </span>
             <small>{rowsOf(r.rows)}</small>
-{open === r.runId && <RunLineage id={id} runId={r.runId} />}
+            {open === r.runId && <RunLineage id={id} runId={r.runId} />}
           </li>
         ))}
         {writes.map((w, i) => (
