@@ -81,8 +81,6 @@ type Result struct {
 	Entries []*Entry
 	// Flows are those that the change passes, sorted. They include the flows of deleted data stores, which are no entries.
 	Flows []Flow
-	// Tasks are those of the roots that are parents, such as DAGs. They count as roots too.
-	Tasks []graph.ID
 	// Excluded are the flows that the scope leaves out, sorted.
 	Excluded []Exclusion
 	// Cut is walk.CutLimit or walk.CutDeadline if entries are missing, and otherwise empty.

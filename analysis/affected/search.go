@@ -84,29 +84,7 @@ type link struct {
 	stated         bool // it is from the definition of a page or an API
 }
 
-// addTasks adds the tasks of a root such as a DAG to the roots.
-func (s *search) addTasks(ctx context.Context) error {
-	s.Roots = slices.Clip(s.Roots)
-	for _, root := range s.Roots {
-		tasks, cut, gaps, err := view.Tasks(ctx, s.view, &root)
-		if err != nil {
-			return err
-		}
-		s.result.Gaps = append(s.result.Gaps, gaps...)
-		if cut {
-			s.result.Cut = walk.CutLimit
-		}
-		for _, id := range tasks {
-			s.Roots, s.result.Tasks = append(s.Roots, view.Node{ID: id}), append(s.result.Tasks, id)
-		}
-	}
-	return nil
-}
-
 func (s *search) run(ctx context.Context) error {
-	if err := s.addTasks(ctx); err != nil {
-		return err
-	}
 	for _, root := range s.Roots {
 		if n := s.result.nodes[root.ID.Base()]; n == nil {
 			n = s.add(root.ID.Base())
@@ -171,9 +149,18 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 	at := s.result.nodes[root.ID.Base()].step
 	switch {
 	case root.ID.Kind() == graph.ProcessKind:
-		outputs, err := s.links(ctx, []graph.ID{root.ID}, view.FlowQuery{Layer: graph.UseLayer})
+		// What the tasks of a DAG write counts as its own output.
+		tasks, cut, gaps, err := view.Tasks(ctx, s.view, root)
+		if err != nil {
+			return err
+		}
+		s.result.Gaps = append(s.result.Gaps, gaps...)
+		if cut {
+			s.result.Cut = walk.CutLimit
+		}
+		outputs, err := s.links(ctx, graph.SortedSet(append(tasks, root.ID)), view.FlowQuery{Layer: graph.UseLayer})
 		for _, l := range outputs {
-			next := step{prev: at, task: root.ID, cause: Rows, reason: "is written by %t"}
+			next := step{prev: at, task: l.from, cause: Rows, reason: "is written by %t"}
 			if s.Change == Drop {
 				next.cause, next.reason = Stale, "is no longer written by %t"
 			}

@@ -141,9 +141,6 @@ func (p *planner) spread(ctx context.Context) error {
 	for _, root := range p.Roots {
 		roots, p.changes[root.ID.Base()] = append(roots, root.ID.Base()), change{p.Column, p.Days}
 	}
-	for _, task := range p.result.Tasks {
-		roots, p.changes[task] = append(roots, task), change{p.Column, p.Days}
-	}
 	if err := p.scripts.Load(ctx, tasks); err != nil {
 		return err
 	}
@@ -209,7 +206,8 @@ func (p *planner) widen(store graph.ID, c change, open bool) bool {
 func (p *planner) runs(f affected.Flow) bool {
 	_, kind, deleted := p.result.Describe(f.To)
 	_, counts := p.transfers[f]
-	return counts && (f.From == f.Task || !script.IsVirtual(kind) && (!deleted || f.Task.Kind() == graph.ProcessKind))
+	return counts && (f.From == f.Task || f.From.Kind() == graph.ProcessKind ||
+		!script.IsVirtual(kind) && (!deleted || f.Task.Kind() == graph.ProcessKind))
 }
 
 // addSteps makes a step of each task with a flow that must run.
@@ -277,7 +275,7 @@ func (p *planner) explain(step *Step, flows []affected.Flow) string {
 		if p.changes[f.From].days == AllDays && p.Days != AllDays && !t.once {
 			reason += ", of which any day may change"
 		}
-		if f.From == f.Task {
+		if f.From == f.Task || f.From.Kind() == graph.ProcessKind {
 			reason = "has changed"
 		}
 		reasons = append(reasons, strings.TrimSuffix(reason+": "+t.reason, ": "))

@@ -22,8 +22,9 @@ type jobAt struct {
 
 // A jobUse is a read (Upstream) or a write in the lineage of a job.
 type jobUse struct {
-	store  graph.ID
-	dir    graph.Direction
+	store graph.ID
+	dir   graph.Direction
+	// system has reported it. It is empty for the attempt of a job that has only failed.
 	system string
 }
 
@@ -52,7 +53,7 @@ func (s *search) completeUses(ctx context.Context, r *Run) (*runuse.Set, error) 
 	added := &runuse.Set{}
 	for _, u := range ofJob {
 		switch store := s.nodes[u.store]; {
-		case store == nil || slices.Contains(own.Systems, u.system):
+		case store == nil || slices.Contains(own.Systems, u.system) || u.system == "" && len(own.Systems) > 0:
 		case u.dir == graph.Upstream && len(own.Reads) == 0:
 			added.Reads = append(added.Reads, runuse.Use{Name: store.Name, Basis: runuse.Job})
 		case u.dir == graph.Downstream && len(own.Writes) == 0:
@@ -92,6 +93,18 @@ func (s *search) usesOfJob(ctx context.Context, key jobAt) (uses []jobUse, err e
 			return nil, err
 		}
 		s.Gaps = append(s.Gaps, gaps...)
+	}
+	for _, lead := range s.Failed {
+		if lead.Job != key.job || len(uses) > 0 {
+			continue
+		}
+		for _, id := range lead.TriedReads {
+			uses = append(uses, jobUse{store: id, dir: graph.Upstream})
+		}
+		for _, id := range lead.Writes {
+			uses = append(uses, jobUse{store: id, dir: graph.Downstream})
+		}
+		stores = slices.Concat(lead.TriedReads, lead.Writes)
 	}
 	s.jobUses[key] = uses
 	_, err = s.loadNodes(ctx, stores)

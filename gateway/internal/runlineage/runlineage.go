@@ -24,6 +24,8 @@ type Sources struct {
 	View   view.View
 	Reader view.Reader
 	Runs   health.Source
+	// Failed has what the jobs without a completed run have last tried to use.
+	Failed []*doubt.Lead
 }
 
 // A Query asks about one run of a job.

@@ -104,7 +104,7 @@ func TestConsumers(t *testing.T) {
 			}
 
 			q := Query{Job: job, Run: "w-1", Consumers: true, Limit: 2}
-			a, err := Find(t.Context(), Sources{v, model, source}, q)
+			a, err := Find(t.Context(), Sources{v, model, source, nil}, q)
 			if err != nil {
 				t.Fatal(err)
 			}
