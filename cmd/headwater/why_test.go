@@ -131,6 +131,8 @@ func TestWhyAndRunsCommands(t *testing.T) {
 		"why hive://m db.b --limit 1": {"incomplete"},
 		"why hive://m db.b --json":    {`"kind": "FAILED_RUN"`},
 		"runs etl load --first 2":     {"load is due at", "as learnt from the last 4 times", "FAILED_RUN: failed at", "COMPLETE", "2.5", "older ones follow with --at"},
+		"runs etl load --ids":         {"RUN  "},
+		"run-lineage etl load":        {"load, run ", ": FAIL", "Outputs:\n  db.b"},
 		"runs hive://m db.b":          {"LATE_PARTITION", yesterday},
 	} {
 		out := output(t, url, args)
@@ -153,5 +155,6 @@ func TestWhyAndRunsCommands(t *testing.T) {
 	if want := `[{"kind":"FAILED_RUN","node":{"name":"load"}},{"kind":"LATE_PARTITION","node":{"name":"db.b"}}]`; !strings.Contains(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}
+	fails(t, `no run "x" of load`, "backfill", "--server", url, "--run", "x", "etl", "load")
 	fails(t, "since: must be before", "why", "--server", url, "--at", "2h", "--since", "1h", "hive://m", "db.b")
 }

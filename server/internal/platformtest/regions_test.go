@@ -299,10 +299,21 @@ func compareShop(t *testing.T, seed uint64) {
 	}
 	s.mutate(`defineTag(name: "pii", level: "confidential")`)
 	s.mutate(`setDeadline(name: "cash", of: %s, at: %q, timeZone: %q)`, refTo(shop.Namespace, shop.CashTable), shop.CashDue, zone)
+	var jobs []string
+	for _, e := range night {
+		var event struct {
+			Job struct{ Namespace, Name string }
+		}
+		if json.Unmarshal(json.RawMessage(e.Body), &event) == nil && event.Job.Name != "" {
+			jobs = append(jobs, refTo(event.Job.Namespace, event.Job.Name))
+		}
+	}
+	slices.Sort(jobs)
 	s.compare([]string{
 		refTo(shop.Namespace, shop.CashTable), refTo(shop.Namespace, shop.Table+"#"+shop.Column), refTo(shop.Office, shop.Page+"#"+shop.Field),
 	}, map[string][]string{
 		"query": {`"net revenue"`, `"cash"`}, "paths.to": {refTo(shop.Office, shop.Page)}, "depth": {"3"},
+		"runLineage.of": slices.Compact(jobs),
 		// The report on security has the tags that leave their region, and a first report of many services is named after any.
 		"report.name": {`"heat"`, `"cost"`, `"unused"`, `"layers"`, `"quality"`, `"drift"`, `"connections"`}, "recentChanges.meaningful": {"false"},
 	})

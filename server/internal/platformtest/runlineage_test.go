@@ -70,6 +70,8 @@ func TestLineageOfRuns(t *testing.T) {
 		"seed-1 0 COMPLETE old > weeks letters",
 		"week-1 5 COMPLETE "+weekly+"'2026-03-01' and '2026-03-07'",
 		"week-2 6 COMPLETE "+weekly+"'2026-03-02' and '2026-03-08'",
+		"dated-1 0.1 COMPLETE insert overwrite table dw.old partition (dt='${ds}') "+
+			"select n from dw.fees where dt = '${ds}'",
 		"try-1 7 FAIL insert into dw.letters select n from dw.fees",
 		"sync-1 1 COMPLETE a > b", "sync-2 2 COMPLETE c > d", "dedupe-1 3 COMPLETE d > d")
 	send(us,
@@ -95,8 +97,10 @@ func TestLineageOfRuns(t *testing.T) {
 			"[map[d:1 e:PARTITION r:map[runId:daily.sum-1]] map[d:1 e:PARTITION r:map[runId:week-1]] "+
 				"map[d:1 e:TIME r:map[runId:try-1]] map[d:2 e:TIME r:map[runId:mail-1]]]")
 
+		awaitAnswer(t, url, "map[partitions:map[from:2026-03-01 to:2026-03-01] task:map[name:dated]]",
+			`{ backfill(of: [{name: "load"}], runId: "load-1") { steps { partitions { from to } task { name } } } }`)
 		awaitAnswer(t, url, "name:daily.sum",
-			`{ backfill(of: [{name: "load"}], runId: "load-1") { steps { task { name } } } }`)
+			`{ backfill(of: [%s]) { steps { task { name } } } }`, refTo("jobs", "daily"))
 		awaitAnswer(t, url, "name:try",
 			`{ rootCause(of: {name: "dw.letters"}) { suspects { cause { node { name } } } } }`)
 		const lineage = `{ lineage(of: %s, direction: UPSTREAM, granularity: %s) { nodes { node { name } } } }`
