@@ -95,6 +95,8 @@ const (
 	SetVariants
 	// SetActivity gives what Origin reports for Subject an Activity, from Time on.
 	SetActivity
+	// Explain replaces the explanations of what Origin reports for Subject by Explanations.
+	Explain
 )
 
 // A Delta is what one message reports about one subject, or a task of the region's own.
@@ -108,6 +110,8 @@ type Delta struct {
 	Removals []Removal `json:",omitempty"`
 	// Variation is set for SetVariants, unless there is none.
 	Variation *Variation `json:",omitempty"`
+	// Explanations are set for Explain.
+	Explanations []Explanation `json:",omitempty"`
 	// Activity is set for SetActivity.
 	Activity Activity `json:",omitzero"`
 

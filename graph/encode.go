@@ -102,6 +102,8 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = retireState
 	case SetVariants:
 		state = variantsState
+	case Explain:
+		state = explainState
 	case SetActivity:
 		state = activityState
 	case RederiveUsers:
@@ -128,6 +130,9 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	if d.Task == SetVariants {
 		CodeVariation(c, &d.Variation)
 	}
+	if d.Task == Explain {
+		CodeExplanations(c, &d.Explanations)
+	}
 	if d.Task == SetActivity {
 		codec.Small(c, &d.Activity)
 	}
@@ -146,6 +151,7 @@ func codeDelta(c *codec.Coder, d *Delta) {
 // In the binary form a delta's task is a special value of its state, and the node of RederiveUsers is the column of an
 // otherwise empty subject.
 const (
+	explainState  = 240
 	activityState = 249
 	variantsState = 250
 	retireState   = 251
@@ -172,6 +178,8 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = Retire
 	case state == variantsState:
 		d.Task = SetVariants
+	case state == explainState:
+		d.Task = Explain
 	case state == activityState:
 		d.Task = SetActivity
 	case state != rederiveState:

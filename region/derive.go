@@ -115,7 +115,11 @@ func (n *Node) markOne(d *graph.Delta) {
 
 // derive plans the lineage derived from a delta that has been planned as p, and calls planned with it.
 func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan.Planned, planned func(plan.Planned)) error {
-	if n.options.Derive == nil || p.Change == nil {
+	if n.options.Derive == nil {
+		return nil
+	}
+	n.scheduleFreezing(d, p)
+	if p.Change == nil {
 		return nil
 	}
 	if err := n.trackSchemas(ctx, s, d, p.Change); err != nil {

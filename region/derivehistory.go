@@ -127,6 +127,8 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 	switch {
 	case derived == nil && before.Content == nil:
 		return nil
+	case n.outlivesSchemas(s.Contribution(d.Key()), reported, &before, m.from):
+		return nil
 	case derived == nil:
 		next.State, next.Time = graph.Deleting, cmp.Or(reported.From, m.at)
 	case before.Content != nil && before.Provisional == reported.Provisional && sameDerived(derived, before.Content):

@@ -27,7 +27,11 @@ func (n *Node) deriveRuns(
 			}
 			seen[statement] = true
 		}
-		derived, missing, err := n.deriveContent(ctx, d, content, s.Contribution(d.Key()).Record.Bindings, m)
+		record := &s.Contribution(d.Key()).Record
+		derived, missing, err := n.deriveContent(ctx, d, content, record.Bindings, m)
+		if at := frozenAt(record, content); at != 0 && at < m.at && derived != nil && !definesView(derived) {
+			derived, missing, err = n.deriveContent(ctx, d, content, record.Bindings, &moment{from: m.from, at: at})
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -45,7 +45,7 @@ func Derive(subject graph.Name, origin string, c *graph.Content) Rows {
 
 // Derive computes the rows that a content of the contribution implies at a time, without the flows that are removed then.
 func (record *Record) Derive(c *graph.Content, at int64) Rows {
-	d := derive(new(planMemory), record.Subject, record.Origin, c, record.removalsAt(at))
+	d := derive(new(planMemory), record, c, at)
 	r := Rows{Flows: make(map[graph.Row][]graph.Target, len(d.flows)), Facts: d.facts, Columns: d.columns, Aliases: d.aliases}
 	for _, f := range d.flows {
 		r.Flows[f.row] = f.targets
@@ -67,8 +67,10 @@ type flowRow struct {
 }
 
 // derive is [Derive] with reusable memory.
-func derive(memory *planMemory, subject graph.Name, origin string, c *graph.Content, removals []graph.Removal) derivation {
-	d := deriver{memory: memory, subject: memory.ID(subject), origin: origin, removals: removals, ends: memory.ends[:0]}
+func derive(memory *planMemory, r *Record, c *graph.Content, at int64) derivation {
+	subject := r.Subject
+	d := deriver{memory: memory, subject: memory.ID(subject), origin: r.Origin, removals: r.removalsAt(at), ends: memory.ends[:0]}
+	d.explanations = slices.DeleteFunc(slices.Clone(r.Explanations), func(e graph.Explanation) bool { return e.Since > at })
 	if c.Declaration != nil {
 		d.addFacts(d.subject, RankDeclared, c.Declaration.Facts())
 	}
@@ -148,14 +150,15 @@ func derive(memory *planMemory, subject graph.Name, origin string, c *graph.Cont
 
 // A deriver collects rows.
 type deriver struct {
-	memory   *planMemory
-	subject  graph.ID
-	origin   string
-	removals []graph.Removal
-	ends     []flowEnd
-	facts    []FactsRow
-	columns  []ColumnRow
-	aliases  [][2]graph.ID
+	memory       *planMemory
+	subject      graph.ID
+	origin       string
+	removals     []graph.Removal
+	explanations []graph.Explanation
+	ends         []flowEnd
+	facts        []FactsRow
+	columns      []ColumnRow
+	aliases      [][2]graph.ID
 }
 
 // A flowEnd is a flow as seen from one of its ends.
@@ -201,19 +204,35 @@ func (d *deriver) removed(from, to graph.ID) bool {
 	return slices.ContainsFunc(d.removals, func(r graph.Removal) bool { return r.Hides(from, to) })
 }
 
-// addCoarseFlow adds a flow between data stores that is not known by column, unless it is removed.
+// explanation returns the one that decides about a coarse flow, or nil.
+func (d *deriver) explanation(in, out graph.ID) *graph.Explanation {
+	for i := range d.explanations {
+		if e := &d.explanations[i]; e.Output == out && slices.Contains(e.Known, in) {
+			return e
+		}
+	}
+	return nil
+}
+
+// addCoarseFlow adds a flow between data stores that the content does not know by column, unless it is removed.
 func (d *deriver) addCoarseFlow(in, out graph.ID) {
-	if !d.removed(in, out) {
+	switch e := d.explanation(in, out); {
+	case d.removed(in, out):
+	case e == nil:
 		d.addFlow(graph.TableLayer, in, graph.Target{ID: out, Coarse: true})
+	default:
+		if i := slices.IndexFunc(e.Sources, func(s graph.Target) bool { return s.ID == in }); i >= 0 {
+			d.addFlow(graph.TableLayer, in, graph.Target{ID: out, Kinds: e.Sources[i].Kinds})
+		}
 	}
 }
 
 // connectAll connects every input to every output, for outputs whose inputs are unknown. Several inputs and several outputs
 // are connected through a hub, so that 1,000 by 1,000 are stored as 2,000 flows and not as a million.
 func (d *deriver) connectAll(ins, outs []graph.ID) {
-	if len(d.removals) > 0 { // an output that lacks some of the inputs cannot be behind the hub
+	if len(d.removals)+len(d.explanations) > 0 { // an output that lacks some of the inputs cannot be behind the hub
 		outs = slices.DeleteFunc(outs, func(out graph.ID) bool {
-			if !slices.ContainsFunc(ins, func(in graph.ID) bool { return d.removed(in, out) }) {
+			if !slices.ContainsFunc(ins, func(in graph.ID) bool { return d.removed(in, out) || d.explanation(in, out) != nil }) {
 				return false
 			}
 			for _, in := range ins {
@@ -243,6 +262,10 @@ func (d *deriver) connectAll(ins, outs []graph.ID) {
 func (d *deriver) addLineage(out graph.ID, l *graph.Lineage) {
 	source := func(s *graph.Source, to graph.ID) {
 		from := d.memory.ID(s.Name)
+		if !from.IsColumn() && !to.IsColumn() && s.Kinds == 0 {
+			d.addCoarseFlow(from, out)
+			return
+		}
 		table := graph.Target{ID: out, Kinds: s.Kinds, Coarse: !from.IsColumn()}
 		if from.IsColumn() {
 			d.columns = append(d.columns, ColumnRow{Column: from, Display: s.Name.Column})

@@ -73,6 +73,7 @@ func codeRecord(c *codec.Coder, r *Record) {
 		graph.CodeVariation(c, &r.Variation)
 		codec.Small(c, &r.Activity)
 		c.Int64(&r.InactiveSince)
+		graph.CodeExplanations(c, &r.Explanations)
 		coded++
 	}
 	if coded != r.sections() {
@@ -83,7 +84,7 @@ func codeRecord(c *codec.Coder, r *Record) {
 // sections returns how many of the optional sections the binary form of the record has.
 func (r *Record) sections() int {
 	switch {
-	case !r.Days.IsZero() || r.Variation != nil || r.Activity != graph.Active:
+	case !r.Days.IsZero() || r.Variation != nil || r.Activity != graph.Active || len(r.Explanations) > 0:
 		return 3
 	case len(r.Removals) > 0:
 		return 2

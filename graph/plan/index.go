@@ -150,7 +150,9 @@ func (c *Change) indexNewest(old, next *Contribution) error {
 		return nil
 	}
 	m := next.memory.nameSet()
-	for _, v := range append(old.Record.siblingParts(before), before.hashes(Forever)) {
+	known := append(old.Record.siblingParts(before), before.hashes(Forever))
+	old.Record.eachCarried(before.Start, func(i int) { known = append(known, old.Record.Runs[i].hashes(Forever)) })
+	for _, v := range known {
 		if err := m.add(old, v, nil); err != nil {
 			return err
 		}

@@ -23,7 +23,7 @@ func (e *MissingPartError) Error() string {
 // have returned nothing for d. If Plan returns an error, s is unchanged.
 func Plan(s *State, d *graph.Delta) (Planned, error) {
 	old := s.contributions[s.info(d).key]
-	if d.Task == graph.Rebind || d.Task == graph.SetRemovals {
+	if d.Task == graph.Rebind || d.Task == graph.SetRemovals || d.Task == graph.Explain {
 		return s.planRebind(old, d)
 	}
 	if d.Task == graph.SetActivity {
@@ -308,7 +308,7 @@ func (c *Contribution) current(segs []Segment) (derivation, int64, error) {
 	if err != nil {
 		return derivation{}, 0, err
 	}
-	return derive(c.memory, c.Record.Subject, c.Record.Origin, whole.Bound(c.Record.Bindings, Forever), c.Record.removalsAt(Forever)), s.From, nil
+	return derive(c.memory, &c.Record, whole.Bound(c.Record.Bindings, Forever), Forever), s.From, nil
 }
 
 // deletionEdits recomputes the deletions of the data stores that d may affect.

@@ -7,18 +7,23 @@ import (
 	"headwater/graph"
 )
 
-// planRebind plans a graph.Rebind or graph.SetRemovals task, which changes the rows of a contribution but not what it has reported.
+// planRebind plans a graph.Rebind, graph.SetRemovals or graph.Explain task, which changes the rows of a contribution but
+// not what it has reported.
 func (s *State) planRebind(old *Contribution, d *graph.Delta) (Planned, error) {
 	if old == nil || len(old.Record.Runs) == 0 {
 		return Planned{}, nil
 	}
 	next := *old
-	if d.Task == graph.Rebind {
+	switch d.Task {
+	case graph.Rebind:
 		next.Record.Bindings = d.Bindings
-	} else {
+	case graph.SetRemovals:
 		next.Record.Removals = d.Removals
+	default:
+		next.Record.Explanations = d.Explanations
 	}
-	if slices.Equal(old.Record.Bindings, next.Record.Bindings) && slices.Equal(old.Record.Removals, next.Record.Removals) {
+	if slices.Equal(old.Record.Bindings, next.Record.Bindings) && slices.Equal(old.Record.Removals, next.Record.Removals) &&
+		slices.EqualFunc(old.Record.Explanations, next.Record.Explanations, graph.Explanation.Equal) {
 		return Planned{}, nil
 	}
 	if old.loaded < allParts {

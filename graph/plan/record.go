@@ -23,6 +23,8 @@ type Record struct {
 	Bindings []graph.Binding
 	// Removals are the region's own too.
 	Removals []graph.Removal `json:",omitempty"`
+	// Explanations are the region's own too.
+	Explanations []graph.Explanation `json:",omitempty"`
 	// Days are those of all runs, also of the ones that are no longer kept. Read them with RunDays.
 	Days calendar.Days `json:"-"`
 	// Variation, Activity and InactiveSince are conclusions of the region. Variation is nil while the runs are alike.
@@ -242,6 +244,7 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 		expired := r.Runs[i].End <= horizon && i != len(r.Runs)-1
 		kept[i] = begins[i] || i >= floor && !expired
 	}
+	r.thinVariants(kept)
 	r.keepMuting(kept)
 	r.keepRevised(kept, horizon)
 	runs := r.Runs[:0:0]

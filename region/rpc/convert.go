@@ -119,6 +119,7 @@ func parseFlow(m *pb.Flow) view.Flow {
 
 func contributionMessage(v *plan.Version) *pb.Contribution {
 	record := v.Record
+	record.Explanations = nil
 	record.Bindings, record.Removals = nil, nil                                          // they are applied already, and earlier versions can't decode them
 	if slices.ContainsFunc(record.Runs, func(r plan.Run) bool { return r.Since != 0 }) { // and so is this
 		record.Runs = slices.Clone(record.Runs)

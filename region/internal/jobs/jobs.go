@@ -106,6 +106,9 @@ func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 		deltas = append(deltas, d)
 	}
 	for _, r := range p.reports {
+		if list := x.explanations(p, r); !slices.EqualFunc(list, r.records[0].Explanations, graph.Explanation.Equal) {
+			deltas = append(deltas, graph.Delta{Task: graph.Explain, Subject: p.name, Origin: r.records[0].Origin, Explanations: list})
+		}
 		at := x.stableRetirement(p, r)
 		for _, record := range r.records {
 			at := at

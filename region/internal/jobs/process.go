@@ -77,6 +77,10 @@ type report struct {
 	// aliases are those in its current contents.
 	aliases []graph.Alias
 	history history
+	// plain are its outputs without lineage, and plainInputs what is read for them. incomplete is set if a part of it was
+	// not understood.
+	plain, plainInputs []graph.Name
+	incomplete         bool
 	// runs are the starts of those that have completed, the oldest first. last is the time of its newest event.
 	runs      []int64
 	last      int64
@@ -94,6 +98,8 @@ type output struct {
 	// sources are the other tables that flow into it, and flows the pairs of columns, both sorted.
 	sources []graph.ID
 	flows   [][2]graph.ID
+	// kinds has those of the sources that are known by column.
+	kinds map[graph.ID]graph.Kinds
 	// scripts are the current ones, and earlier those that they have replaced.
 	scripts, earlier []sqlshape.Script
 	// names has the last part of the table's name. If the report has filled a table and renamed it, it has that name too.
@@ -334,6 +340,7 @@ func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, c
 // addOutputs adds the tables that a content writes. They become outputs of the report if the content is current.
 func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, current bool) {
 	if current {
+		r.noteDetail(c)
 		for _, datasets := range [][]graph.Dataset{c.Reads, c.Writes} {
 			for i := range datasets {
 				r.aliases = append(r.aliases, datasets[i].Aliases...)
@@ -348,7 +355,7 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 		}
 		o := r.outputs[table]
 		if o == nil {
-			o = &output{}
+			o = &output{kinds: map[graph.ID]graph.Kinds{}}
 			r.outputs[table] = o
 		}
 		o.names, o.creates = append(o.names, shortName(w.Name.Name)), o.creates || w.Lifecycle == "CREATE"
@@ -359,6 +366,9 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 		add := func(column string, inputs []graph.Source) {
 			for _, in := range inputs {
 				source := x.graph.Resolve(in.Name.DataStore())
+				if in.Name.Column != "" {
+					o.kinds[source] |= in.Kinds
+				}
 				if source == table {
 					continue // that it reads its own rows says how it updates them, not what they are
 				}

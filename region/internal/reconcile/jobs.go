@@ -180,7 +180,8 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 // hasHistory reports whether a process has done something else before, or an editor has decided about it.
 func (g *jobGraph) hasHistory(process graph.ID) (has bool) {
 	g.fail(view.StoredRecords(g.ctx, g.view, process, func(r *plan.Record) error {
-		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || hasSeveralContents(r)
+		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
+			hasSeveralContents(r)
 		return nil
 	}))
 	return has
