@@ -167,9 +167,12 @@ func (r *Result) ByOwner() []*OwnerGroup {
 				g = &OwnerGroup{Owner: owner}
 				groups, index[owner] = append(groups, g), g
 			}
-			if g.Entries = append(g.Entries, e); e.Effect == Breaks {
+			g.Entries = append(g.Entries, e)
+			switch {
+			case e.Activity != graph.Active:
+			case e.Effect == Breaks:
 				g.Breaks++
-			} else {
+			default:
 				g.Changes++
 			}
 		}

@@ -117,10 +117,17 @@ type affectedReport struct {
 func (r *affectedReport) print(out io.Writer) error {
 	w := &lineWriter{w: out}
 	entries, names := map[string]*apiclient.Affected{}, map[string]string{cmp.Or(r.Root.DataStore.ID, r.Root.ID): r.Root.Name}
+	var inactive []*apiclient.Affected
 	breaks, doubts := 0, 0
 	for i := range r.Affected {
 		e := &r.Affected[i]
-		if entries[e.Node.ID], names[e.Node.ID] = e, e.Node.Name; e.Effect == "BREAKS" {
+		names[e.Node.ID] = e.Node.Name
+		if apiclient.Inactivity(e.Activity, e.LastRunAt) != "" {
+			inactive = append(inactive, e)
+			continue
+		}
+		entries[e.Node.ID] = e
+		if e.Effect == "BREAKS" {
 			breaks++
 		}
 		if e.Doubt != "" {
@@ -131,11 +138,14 @@ func (r *affectedReport) print(out io.Writer) error {
 	if !r.Complete {
 		cut = " (or more: the answer is not whole)"
 	}
-	w.line("breaks: %d, changes: %d, in doubt: %d%s", breaks, len(r.Affected)-breaks, doubts, cut)
+	w.line("breaks: %d, changes: %d, in doubt: %d%s", breaks, len(entries)-breaks, doubts, cut)
 	if len(r.Affected) == 0 {
 		w.line(examinedLine, "readers of "+r.Root.Name)
 	}
 	for _, o := range r.Owners {
+		if o.Breaks+o.Changes == 0 {
+			continue
+		}
 		w.line("")
 		w.line("%s (breaks: %d, changes: %d)", cmp.Or(o.Owner, "no owner"), o.Breaks, o.Changes)
 		for _, id := range o.Nodes {
@@ -143,6 +153,13 @@ func (r *affectedReport) print(out io.Writer) error {
 				printAffected(w, e, names)
 			}
 		}
+	}
+	if len(inactive) > 0 {
+		w.line("")
+		w.line("only through flows that no longer run: %d", len(inactive))
+	}
+	for _, e := range inactive {
+		w.line("  %s (%s)", fullName(e.Node), apiclient.Inactivity(e.Activity, e.LastRunAt))
 	}
 	if len(r.Excluded) > 0 {
 		w.line("")

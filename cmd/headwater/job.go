@@ -73,7 +73,7 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 type jobSources apiclient.Node
 
 func (job jobSources) print(out io.Writer) error {
-	fmt.Fprintf(out, "%s %s\n\n", escapeControls(job.Namespace), escapeControls(job.Name))
+	fmt.Fprintf(out, "%s %s%s\n\n", escapeControls(job.Namespace), escapeControls(job.Name), inBrackets(apiclient.Inactivity(job.Activity, time.Time{})))
 	var rows [][]any
 	for _, s := range job.ReportedBy {
 		counts := slices.DeleteFunc(slices.Clone(s.Facts), func(fact string) bool { return slices.Contains(s.Overruled, fact) })
@@ -87,5 +87,12 @@ func (job jobSources) print(out io.Writer) error {
 		}
 		rows = append(rows, []any{strings.ToLower(s.Authority), s.Origin, s.Name.Namespace, s.Name.Name, cmp.Or(facts, "-"), when, cmp.Or(s.Evidence, "-")})
 	}
-	return printTable(out, "KIND\tORIGIN\tNAMESPACE\tNAME\tCOUNTS FOR\tSINCE\tEVIDENCE", rows)
+	err := printTable(out, "KIND\tORIGIN\tNAMESPACE\tNAME\tCOUNTS FOR\tSINCE\tEVIDENCE", rows)
+	if len(job.Variants) > 0 {
+		fmt.Fprintln(out, "\nvariants")
+	}
+	for _, v := range job.Variants {
+		fmt.Fprintln(out, "  "+escapeControls(v.String()))
+	}
+	return err
 }

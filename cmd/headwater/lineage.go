@@ -27,6 +27,8 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		to := f.String("to", "", "show only the shortest paths between the node and the one with this `name`")
 		since := timeFlag(f, "since", "show only the flows that came, went or changed since this `time`")
 		showHidden := f.Bool("show-hidden", false, "also show the nodes that filters of the catalog hide")
+		activeOnly := f.Bool("active-only", false, "leave out dormant and one-off flows")
+		environments := f.String("environment", "", "show only nodes of these `environments`, separated by commas: production,…")
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
 		asOf := timeFlag(f, "as-of", "answer for the graph as it was at this `time`")
 		atLeast := f.String("at-least", "", "wait until the event with this `receipt` can be queried")
@@ -61,8 +63,9 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 
 			// These questions have lists for answers, and not trees.
 			if sources := strings.TrimSuffix(strings.ToLower(*only), "s") == "source"; sources || *to != "" || !since.IsZero() {
-				if *kinds != "" || *showHidden || *atLeast != "" {
-					return wrongFlags("--only source, --to and --since take none of --dependencies, --show-hidden and --at-least")
+				if *kinds != "" || *showHidden || *atLeast != "" || *environments != "" || *activeOnly {
+					return wrongFlags("--only source, --to and --since take none of --dependencies, --show-hidden, --at-least, " +
+						"--active-only and --environment")
 				}
 				arguments := map[string]any{
 					"name": strings.Join(args, " "), "region": *region, "direction": direction, "values_only": *values, "only": commaList(*only),
@@ -78,6 +81,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			}
 
 			api, filter := connect().api(), apiclient.LineageFilter{ShowUnimportant: *showHidden}
+			filter.ActiveOnly, filter.Environments = *activeOnly, commaList(*environments)
 			for _, text := range commaList(*only) {
 				kind, err := apiclient.StoreKind(ctx, api, text)
 				if err != nil {
@@ -160,6 +164,9 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 				note += fmt.Sprintf(" by %d processes", len(by))
 			} else if len(by) > 0 {
 				note += " by " + strings.Join(slices.Sorted(maps.Keys(by)), ", ")
+			}
+			if state := apiclient.Inactivity(e.Activity, e.LastRunAt); state != "" {
+				note = strings.TrimPrefix(note+"; "+state, "; ")
 			}
 			next[near][far] = escapeControls(strings.TrimSpace(note))
 		}

@@ -50,6 +50,9 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 	default:
 		c.result += fmt.Sprintf("is written by %s and read by %s.", plural(len(d.Producers), "job"), plural(len(d.Consumers), "job"))
 	}
+	if state := apiclient.Inactivity(d.Activity, time.Time{}); state != "" && d.DeletedAt.IsZero() {
+		c.result += " It no longer runs (" + state + ")."
+	}
 	d.addFacts(c)
 	if err := doubtNeighbours(ctx, c, of, strings.ToUpper(root.Type)); err != nil {
 		return err
@@ -66,6 +69,9 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 		}
 	}
 	d.addLists(c, results)
+	for _, v := range d.Variants {
+		c.add("Variants", v.String())
+	}
 	switch {
 	case root.Type != "DataStore" || len(d.Producers) == 0:
 	case len(d.Producers) <= maxWriters:

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"headwater/internal/apiclient"
 )
@@ -18,7 +19,17 @@ type impactArguments struct {
 	Paging
 }
 
-var effectSections = map[string]string{"BREAKS": "Breaks", "CHANGES": "Changes"}
+var effectSections = map[string]string{"BREAKS": "Breaks", "CHANGES": "Changes", inactive: "Only through flows that no longer run"}
+
+// inactive replaces the effect on a node that only dormant and one-off flows lead to.
+const inactive = "INACTIVE"
+
+func effectOf(effect, activity string) string {
+	if apiclient.Inactivity(activity, time.Time{}) != "" {
+		return inactive
+	}
+	return effect
+}
 
 func impact(ctx context.Context, c *call, in impactArguments) error {
 	root, of, err := c.resolve(ctx, in.Named)
@@ -48,7 +59,9 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	c.doubt(all.Doubts)
 	effects, doubts := map[string]int{}, 0
 	for _, a := range all.Affected {
-		if effects[a.Effect]++; a.Doubt != "" {
+		effect := effectOf(a.Effect, a.Activity)
+		effects[effect]++
+		if a.Doubt != "" && effect != inactive {
 			doubts++
 		}
 	}
@@ -72,11 +85,12 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 				job += ", owned by " + enumerate(owners)
 			}
 		}
-		c.add(effectSections[a.Effect], sentences(c.listed(a.Node), plural(a.Distance, "hop"), labelled("owner", enumerate(a.Owners)), labelled("priority", a.Priority)),
+		effect := effectOf(a.Effect, a.Activity)
+		c.add(effectSections[effect], sentences(c.listed(a.Node), plural(a.Distance, "hop"), labelled("owner", enumerate(a.Owners)), labelled("priority", a.Priority)),
 			sentences(a.Reason, labelled("columns", enumerate(columns)), labelled("job", job), labelled("in doubt", a.Doubt)))
-		effects[a.Effect]--
+		effects[effect]--
 	}
-	for _, effect := range []string{"BREAKS", "CHANGES"} {
+	for _, effect := range []string{"BREAKS", "CHANGES", inactive} {
 		c.unlisted.add(effectSections[effect], max(effects[effect], 0))
 	}
 	if root.Type == "Column" && (change == "drop" || change == "rename") {
@@ -112,11 +126,14 @@ func noteTests(ctx context.Context, c *call, column apiclient.NodeRef) error {
 func ownersToTell(all *apiclient.ImpactCounts) (owners []string) {
 	listed := map[string]bool{}
 	for _, o := range all.Owners {
+		if o.Breaks+o.Changes == 0 {
+			continue
+		}
 		listed[o.Owner] = true
 		owners = append(owners, fmt.Sprintf("%s (breaks %s, changes %s)", cmp.Or(o.Owner, "no owner"), number(o.Breaks), number(o.Changes)))
 	}
 	for _, a := range all.Affected {
-		if a.Process == nil {
+		if a.Process == nil || effectOf(a.Effect, a.Activity) == inactive {
 			continue
 		}
 		for _, owner := range a.Process.Owners {

@@ -238,6 +238,16 @@ func listLineage(ctx context.Context, c *call, in lineageArguments, root node, v
 	return nil
 }
 
+// inactivity describes some edges if none of them is active.
+func inactivity(edges []edge) (text string) {
+	for _, e := range edges {
+		if text = apiclient.Inactivity(e.Activity, e.LastRunAt); text == "" {
+			break
+		}
+	}
+	return text
+}
+
 func nearestFirst(a, b reached) int {
 	distance := func(n reached) int { return min(cmp.Or(n.Upstream, n.Downstream), cmp.Or(n.Downstream, n.Upstream)) }
 	return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(b.section(), a.section()), cmp.Compare(full(a.Node), full(b.Node)))
@@ -292,7 +302,7 @@ func (g *graph) list(c *call, root node, byColumn bool) (doubts int) {
 		if n.Node.Type != "Process" {
 			by = labelled("by", enumerate(jobs(edges)))
 		}
-		c.add(section, sentences(c.listed(n.Node), labelled(preposition, enumerate(slices.Compact(neighbours))), by, doubt))
+		c.add(section, sentences(c.listed(n.Node), labelled(preposition, enumerate(slices.Compact(neighbours))), by, inactivity(edges), doubt))
 	}
 	perhaps := func(it item) int { return map[bool]int{true: 1}[strings.HasPrefix(it.section, perhapsSection)] }
 	slices.SortStableFunc(c.items, func(a, b item) int { return perhaps(a) - perhaps(b) })

@@ -42,7 +42,8 @@ func (r *Record) MayVary() bool {
 }
 
 // Shapes returns the runs that count, and the newest content of each of their shapes. A run without a shape replaces
-// all before it: it is a deletion, a definition or a stream. All parts must have been loaded.
+// all before it: it is a definition, a stream, or a deletion of the job or its lineage.
+// All parts must have been loaded.
 func (c *Contribution) Shapes() (runs []Run, contents map[uint64]*graph.Content, err error) {
 	runs, err = c.runsWithShapes()
 	runs = slices.DeleteFunc(runs, func(run Run) bool { return !run.effective() || run.Retires() })
@@ -74,6 +75,11 @@ func (c *Contribution) shape(run *Run) (uint64, error) {
 	if !c.Record.hasShape(run) {
 		return 0, nil
 	}
+	for _, p := range run.Parts {
+		if part, err := c.part(p.Hash); err != nil || endsLineage(part) {
+			return 0, err
+		}
+	}
 	content, err := c.fold(run.hashes(Forever))
 	if err != nil {
 		return 0, err
@@ -98,6 +104,13 @@ func (c *Contribution) shape(run *Run) (uint64, error) {
 	}
 	c.memory.shape = b
 	return max(crc64.Checksum(b, shapeTable), 1), nil
+}
+
+// endsLineage reports whether an event states that lineage or SQL is gone.
+func endsLineage(c *graph.Content) bool {
+	ends := func(w graph.Dataset) bool { return slices.Contains(w.Facts.Deleted, graph.FactLineage) }
+	return slices.Contains(c.Facts.Deleted, graph.FactLineage) || slices.Contains(c.Facts.Deleted, graph.FactSQL) ||
+		slices.ContainsFunc(c.Writes, ends)
 }
 
 // appendStatements appends the words of SQL without what differs from run to run: literals, comments and dates.

@@ -91,14 +91,26 @@ var sentences = regexp.MustCompile(`"(?:evidence|reason)":"(?:[^"\\]|\\.)*"|"due
 var doubtFields = regexp.MustCompile(`certain\s+doubts\s*\{[^{}]*\{[^{}]*\}\s*\}`)
 
 // send sends a query, and sets c.Data. A server that knows no doubts is asked again without them, so its answers are not certain.
+// Likewise, everything is active at a server that knows no activity.
 func (c *Client) send(ctx context.Context, query string, variables map[string]json.RawMessage) error {
 	err := c.sendOnce(ctx, query, variables)
-	if e, ok := errors.AsType[*Error](err); ok && slices.ContainsFunc(append(e.More, e), func(e *Error) bool {
-		return strings.Contains(e.Message, `Cannot query field "certain"`)
-	}) {
-		return c.sendOnce(ctx, doubtFields.ReplaceAllString(query, "complete"), variables)
+	e, ok := errors.AsType[*Error](err)
+	lacks := func(field string) bool {
+		return ok && slices.ContainsFunc(append(e.More, e), func(e *Error) bool {
+			return strings.Contains(e.Message, `Cannot query field "`+field+`"`)
+		})
 	}
-	return err
+	older := query
+	if lacks("certain") {
+		older = doubtFields.ReplaceAllString(older, "complete")
+	}
+	if lacks("activity") {
+		older = activityFields.ReplaceAllString(older, "")
+	}
+	if older == query {
+		return err
+	}
+	return c.send(ctx, older, variables)
 }
 
 func (c *Client) sendOnce(ctx context.Context, query string, variables map[string]json.RawMessage) error {

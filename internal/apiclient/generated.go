@@ -35,6 +35,11 @@ type Affected struct {
 	Reason string `json:"reason"`
 	// Why the effect is not certain, or null if it is.
 	Doubt string `json:"doubt"`
+	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
+	// it, so the node also has a `doubt`.
+	Activity string `json:"activity"`
+	// The start of the last run with that flow, or null if the node is ACTIVE.
+	LastRunAt time.Time `json:"lastRunAt"`
 	// The task through which the change arrives, if one is known.
 	Process *Node `json:"process"`
 	// The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change.
@@ -63,6 +68,12 @@ func (v *Affected) GetReason() string { return v.Reason }
 
 // GetDoubt returns Affected.Doubt, and is useful for accessing the field via an interface.
 func (v *Affected) GetDoubt() string { return v.Doubt }
+
+// GetActivity returns Affected.Activity, and is useful for accessing the field via an interface.
+func (v *Affected) GetActivity() string { return v.Activity }
+
+// GetLastRunAt returns Affected.LastRunAt, and is useful for accessing the field via an interface.
+func (v *Affected) GetLastRunAt() time.Time { return v.LastRunAt }
 
 // GetProcess returns Affected.Process, and is useful for accessing the field via an interface.
 func (v *Affected) GetProcess() *Node { return v.Process }
@@ -1608,7 +1619,8 @@ type DownstreamAnswer struct {
 	Certain bool `json:"certain"`
 	// Why the answer may be short or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide.
+	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
+	// filters of the catalog hide.
 	Affected []DownstreamAnswerAffected `json:"affected"`
 }
 
@@ -2035,7 +2047,8 @@ func (v *GraphDoubtsResponse) GetOverview() GraphDoubtsOverview { return v.Overv
 type ImpactAnswer struct {
 	// The node that changes.
 	Root Node `json:"root"`
-	// What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide.
+	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
+	// filters of the catalog hide.
 	Affected []Affected `json:"affected"`
 	// The same by owner: those for whom the most breaks first, and what has no owner last.
 	Owners []ImpactAnswerOwnersAffectedOwner `json:"owners"`
@@ -2109,9 +2122,9 @@ func (v *ImpactAnswerExcludedExcludedFlow) GetReason() string { return v.Reason 
 type ImpactAnswerOwnersAffectedOwner struct {
 	// The owner, or null for the nodes that have none.
 	Owner string `json:"owner"`
-	// The number of nodes that break.
+	// The number of active nodes that break.
 	Breaks int `json:"breaks"`
-	// The number of nodes that merely change.
+	// The number of active nodes that merely change.
 	Changes int `json:"changes"`
 	// The nodes, in the order of `affected`.
 	Nodes []string `json:"nodes"`
@@ -2146,7 +2159,8 @@ type ImpactCounts struct {
 	Truncated Truncation `json:"truncated"`
 	// The same by owner: those for whom the most breaks first, and what has no owner last.
 	Owners []ImpactCountsOwnersAffectedOwner `json:"owners"`
-	// What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide.
+	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
+	// filters of the catalog hide.
 	Affected []ImpactCountsAffected `json:"affected"`
 }
 
@@ -2180,6 +2194,11 @@ type ImpactCountsAffected struct {
 	Effect string `json:"effect"`
 	// Why the effect is not certain, or null if it is.
 	Doubt string `json:"doubt"`
+	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
+	// it, so the node also has a `doubt`.
+	Activity string `json:"activity"`
+	// The start of the last run with that flow, or null if the node is ACTIVE.
+	LastRunAt time.Time `json:"lastRunAt"`
 	// The task through which the change arrives, if one is known.
 	Process *Node `json:"process"`
 }
@@ -2189,6 +2208,12 @@ func (v *ImpactCountsAffected) GetEffect() string { return v.Effect }
 
 // GetDoubt returns ImpactCountsAffected.Doubt, and is useful for accessing the field via an interface.
 func (v *ImpactCountsAffected) GetDoubt() string { return v.Doubt }
+
+// GetActivity returns ImpactCountsAffected.Activity, and is useful for accessing the field via an interface.
+func (v *ImpactCountsAffected) GetActivity() string { return v.Activity }
+
+// GetLastRunAt returns ImpactCountsAffected.LastRunAt, and is useful for accessing the field via an interface.
+func (v *ImpactCountsAffected) GetLastRunAt() time.Time { return v.LastRunAt }
 
 // GetProcess returns ImpactCountsAffected.Process, and is useful for accessing the field via an interface.
 func (v *ImpactCountsAffected) GetProcess() *Node { return v.Process }
@@ -2200,9 +2225,9 @@ func (v *ImpactCountsAffected) GetProcess() *Node { return v.Process }
 type ImpactCountsOwnersAffectedOwner struct {
 	// The owner, or null for the nodes that have none.
 	Owner string `json:"owner"`
-	// The number of nodes that break.
+	// The number of active nodes that break.
 	Breaks int `json:"breaks"`
-	// The number of nodes that merely change.
+	// The number of active nodes that merely change.
 	Changes int `json:"changes"`
 }
 
@@ -2754,6 +2779,10 @@ type LineageAnswerEdgesLineageEdge struct {
 	Coarse bool `json:"coarse"`
 	// Whether different regions reported the two nodes.
 	CrossRegion bool `json:"crossRegion"`
+	// Whether any job still moves data along the edge. A flow into a view is active for as long as the view exists.
+	Activity string `json:"activity"`
+	// The start of the last run with this flow if it is dormant or a one-off, and otherwise null.
+	LastRunAt time.Time `json:"lastRunAt"`
 	// The sources that report the flow, one for each process and origin.
 	Sources []LineageAnswerEdgesLineageEdgeSourcesFlowSource `json:"sources"`
 }
@@ -2772,6 +2801,12 @@ func (v *LineageAnswerEdgesLineageEdge) GetCoarse() bool { return v.Coarse }
 
 // GetCrossRegion returns LineageAnswerEdgesLineageEdge.CrossRegion, and is useful for accessing the field via an interface.
 func (v *LineageAnswerEdgesLineageEdge) GetCrossRegion() bool { return v.CrossRegion }
+
+// GetActivity returns LineageAnswerEdgesLineageEdge.Activity, and is useful for accessing the field via an interface.
+func (v *LineageAnswerEdgesLineageEdge) GetActivity() string { return v.Activity }
+
+// GetLastRunAt returns LineageAnswerEdgesLineageEdge.LastRunAt, and is useful for accessing the field via an interface.
+func (v *LineageAnswerEdgesLineageEdge) GetLastRunAt() time.Time { return v.LastRunAt }
 
 // GetSources returns LineageAnswerEdgesLineageEdge.Sources, and is useful for accessing the field via an interface.
 func (v *LineageAnswerEdgesLineageEdge) GetSources() []LineageAnswerEdgesLineageEdgeSourcesFlowSource {
@@ -2985,7 +3020,8 @@ func (v *LineageRun) GetOutputs() []RunData { return v.Outputs }
 // What a change breaks, and what it merely changes.
 type ListImpactImpact struct {
 	ImpactCounts `json:"-"`
-	// What is affected: first what breaks, each the nearest first. It includes what filters of the catalog hide.
+	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
+	// filters of the catalog hide.
 	Affected []ListImpactImpactAffected `json:"affected"`
 }
 
@@ -3087,6 +3123,11 @@ type ListImpactImpactAffected struct {
 	Reason string `json:"reason"`
 	// Why the effect is not certain, or null if it is.
 	Doubt string `json:"doubt"`
+	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
+	// it, so the node also has a `doubt`.
+	Activity string `json:"activity"`
+	// The start of the last run with that flow, or null if the node is ACTIVE.
+	LastRunAt time.Time `json:"lastRunAt"`
 	// The number of hops of the path.
 	Distance int `json:"distance"`
 	// The owners of the node, or else those of its task.
@@ -3110,6 +3151,12 @@ func (v *ListImpactImpactAffected) GetReason() string { return v.Reason }
 
 // GetDoubt returns ListImpactImpactAffected.Doubt, and is useful for accessing the field via an interface.
 func (v *ListImpactImpactAffected) GetDoubt() string { return v.Doubt }
+
+// GetActivity returns ListImpactImpactAffected.Activity, and is useful for accessing the field via an interface.
+func (v *ListImpactImpactAffected) GetActivity() string { return v.Activity }
+
+// GetLastRunAt returns ListImpactImpactAffected.LastRunAt, and is useful for accessing the field via an interface.
+func (v *ListImpactImpactAffected) GetLastRunAt() time.Time { return v.LastRunAt }
 
 // GetDistance returns ListImpactImpactAffected.Distance, and is useful for accessing the field via an interface.
 func (v *ListImpactImpactAffected) GetDistance() int { return v.Distance }
@@ -9555,6 +9602,8 @@ fragment ImpactCounts on Impact {
 	affected {
 		effect
 		doubt
+		activity
+		lastRunAt
 		process {
 			owners
 		}
@@ -10083,6 +10132,19 @@ query Describe ($of: NodeRef!) {
 			}
 			writes {
 				... store
+			}
+			activity
+			variants {
+				reads {
+					name
+				}
+				writes {
+					name
+				}
+				firstSeen
+				lastSeen
+				intervalSeconds
+				activity
 			}
 		}
 	}
@@ -10767,6 +10829,8 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 			cause
 			reason
 			doubt
+			activity
+			lastRunAt
 			process {
 				namespace
 				name
@@ -10993,6 +11057,19 @@ query JobSources ($of: NodeRef!) {
 				overruled
 				since
 				until
+			}
+			activity
+			variants {
+				reads {
+					name
+				}
+				writes {
+					name
+				}
+				firstSeen
+				lastSeen
+				intervalSeconds
+				activity
 			}
 		}
 	}
@@ -11418,6 +11495,8 @@ query Lineage ($of: NodeRef!, $direction: Direction!, $granularity: Granularity!
 			kinds
 			coarse
 			crossRegion
+			activity
+			lastRunAt
 			sources {
 				origin
 				process {
@@ -11582,6 +11661,8 @@ query ListImpact ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: In
 			effect
 			reason
 			doubt
+			activity
+			lastRunAt
 			distance
 			owners
 			priority
@@ -11624,6 +11705,8 @@ fragment ImpactCounts on Impact {
 	affected {
 		effect
 		doubt
+		activity
+		lastRunAt
 		process {
 			owners
 		}
@@ -15250,6 +15333,8 @@ query graphWithEdges ($of: NodeRef!, $direction: Direction!, $granularity: Granu
 			to
 			kinds
 			coarse
+			activity
+			lastRunAt
 			sources {
 				expression
 				process {

@@ -45,6 +45,7 @@ bindings:
   ImpactCause: {type: string}
   ImpactChange: {type: string}
   ImpactEffect: {type: string}
+  Activity: {type: string}
   NodeKind: {type: string}
   NotificationDeliveryState: {type: string}
   NotificationEvent: {type: string}

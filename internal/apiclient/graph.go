@@ -49,10 +49,12 @@ type Graph struct {
 
 // An Edge is one of a Graph.
 type Edge struct {
-	From, To string
-	Kinds    []string
-	Coarse   bool
-	Sources  []struct {
+	From, To  string
+	Kinds     []string
+	Coarse    bool
+	Activity  string
+	LastRunAt time.Time
+	Sources   []struct {
 		Expression string
 		Process    *Node
 	}

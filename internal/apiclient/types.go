@@ -45,6 +45,8 @@ type Node struct {
 	Unresolved  []string
 	Provisional bool
 	ReportedBy  []NodeSource
+	Activity    string
+	Variants    []Variant
 }
 
 // A NodeSource is what one source reports about a node.
@@ -147,4 +149,6 @@ func (r NodeRef) WithColumn() NodeRef {
 type LineageFilter struct {
 	DataStoreKinds  []string `json:"dataStoreKinds,omitempty"`
 	ShowUnimportant bool     `json:"showUnimportant,omitempty"`
+	ActiveOnly      bool     `json:"activeOnly,omitempty"`
+	Environments    []string `json:"environments,omitempty"`
 }

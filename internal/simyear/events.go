@@ -84,7 +84,7 @@ func (p *Platform) turn(events []event, j *job, at time.Time, day int) []event {
 
 // run appends the event of a run, unless its reporter is down. One in a hundred fails.
 func (p *Platform) run(events []event, j *job, at time.Time, day int, inputs, outputs []string) []event {
-	if j.reporter == reporters[1] && p.day >= outageStart && p.day < outageStart+outageDays {
+	if j.reporter == Reporters[1] && p.day >= outageStart && p.day < outageStart+outageDays {
 		return events
 	}
 	state := "COMPLETE"

@@ -15,7 +15,8 @@ import (
 // Namespace is that of all tables.
 const Namespace = "hive://meta.example:9083"
 
-var reporters = [...]string{"airflow-core", "airflow-growth", "dbt"}
+// Reporters are the namespaces of the jobs.
+var Reporters = [...]string{"airflow-core", "airflow-growth", "dbt"}
 
 // What happens to a job on average in a year.
 const (
@@ -100,7 +101,7 @@ func (p *Platform) source(number int) string {
 
 func (p *Platform) newJob(number int) *job {
 	r := p.random
-	j := &job{number: number, reporter: reporters[r.IntN(len(reporters))], name: p.name("load_"), phase: r.IntN(28)}
+	j := &job{number: number, reporter: Reporters[r.IntN(len(Reporters))], name: p.name("load_"), phase: r.IntN(28)}
 	j.output, j.hasSQL = p.name("dw.t_"), r.IntN(2) == 0
 	switch n := r.IntN(100); {
 	case n < 3:
@@ -161,7 +162,7 @@ func (p *Platform) evolve(j *job) *job {
 	case p.happens(renamesPerYear, j.days):
 		j.name = p.name("load_")
 		if p.random.IntN(3) == 0 {
-			j.reporter = reporters[p.random.IntN(len(reporters))]
+			j.reporter = Reporters[p.random.IntN(len(Reporters))]
 		}
 	case !p.happens(changesPerYear, j.days):
 	case j.parameters != nil:

@@ -15,6 +15,12 @@ type Score struct {
 	Stale  []Flow
 }
 
+// Add adds the score of another day.
+func (s *Score) Add(o Score) {
+	s.Expected, s.Missing = s.Expected+o.Expected, append(s.Missing, o.Missing...)
+	s.Active, s.Stale = s.Active+o.Active, append(s.Stale, o.Stale...)
+}
+
 // Recall returns the share of the expected flows that are present.
 func (s Score) Recall() float64 { return 1 - float64(len(s.Missing))/float64(max(s.Expected, 1)) }
 

@@ -2897,9 +2897,9 @@ type AffectedUsage {
 type AffectedOwner {
   "The owner, or null for the nodes that have none."
   owner: String @filtered
-  "The number of nodes that break."
+  "The number of active nodes that break."
   breaks: Int! @filtered
-  "The number of nodes that merely change."
+  "The number of active nodes that merely change."
   changes: Int! @filtered
   "The nodes, in the order of ` + "`" + `affected` + "`" + `."
   nodes: [ID!]! @filtered

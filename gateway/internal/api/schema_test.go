@@ -53,7 +53,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	lineage(of: $col, direction: BOTH, granularity: COLUMN, depth: 3, limit: 5, filter: {passThrough: true}) {
 		root { ...all }
 		nodes { node { ...all } distance upstream downstream }
-		edges { from to kinds coarse crossRegion viaGlobal sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
+		edges { from to kinds coarse crossRegion viaGlobal activity lastRunAt sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
 		groups(by: TAG) { groups { ...group } flows { from to count } }
 		complete certain doubts { ...doubt } truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
 	}
@@ -86,6 +86,7 @@ fragment all on Node {
 	id region namespace name description owners tags { name value from possible level why } updatedAt deletedAt facets notices { name } hiddenBy { name }
 	declarations { kind of { name } removed column from { id } fromColumn value who time why } restricted
 	... on DataStore {
+		environment
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind platform url aliases
 		columnTags { name } reportedBy { origin }
 		columns(first: 2) { nodes { path } edges { cursor node { id path type } } pageInfo { hasNextPage } totalCount }
@@ -100,6 +101,7 @@ fragment all on Node {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind parent { id } sql dialect
 		reportedBy { origin authority name { name } evidence facts overruled since until }
 		plan { number operator inputs snippet } unresolved overruled { from to kinds } reads { id } writes { id } lastRun { id runId state startedAt endedAt } provisional
+		environment activity variants { reads { id } writes { id } firstSeen lastSeen intervalSeconds activity }
 	}
 }
 subscription s { changes(of: {id: "x"}) { revision } }

@@ -169,7 +169,7 @@ func (r *Reconciler) shapeOf(g *jobGraph, subject graph.Name, c *graph.Content) 
 		for i := range c.Writes {
 			w := &c.Writes[i]
 			w.Lineage.EachSource(func(s *graph.Source) { addInput(s.Name.DataStore()) })
-			shape.Detailed = shape.Detailed || w.Lineage != nil && len(w.Lineage.Columns) > 0
+			shape.Detailed = shape.Detailed || w.Lineage != nil && (w.Lineage.Complete || len(w.Lineage.Columns) > 0)
 			if w.Lifecycle != graph.LifecycleDrop && !written[w.Name] {
 				out := variants.Store{Name: w.Name, Node: g.Resolve(w.Name)}
 				out.Dropped = g.Dropped(out.Node)
