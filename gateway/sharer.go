@@ -289,9 +289,17 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 		for _, c := range n.Facts.Columns {
 			schema.Columns = append(schema.Columns, c.Path)
 		}
-		for region, name := range regionalNames(index, node) {
-			schema.Name = name
-			schemas[region] = append(schemas[region], schema)
+
+		// An alias or a rename in one region may join names that another has apart.
+		joined, first := []graph.ID{node, n.ID}, map[string]graph.ID{}
+		for _, alias := range n.Aliases {
+			joined = append(joined, index.Node(alias.ID()))
+		}
+		for _, part := range graph.SortedSet(joined) {
+			for region, name := range regionalNames(index, part) {
+				schema.Name, schema.Same = name, first[region]
+				first[region], schemas[region] = cmp.Or(first[region], name), append(schemas[region], schema)
+			}
 		}
 
 		// A region's own aliases of the node are known only now, and may have changed since they were read.

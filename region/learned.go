@@ -37,6 +37,8 @@ type learnedSchemas struct {
 	Name string `json:"name"`
 	// History is oldest first.
 	History []learnedSchema `json:"history"`
+	// Same is the ID of another node of the region that is the same data store, if any.
+	Same string `json:"same,omitempty"`
 }
 
 // A learnedSchema counts from a time on. Without columns, the region's own do.
@@ -130,6 +132,8 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
 	d := log.Delivery{State: n.log.BeginBeside()}
+	var joined []graph.ID
+	defer func() { n.reconciler.Joined(joined) }()
 	for _, s := range schemas {
 		node, err := v.Resolve(ctx, s.Name)
 		if err != nil {
@@ -139,7 +143,14 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		if err != nil {
 			return nil, err
 		}
-		if changed {
+		isJoined, err := learnSame(ctx, v, d.State, node, s)
+		if err != nil {
+			return nil, err
+		}
+		if isJoined {
+			joined = append(joined, node)
+		}
+		if changed || isJoined {
 			d.Events = append(d.Events, []graph.Delta{{Task: graph.RederiveUsers, Node: node, Time: s.Since}})
 		}
 		deletions, err := view.StoredDeletions(v, s.Name)
@@ -203,6 +214,38 @@ func (n *Node) learnSchema(ctx context.Context, v view.View, state *log.Txn, nod
 	return true, err
 }
 
+// learnSame adds to the state which other node of the region is the same data store as a node.
+func learnSame(ctx context.Context, v view.View, state *log.Txn, node graph.ID, s shared.Schema) (changed bool, _ error) {
+	same, err := v.Resolve(ctx, s.Same)
+	if err != nil || same == node {
+		return false, err
+	}
+	var text string
+	if !same.IsZero() {
+		text = same.String()
+	}
+	learned, err := readLearned(state, node)
+	if err != nil || learned.Same == text {
+		return false, err
+	}
+	learned.Name, learned.Same = s.Name.String(), text
+	b, err := json.Marshal(learned)
+	state.Set(learnedPrefix+node.String(), b)
+	return true, err
+}
+
+// sameAs implements reconcile.Options.SameAs.
+func (n *Node) sameAs(node graph.ID) (graph.ID, error) {
+	if !n.learning.any.Load() {
+		return node, nil
+	}
+	learned, err := readLearned(n.log.BeginReading(), node)
+	if err != nil || learned.Same == "" {
+		return node, err
+	}
+	return graph.ParseID(learned.Same)
+}
+
 // learnedNames implements shared.Learned.
 func (n *Node) learnedNames(context.Context, bool) (names []graph.ID, err error) {
 	state := n.log.BeginReading()
@@ -214,7 +257,7 @@ func (n *Node) learnedNames(context.Context, bool) (names []graph.ID, err error)
 		}
 		if err != nil {
 			err = fmt.Errorf("%s: %w", key, err)
-		} else if l.current() != nil {
+		} else if l.current() != nil || l.Same != "" {
 			names = append(names, name)
 		}
 		return err == nil

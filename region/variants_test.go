@@ -153,6 +153,17 @@ func TestVariantBringsBackNoDroppedTable(t *testing.T) {
 	}
 }
 
+func TestVariantThatItsOwnAliasEndsStaysEnded(t *testing.T) {
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	deltas := reportsOf("1 j: s1 > path", "25 j: s2 > t")
+	deltas[0].Content.Writes[0].Aliases = []graph.Alias{{From: table("path"), To: table("t")}}
+	r.append(deltas...)
+	r.settle()
+	if got, last := r.describe("t", view.At{}), r.node.Status().Last; got != "t < s2" || last > 3 {
+		t.Errorf("got %s after %d entries", got, last)
+	}
+}
+
 func TestRareVariantsOutlastTheRetention(t *testing.T) {
 	const period, retention = 20, 10
 	r := start(t, vfs.NewMem(), "data", reconciling())

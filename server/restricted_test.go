@@ -313,8 +313,8 @@ func (c *policyCluster) checkPage() {
 	}
 	schema := querygen.New(c.t, "../schema.graphql", nil, nil).Schema
 	for _, operation := range document.Operations {
-		// Like a mutation, the preview of rules for tags is sent on a click, and the page shows its refusal.
-		if operation.Operation != ast.Query || operation.Name == "StarterPreview" {
+		// Like a mutation, the preview of rules for tags and the lineage of a run are sent on a click, and the page shows their refusal.
+		if operation.Operation != ast.Query || operation.Name == "StarterPreview" || operation.Name == "RunLineage" {
 			continue
 		}
 		variables := map[string]any{}

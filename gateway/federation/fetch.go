@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"headwater/graph/view"
 	"headwater/graph/walk"
 )
 
@@ -79,8 +80,8 @@ func (v *federatedView) finishDetails(
 		if d.pending != pending {
 			continue
 		}
-		if d.pending = nil; !d.known && whole != nil && !whole.TimedOut {
-			d.want, d.known = allDetails, true // there is no such node
+		if d.pending = nil; d.Node == nil && whole != nil && !whole.TimedOut {
+			d.want, d.known = allDetails|req.Want&view.WantFormer, true // there is no such node
 		}
 	}
 	delete(v.pending, pending)

@@ -94,8 +94,8 @@ type nodeDetails struct {
 	pending *pendingDetails // more of them is in flight
 }
 
-// allDetails covers every view.Want: it is the want of nodes that don't exist.
-const allDetails = ^view.WantBrief
+// allDetails is the want of nodes that don't exist. It covers every view.Want but the one that finds more nodes.
+const allDetails = ^(view.WantBrief | view.WantFormer)
 
 // pendingDetails are the details of a partial walk that are still in flight after its flows. done is closed when they,
 // or the region's failure, have been merged.

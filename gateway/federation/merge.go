@@ -43,8 +43,8 @@ func (v *federatedView) mergeWalk(
 	if req.Details && !partial.TimedOut {
 		// No details were wanted of lists. All others that are not in Nodes don't exist.
 		for _, id := range partial.Resolved[:min(entries, len(partial.Resolved))] {
-			if d := &v.regionNode(r, v.entry(id)).details; !d.known {
-				d.want, d.known = allDetails, true
+			if d := &v.regionNode(r, v.entry(id)).details; d.Node == nil {
+				d.want, d.known = allDetails|req.Want&view.WantFormer, true
 			}
 		}
 	}

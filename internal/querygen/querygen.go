@@ -144,7 +144,9 @@ func (g *Generator) selection(d *ast.Definition, inNode bool, fragments map[stri
 	parts := []string{"__typename"}
 	for _, f := range d.Fields {
 		of := g.Schema.Types[f.Type.Name()]
-		if !g.Without[d.Name+"."+f.Name] && (!isNode || !inNode || of.IsLeafType()) {
+		if d.Name == "Variant" && !of.IsLeafType() { // all fields of its nodes would be too many for one query
+			parts = append(parts, f.Name+" { id name }")
+		} else if !g.Without[d.Name+"."+f.Name] && (!isNode || !inNode || of.IsLeafType()) {
 			parts = append(parts, g.Calls(f)[0]+g.selection(of, inNode || isNode, fragments))
 		}
 	}

@@ -45,6 +45,8 @@ type Schema struct {
 	Columns []string
 	// Since is when they became so, in nanoseconds since 1970.
 	Since int64
+	// Same, unless zero, is another name that the region has for it. Only a second region may know that the two are one.
+	Same graph.ID
 }
 
 // A Life says when a data store was last dropped and last written, in nanoseconds since 1970. 0 is never.

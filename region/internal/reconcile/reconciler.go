@@ -62,6 +62,8 @@ type Options struct {
 	Jobs bool
 	// Tables returns what is derived from the SQL of a content without any schema, or nil.
 	Tables func(ctx context.Context, v view.View, subject graph.Name, c *graph.Content) *graph.Content
+	// SameAs returns one node for all data stores that only other regions know to be the same.
+	SameAs func(graph.ID) (graph.ID, error)
 	// Interval returns the longest pause of the schedule in the facets of a job, or 0.
 	Interval func(facet func(name string) []byte) time.Duration
 	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted.
@@ -119,8 +121,8 @@ type Reconciler struct {
 	renamer  *renamer
 
 	// stages has all that are enabled, in their order.
-	stages          []*stage
-	recovery, rules *stage
+	stages                    []*stage
+	recovery, rules, variants *stage
 
 	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
 	replayEnd uint64
@@ -154,7 +156,7 @@ func New(o Options) (*Reconciler, error) {
 	r.rules = r.addStage(&stage{doing: "joining the names of a server", examine: r.applyRules})
 	r.renamer = newRenamer(r)
 	if o.Jobs {
-		r.addStage(&stage{
+		r.variants = r.addStage(&stage{
 			doing: "finding variants", dirty: dirtyVariants, examine: r.examineVariants, matters: r.variantsMatter,
 		})
 		r.addStage(&stage{doing: "joining jobs", dirty: dirtyJobs, examine: r.examineJobs, matters: r.jobMatters})

@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -29,6 +30,13 @@ func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(gr
 			mark(e.From, 0)
 			mark(e.To, 0)
 		}
+	}
+}
+
+// Joined schedules the jobs of data stores for which Options.SameAs has changed.
+func (r *Reconciler) Joined(stores []graph.ID) {
+	for i := 0; i < len(stores) && r.variants != nil; i++ {
+		r.mark(r.variants, item{id: stores[i]}, Now)
 	}
 }
 
@@ -136,9 +144,9 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 		if err != nil {
 			return nil, err
 		}
-		shapes := make(map[uint64]*variants.Shape, len(contents))
+		shapes, aliases := make(map[uint64]*variants.Shape, len(contents)), aliasesIn(contents)
 		for hash, content := range contents {
-			shapes[hash] = r.shapeOf(g, record.Subject, content)
+			shapes[hash] = r.shapeOf(g, record.Subject, content, aliases)
 		}
 		concluded := variants.Conclude(&variants.Job{
 			Runs: runs, Shapes: shapes, Days: record.RunDays(), Edits: edits, Stored: record.Variation,
@@ -153,13 +161,53 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 	return deltas, nil
 }
 
+// aliasesIn returns the aliases that some contents report, with a zero name for one that has several targets. The graph
+// has them only while their variant counts, so a conclusion that relied on the graph would undo its own evidence.
+func aliasesIn(contents map[uint64]*graph.Content) map[graph.Name]graph.Name {
+	targets := map[graph.Name]graph.Name{}
+	for _, c := range contents {
+		for _, d := range slices.Concat(c.Reads, c.Writes) {
+			for _, a := range d.Aliases {
+				if other, known := targets[a.From]; known && other != a.To {
+					a.To = graph.Name{}
+				}
+				targets[a.From] = a.To
+			}
+		}
+	}
+	return targets
+}
+
+// nodeOf returns the data store that a name in a run is, given the result of aliasesIn.
+func (g *jobGraph) nodeOf(name graph.Name, aliases map[graph.Name]graph.Name) graph.ID {
+	for range len(aliases) + 1 { // they may form a cycle
+		target, isAlias := aliases[name]
+		if !isAlias {
+			return g.Resolve(name)
+		}
+		name = cmp.Or(target, name)
+	}
+	return name.ID()
+}
+
 // shapeOf returns the data stores of a content. If it lacks inputs or outputs, those of its SQL are added.
-func (r *Reconciler) shapeOf(g *jobGraph, subject graph.Name, c *graph.Content) *variants.Shape {
+func (r *Reconciler) shapeOf(
+	g *jobGraph, subject graph.Name, c *graph.Content, aliases map[graph.Name]graph.Name,
+) *variants.Shape {
 	shape := &variants.Shape{Detailed: c.SQL != ""}
 	read, written := map[graph.Name]bool{}, map[graph.Name]bool{}
+	storeOf := func(name graph.Name) variants.Store {
+		s := variants.Store{Name: name, Node: g.nodeOf(name, aliases)}
+		if r.options.SameAs != nil {
+			var err error
+			s.Node, err = r.options.SameAs(s.Node)
+			g.fail(err)
+		}
+		return s
+	}
 	addInput := func(name graph.Name) {
 		if !read[name] {
-			shape.Reads, read[name] = append(shape.Reads, variants.Store{Name: name, Node: g.Resolve(name)}), true
+			shape.Reads, read[name] = append(shape.Reads, storeOf(name)), true
 		}
 	}
 	add := func(c *graph.Content) {
@@ -171,8 +219,8 @@ func (r *Reconciler) shapeOf(g *jobGraph, subject graph.Name, c *graph.Content) 
 			w.Lineage.EachSource(func(s *graph.Source) { addInput(s.Name.DataStore()) })
 			shape.Detailed = shape.Detailed || w.Lineage != nil && (w.Lineage.Complete || len(w.Lineage.Columns) > 0)
 			if w.Lifecycle != graph.LifecycleDrop && !written[w.Name] {
-				out := variants.Store{Name: w.Name, Node: g.Resolve(w.Name)}
-				out.Dropped = g.Dropped(out.Node)
+				out := storeOf(w.Name)
+				out.Dropped = g.Dropped(g.nodeOf(w.Name, aliases))
 				shape.Writes, written[w.Name] = append(shape.Writes, out), true
 			}
 		}
@@ -200,7 +248,7 @@ func (r *Reconciler) editsOf(g *jobGraph, contributions []*plan.Contribution) (e
 			return nil, err
 		}
 		nodesOf := func(report plan.Report) (nodes []graph.ID) {
-			shape := r.shapeOf(g, c.Record.Subject, report.Content)
+			shape := r.shapeOf(g, c.Record.Subject, report.Content, nil)
 			for _, s := range slices.Concat(shape.Reads, shape.Writes) {
 				nodes = append(nodes, s.Node)
 			}
