@@ -22,7 +22,7 @@ func (n *Node) AppendDelivery(ctx context.Context, d ingest.Delivery) (ingest.Re
 	if n.needsState(d.Events) {
 		return n.Update(ctx, func(ingest.State) (ingest.Delivery, error) { return d, nil })
 	}
-	receipt, err := n.deliver(ctx, d, nil)
+	receipt, err := n.deliver(ctx, d, nil, allReports)
 	if err != nil {
 		return receipt, err
 	}
@@ -30,7 +30,7 @@ func (n *Node) AppendDelivery(ctx context.Context, d ingest.Delivery) (ingest.Re
 }
 
 // deliver writes a delivery to the log, with the changes of a transaction unless that is nil.
-func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn) (ingest.Receipt, error) {
+func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn, which selection) (ingest.Receipt, error) {
 	stored := log.Delivery{Events: d.Events, Positions: d.Positions, Undecoded: make(map[int]log.DeadLetter, len(d.Undecoded)), State: state}
 	size := sizeOf(stored.Events)
 	for i, m := range d.Undecoded {
@@ -43,6 +43,9 @@ func (n *Node) deliver(ctx context.Context, d ingest.Delivery, state *log.Txn) (
 	}
 	defer n.inFlight.Add(-size)
 	stored.Events = n.prepare(ctx, stored.Events, state)
+	if which == onlyChanges {
+		stored.Events = n.withoutConfirmations(ctx, stored.Events)
+	}
 	if len(d.Positions)+len(d.Undecoded) == 0 { // otherwise the entries are those of the messages
 		stored.Events = slices.DeleteFunc(stored.Events, func(deltas []graph.Delta) bool { return len(deltas) == 0 })
 	}

@@ -25,7 +25,7 @@ func (n *Node) Update(ctx context.Context, build func(ingest.State) (ingest.Deli
 		n.Stats.Refused.Add(1)
 		return ingest.Receipt{}, err
 	}
-	d, receipt, err := n.update(ctx, build)
+	d, receipt, err := n.update(ctx, build, allReports)
 	if err != nil {
 		return receipt, err
 	}
@@ -33,7 +33,8 @@ func (n *Node) Update(ctx context.Context, build func(ingest.State) (ingest.Deli
 }
 
 // update is the part of Update during which no other transaction runs.
-func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Delivery, error)) (ingest.Delivery, ingest.Receipt, error) {
+func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Delivery, error),
+	which selection) (ingest.Delivery, ingest.Receipt, error) {
 	select {
 	case n.stateTurn <- struct{}{}:
 		defer func() { <-n.stateTurn }()
@@ -45,7 +46,7 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 	if err != nil {
 		return d, ingest.Receipt{}, err
 	}
-	receipt, err := n.deliver(ctx, d, state)
+	receipt, err := n.deliver(ctx, d, state, which)
 	return d, receipt, err
 }
 
@@ -97,6 +98,6 @@ func (n *Node) ExpireStateOnce(ctx context.Context, now time.Time, expiries ...i
 			}
 		}
 		return d, nil
-	})
+	}, allReports)
 	return err
 }

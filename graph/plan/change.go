@@ -117,3 +117,13 @@ func (c *Change) Nodes() []graph.ID {
 func (c *Change) Visible() bool {
 	return c.History || len(c.Flows)+len(c.Facts)+len(c.Columns)+len(c.Aliases)+len(c.Index)+len(c.Deletions)+len(c.Names) > 0
 }
+
+// An Observed is a facet or a partition as a store has it.
+type Observed struct {
+	Node graph.ID
+	Name string
+	// Time is when a facet was last reported, or a partition first.
+	Time int64
+	// Facet is the JSON of a facet, and nil for a partition.
+	Facet []byte
+}

@@ -316,9 +316,18 @@ func (t *Tracker) deletions(name string, vanished []key, at time.Time) (events [
 // batchSize is how many events are appended at once.
 const batchSize = 500
 
+// A changeSink is a sink that can leave out the reports that it has already, as a region does.
+type changeSink interface {
+	AppendChanges(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error)
+}
+
 // append appends events in batches. Each waits until the one before it is applied, so that messages which arrive meanwhile
 // never have more than one batch ahead of them.
 func (t *Tracker) append(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error) {
+	appendBatch := t.options.Sink.Append
+	if sink, ok := t.options.Sink.(changeSink); ok {
+		appendBatch = sink.AppendChanges
+	}
 	receipt, err := t.options.Sink.Append(ctx, nil)
 	for batch := range slices.Chunk(events, batchSize) {
 		if err == nil {
@@ -327,7 +336,7 @@ func (t *Tracker) append(ctx context.Context, events [][]graph.Delta) (ingest.Re
 		if err != nil {
 			break
 		}
-		receipt, err = t.options.Sink.Append(ctx, batch)
+		receipt, err = appendBatch(ctx, batch)
 	}
 	return receipt, err
 }

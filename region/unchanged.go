@@ -1,0 +1,178 @@
+package region
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest"
+)
+
+// AppendChanges is Append for a source that lists all it has again and again. It leaves out the reports that would
+// only confirm what is stored, and first waits until the log has been applied.
+//
+// Reports are compared with the store in the form in which they would be logged. So one is appended again if it is
+// decoded, named or redacted differently now, or if its subject has been overwritten, retired or deleted since.
+func (n *Node) AppendChanges(ctx context.Context, events [][]graph.Delta) (receipt ingest.Receipt, err error) {
+	if err := n.WaitApplied(ctx, n.Receipt()); err != nil {
+		return receipt, err
+	}
+	d := ingest.Delivery{Events: slices.Clone(events)}
+	if n.needsState(events) {
+		_, receipt, err = n.update(ctx, func(ingest.State) (ingest.Delivery, error) { return d, nil }, onlyChanges)
+	} else {
+		receipt, err = n.deliver(ctx, d, nil, onlyChanges)
+	}
+	if err != nil {
+		return receipt, err
+	}
+	return receipt, n.awaitStandby(ctx, receipt, false)
+}
+
+// A selection says which reports of a delivery are logged.
+type selection uint8
+
+const (
+	allReports selection = iota
+	onlyChanges
+)
+
+// withoutConfirmations returns prepared events without the deltas that change nothing. If the store can't be read, it
+// returns all: prepared events must be appended, and repeating a report is harmless.
+func (n *Node) withoutConfirmations(ctx context.Context, events [][]graph.Delta) [][]graph.Delta {
+	var deltas []*graph.Delta
+	for _, e := range events {
+		for i := range e {
+			e[i].Seal()
+			deltas = append(deltas, &e[i])
+		}
+	}
+	confirming, err := n.confirmations(ctx, deltas)
+	if err != nil {
+		n.options.Log.Warn("can't compare a listing with the graph; storing all of it", "err", err)
+		return events
+	}
+
+	// The store knows nothing of the deltas that are kept, so what follows one about the same subject is kept too.
+	changes := make([][]graph.Delta, len(events))
+	changed := map[graph.Key]bool{}
+	for e := range events {
+		for i := range events[e] {
+			if d := &events[e][i]; !confirming[d] || changed[d.Key()] {
+				changes[e], changed[d.Key()] = append(changes[e], *d), true
+			}
+		}
+	}
+	return changes
+}
+
+// confirmations returns the deltas that, each on its own, would change no answer.
+func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[*graph.Delta]bool, err error) {
+	var keys []graph.Key
+	for _, d := range deltas {
+		keys = append(keys, d.Key())
+	}
+	slices.SortFunc(keys, graph.Key.Compare)
+	stored := plan.NewState()
+	if err := n.store.Load(ctx, plan.Need{Contributions: slices.Compact(keys)}, stored); err != nil {
+		return nil, err
+	}
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+
+	confirming := map[*graph.Delta]bool{}
+	for _, d := range deltas {
+		confirms, exact := stored.Confirms(d)
+		if confirms && !exact {
+			matters, err := timeMatters(ctx, v, d)
+			if err != nil {
+				return nil, err
+			}
+			confirms = !matters
+		}
+		if confirms {
+			confirming[d] = true
+		}
+	}
+	return confirming, n.removeNewlyObserved(ctx, confirming)
+}
+
+// timeMatters reports whether a stored report has an effect if it is repeated with a later time.
+func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error) {
+	switch {
+	case d.Origin == "openlineage": // an event has its own time, which the history of writes and tests shows
+		return true, nil
+	case graph.AuthorityOf(d.Origin, "") == graph.ByDefinition: // reading it again neither revives nor drops a table
+		return false, nil
+	}
+	var ids graph.IDCache
+	for i := range d.Content.Writes {
+		w := &d.Content.Writes[i]
+		node, err := v.Resolve(ctx, w.Name.ID())
+		if err != nil || !w.RenamedFrom.IsZero() {
+			return true, err
+		}
+		for _, name := range graph.SortedSet(append(w.AliasTargets(&ids), w.Name.ID(), node)) {
+			deletions, err := view.StoredDeletions(v, name)
+			isDropped := deletions.At(plan.Forever) != nil
+			if err != nil || isDropped != (w.Lifecycle == graph.LifecycleDrop) {
+				return true, err
+			}
+		}
+	}
+	return false, nil
+}
+
+// An observationReader is a store that lists its facets and partitions with their times.
+type observationReader interface {
+	Observations(ctx context.Context, names []graph.ID, emit func(plan.Observed) error) error
+}
+
+// removeNewlyObserved removes from a set the deltas with a facet or a partition that the store lacks.
+func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]bool) error {
+	var names []graph.ID
+	for d := range deltas {
+		for i := range d.Observed {
+			names = append(names, d.Observed[i].Name.ID())
+		}
+	}
+	type key struct {
+		node    graph.ID
+		name    string
+		isFacet bool
+	}
+	stored := map[key]plan.Observed{}
+	if store, ok := n.store.(observationReader); ok {
+		if err := store.Observations(ctx, graph.SortedSet(names), func(o plan.Observed) error {
+			stored[key{o.Node, o.Name, o.Facet != nil}] = o
+			return nil
+		}); err != nil {
+			return err
+		}
+	}
+
+	for d := range deltas {
+		for _, seen := range d.Observed {
+			id := seen.Name.ID()
+			isNew := slices.ContainsFunc(seen.Partitions, func(partition string) bool {
+				have, ok := stored[key{id, partition, false}]
+				return !ok || d.Time < have.Time
+			})
+			malformed := graph.EachFacet(seen.Facets, func(name string, facet []byte) {
+				have := stored[key{id, name, true}]
+				isNew = isNew || have.Time <= d.Time && !bytes.Equal(have.Facet, facet)
+			})
+			if isNew || malformed != nil {
+				delete(deltas, d)
+			}
+		}
+	}
+	return nil
+}
