@@ -97,12 +97,14 @@ const (
 	SetActivity
 	// Explain replaces the explanations of what Origin reports for Subject by Explanations.
 	Explain
+	// Forget removes the partitions of Node that were created by Time, and all else of it if nothing uses it any more.
+	Forget
 )
 
 // A Delta is what one message reports about one subject, or a task of the region's own.
 type Delta struct {
 	Task Task `json:",omitzero"`
-	// Node is set for RederiveUsers, in place of Subject and Origin.
+	// Node is set for RederiveUsers and Forget, in place of Subject and Origin.
 	Node ID `json:",omitzero"`
 	// Bindings are set for Rebind.
 	Bindings []Binding `json:",omitempty"`

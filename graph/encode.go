@@ -108,6 +108,8 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = activityState
 	case RederiveUsers:
 		subject, state = Name{Kind: DataStoreKind, Column: d.Node.String()}, rederiveState
+	case Forget:
+		subject, state = Name{Kind: DataStoreKind, Column: d.Node.String()}, forgetState
 	}
 	CodeName(c, &subject)
 	c.String(&d.Origin)
@@ -148,10 +150,11 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	})
 }
 
-// In the binary form a delta's task is a special value of its state, and the node of RederiveUsers is the column of an
-// otherwise empty subject.
+// In the binary form a delta's task is a special value of its state, and the node of RederiveUsers and Forget is the column
+// of an otherwise empty subject.
 const (
 	explainState  = 240
+	forgetState   = 248
 	activityState = 249
 	variantsState = 250
 	retireState   = 251
@@ -182,7 +185,7 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = Explain
 	case state == activityState:
 		d.Task = SetActivity
-	case state != rederiveState:
+	case state != rederiveState && state != forgetState:
 		d.State = RunState(state)
 	case subject.Kind == ProcessKind:
 		d.Task = Rederive
@@ -192,6 +195,9 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 			c.Fail()
 		}
 		d.Task, d.Node, d.Subject = RederiveUsers, id, Name{}
+		if state == forgetState {
+			d.Task = Forget
+		}
 	}
 }
 

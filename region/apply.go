@@ -18,8 +18,6 @@ import (
 
 // Larger batches fill more than half of a memtable of the store, which costs more than they save.
 const (
-	// Batches that fill more than half of a memtable of the store cost more
-	// than they save.
 	batchEntries = 2048
 	batchBytes   = 2 << 20
 	// batchFlows ends a batch early. A few kilobytes of SQL can yield that many, and each takes a kilobyte until it is written.
@@ -143,7 +141,8 @@ const batchesPerState = 4
 func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entry) error {
 	began := time.Now()
 	entries, settled := splitAtRederive(entries)
-	if w.done == nil || w.batches == batchesPerState || settled {
+	entries, isForget := splitAtForget(entries)
+	if w.done == nil || w.batches == batchesPerState || settled || isForget {
 		if err := w.wait(); err != nil {
 			return err
 		}
@@ -168,7 +167,7 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 	go func(done chan<- error) {
 		done <- n.write(ctx, before, &b)
 	}(w.done)
-	if flowsIn(b.Changes) >= batchFlows { // no other batch is held beside it
+	if isForget || flowsIn(b.Changes) >= batchFlows { // no other batch is held beside it
 		w.state = nil
 		return w.wait()
 	}
@@ -262,7 +261,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 	for i := range entries {
 		for j := range entries[i].Deltas {
 			d := &entries[i].Deltas[j]
-			if d.Task == graph.Rederive || d.Task == graph.RederiveUsers {
+			if d.Task == graph.Rederive || d.Task == graph.RederiveUsers || d.Task == graph.Forget {
 				continue
 			}
 			all = append(all, d)
@@ -282,6 +281,11 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		e := &entries[i]
 		n.derivations.cause = causes[i]
 		before, changes := b.Mark.Revision, len(b.Changes)
+		if forgets(*e) {
+			if b.Expired, err = n.planForget(ctx, w.state, e.Deltas, add); err != nil {
+				return b, err
+			}
+		}
 		for j := range e.Deltas {
 			err := n.planOne(ctx, w.state, &e.Deltas[j], add)
 			if err != nil && isDeltaError(err) {
@@ -314,6 +318,8 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 	switch d.Task {
 	case graph.Rederive:
 		return n.rederive(ctx, s, d, planned)
+	case graph.Forget: // see planForget
+		return nil
 	case graph.RederiveUsers:
 		return n.scheduleUsers(ctx, d.Node, d.Time)
 	}

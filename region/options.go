@@ -18,6 +18,9 @@ type Options struct {
 	Region string
 	// Retention is how long versions that have ended are kept: by default 90 days; if negative, forever.
 	Retention time.Duration
+	// ForgetAfter, unless 0, is how long partitions, dead letters and the change log are kept, and the names and facets
+	// of what nothing uses any more.
+	ForgetAfter time.Duration
 	// MaxLag is how many entries may wait to be applied before Append refuses more. Default: 200,000.
 	MaxLag uint64
 	// MaxBytes is how many bytes of deltas may be on their way into the log. Default: 256 MiB.

@@ -46,6 +46,15 @@ func start(t testing.TB, fs vfs.FS, dir string, o Options) *testNode {
 	if r.store, err = pebble.Open(filepath.Join(dir, "graph"), pebble.Options{Region: "eu", CacheBytes: 1 << 20, MemTableBytes: 1 << 20, FS: fs, Log: quietLog}); err != nil {
 		t.Fatal(err)
 	}
+	r.run(o)
+	return r
+}
+
+// run opens the log and the node over the store, and runs them.
+func (r *testNode) run(o Options) {
+	t, fs, dir := r.t, r.fs, r.dir
+	t.Helper()
+	var err error
 	if r.log, err = log.Open(filepath.Join(dir, "log"), log.Options{FS: fs, Log: quietLog}); err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +80,6 @@ func start(t testing.TB, fs vfs.FS, dir string, o Options) *testNode {
 		}
 	}
 	t.Cleanup(r.stop)
-	return r
 }
 
 func (r *testNode) append(deltas ...graph.Delta) ingest.Receipt {

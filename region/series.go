@@ -1,6 +1,7 @@
 package region
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -61,7 +62,9 @@ type seriesIndex struct {
 type datedPattern struct {
 	isSeries bool
 	// unsaved is set while it has been learned from another region, and the log does not have that yet.
-	unsaved  bool
+	unsaved bool
+	// learned is set if another region has the evidence.
+	learned  bool
 	evidence dated.Evidence
 	// waiting has the stored names that need an alias once it is a series.
 	waiting []graph.Name
@@ -73,6 +76,22 @@ func (x *seriesIndex) patternLocked(id graph.ID) *datedPattern {
 		x.patterns[id] = &datedPattern{}
 	}
 	return x.patterns[id]
+}
+
+// forget removes a name that is no longer stored, and its pattern if no other name accounts for that.
+func (x *seriesIndex) forget(name graph.ID) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	id := cmp.Or(x.patternOf[name], name)
+	delete(x.patternOf, name)
+	p := x.patterns[id]
+	if p == nil {
+		return
+	}
+	p.waiting = slices.DeleteFunc(p.waiting, func(n graph.Name) bool { return n.ID() == name })
+	if !p.learned && len(p.waiting) == 0 && (id == name || !p.isSeries) {
+		delete(x.patterns, id)
+	}
 }
 
 func (p *datedPattern) add(date dated.Date) {

@@ -20,7 +20,7 @@ func (n *Node) openLearnedSeries() (err error) {
 	state.Scan(seriesPrefix, seriesEnd, func(key string, _ []byte) bool {
 		var id graph.ID
 		id, err = graph.ParseID(key[len(seriesPrefix):])
-		n.series.patterns[id] = &datedPattern{isSeries: true}
+		n.series.patterns[id] = &datedPattern{isSeries: true, learned: true}
 		return err == nil
 	})
 	return errors.Join(err, state.Err())
@@ -52,7 +52,7 @@ func (n *Node) learnSeries(ctx context.Context, names []graph.ID) (bool, error) 
 		if learned[p] || p.isSeries && !p.unsaved && len(p.waiting) == 0 {
 			continue
 		}
-		learned[p], p.isSeries, p.unsaved, p.evidence = true, true, true, nil
+		learned[p], p.isSeries, p.learned, p.unsaved, p.evidence = true, true, true, true, nil
 		d.State.Set(seriesPrefix+id.String(), []byte{1})
 		for _, part := range p.waiting {
 			series, _, _ := n.splitDated(part)

@@ -12,18 +12,32 @@ import (
 const (
 	sweepFirst = 10 * time.Minute
 	sweepEvery = time.Hour
+	// forgetEvery is longer, since forgetting reads all partitions.
+	forgetEvery = 24 * time.Hour
 )
 
-// Sweep periodically removes versions that ended longer ago than the retention, until ctx ends.
+// Sweep periodically removes versions that ended longer ago than the retention, and what is older than
+// Options.ForgetAfter, until ctx ends.
 func (n *Node) Sweep(ctx context.Context) error {
-	if n.options.Retention < 0 {
+	if n.options.Retention < 0 && n.options.ForgetAfter <= 0 {
 		return nil
 	}
+	var forgot time.Time
 	for wait := sweepFirst; ; wait = sweepEvery {
 		select {
 		case <-time.After(wait):
 		case <-ctx.Done():
 			return nil
+		}
+		if now := time.Now(); n.options.ForgetAfter > 0 && now.Sub(forgot) >= forgetEvery {
+			if err := n.ForgetOnce(ctx, now, now.Add(-n.options.ForgetAfter)); err == nil {
+				forgot = now
+			} else if ctx.Err() == nil {
+				n.options.Log.Error("remove expired partitions and names", "region", n.options.Region, "err", err)
+			}
+		}
+		if n.options.Retention < 0 {
+			continue
 		}
 		if err := n.SweepOnce(ctx, time.Now().Add(-n.options.Retention)); err != nil && ctx.Err() == nil {
 			n.options.Log.Error("remove expired versions", "region", n.options.Region, "err", err)

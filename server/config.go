@@ -38,6 +38,8 @@ type RegionConfig struct {
 	StoreKey  string    `yaml:"storeKey"`
 	TLS       TLSConfig `yaml:"tls"`
 	Retention Duration  `yaml:"retention"`
+	// ForgetAfter, unless 0, is how long partitions, dead letters and unused names are kept.
+	ForgetAfter Duration `yaml:"forgetAfter"`
 	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted.
 	RetireAfter Duration `yaml:"retireAfter"`
 	MinFree     Size     `yaml:"minFree"`
@@ -164,6 +166,10 @@ func (c *RegionConfig) check() error {
 		return errors.New("data: must not be empty; use the path of a folder")
 	case c.Region == "":
 		return errors.New("region: must not be empty; use the name of the region")
+	case c.ForgetAfter < 0:
+		return errors.New("forget-after: must not be negative; leave it out to keep everything")
+	case c.ForgetAfter > 0 && c.ForgetAfter < c.Retention:
+		return fmt.Errorf("forget-after: must be at least the retention, %s", c.Retention.String())
 	case c.RetireAfter < 0:
 		return errors.New("retire-after: must not be negative; 0d keeps all jobs")
 	case c.Retention == 0:
@@ -216,6 +222,7 @@ func (c *RegionConfig) settings() []setting {
 		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},
 		{"store-key", "PEM `file` with the key of store-cert", (*Text)(&c.StoreKey)},
 		{"retention", "how long old versions are kept, as a `duration` like 90d; -1d keeps them forever", &c.Retention},
+		{"forget-after", "remove partitions, dead letters and unused names after this `duration`, like 90d; by default they stay", &c.ForgetAfter},
 		{"retire-after", "delete jobs that have been dormant or one-offs for this `duration`, like 180d; by default they stay", &c.RetireAfter},
 		{"min-free", "refuse events while less disk space than this `size` is free", &c.MinFree},
 		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},

@@ -156,7 +156,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	o := region.Options{
 		Region: c.Region, Dir: c.Data, Retention: time.Duration(c.Retention), MinFree: int64(c.MinFree), Rules: c.NamingRules(), Log: logger,
 		Derive: s.deriver, Partitions: s.deriver.Partitions, Name: jobs.Name, Lifetimes: true, Jobs: true,
-		Renamings: []region.Renaming{renamedJobs(jobNames)}, FoldDates: true,
+		Renamings: []region.Renaming{renamedJobs(jobNames)}, FoldDates: true, ForgetAfter: time.Duration(c.ForgetAfter),
 	}
 	c.addNamePatterns(&o)
 	if s.splicer, err = s.newSplicer(); err != nil {

@@ -283,7 +283,7 @@ var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/release", "internal/scrub", "region", "region/log"},
+	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/bench", "internal/release", "internal/scrub", "region", "region/log"},
 	"github.com/dgraph-io/ristretto/v2":      {"gateway/cache", "graph/pebble"},
 	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/nebulatest"},

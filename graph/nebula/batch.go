@@ -198,3 +198,17 @@ func factsKey(e *plan.FactsEdit, f *graph.Facts, from int64, by graph.ID) (k row
 	h = strconv.AppendInt(append(h, ' '), from, 16)
 	return rowKey{table: factsTable, src: e.Node, dst: by, rank: rankOf(h)}, facts, digest
 }
+
+// forget removes the rows that have expired.
+func (b *batch) forget(x *plan.Expired) {
+	for _, name := range x.Names {
+		b.remove(rowKey{table: nodeTable, src: name.ID()})
+	}
+	for _, o := range x.Observed {
+		if k := (facetKey{o.Node, o.Name}); o.Facet == nil {
+			b.remove(k.partitionRow(o.Time))
+		} else {
+			b.removeWithBlob(k.facetRow(observation{o.Time, o.Facet}))
+		}
+	}
+}

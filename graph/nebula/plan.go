@@ -52,6 +52,7 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 	if err := e.planObserved(ctx, x, b.Refreshes, info.Observations); err != nil {
 		return nil, err
 	}
+	x.forget(&b.Expired)
 	e.planWrites(n, x)
 	return e.pendingLocalEntries(), nil
 }
@@ -109,6 +110,15 @@ type facetKey struct {
 	text string
 }
 
+func (k facetKey) facetRow(s observation) rowKey {
+	h := binary.BigEndian.AppendUint64(nil, uint64(s.at))
+	return rowKey{table: observedTable, src: k.name, dst: textID(k.text), rank: rankOf(append(h, s.json...))}
+}
+
+func (k facetKey) partitionRow(created int64) rowKey {
+	return rowKey{table: partitionsTable, src: k.name, dst: textID(k.text), rank: max(created, -(1<<63 - 1))}
+}
+
 // An observation is the content of a facet at a time.
 type observation struct {
 	at   int64
@@ -160,10 +170,6 @@ func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]o
 	if len(facets) == 0 {
 		return nil
 	}
-	key := func(k facetKey, s observation) rowKey {
-		h := binary.BigEndian.AppendUint64(nil, uint64(s.at))
-		return rowKey{table: observedTable, src: k.name, dst: textID(k.text), rank: rankOf(append(h, s.json...))}
-	}
 	now := snapshot{e: e, ordinal: e.last}
 	rows, err := now.observedRows(ctx, names(facets))
 	if err != nil {
@@ -175,7 +181,7 @@ func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]o
 		s, ok := facets[k]
 		switch {
 		case !ok:
-		case key(k, s) == r.key || s.at < r.at:
+		case k.facetRow(s) == r.key || s.at < r.at:
 			delete(facets, k)
 		case s.at == r.at:
 			ties = append(ties, r)
@@ -196,7 +202,7 @@ func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]o
 		}
 	}
 	for k, s := range facets {
-		x.addWithBlob(key(k, s), s.json, text(k.text), number(s.at))
+		x.addWithBlob(k.facetRow(s), s.json, text(k.text), number(s.at))
 	}
 	return nil
 }
@@ -225,8 +231,7 @@ func (e *engine) planPartitions(ctx context.Context, x *batch, partitions map[fa
 		return err
 	}
 	for k, at := range partitions {
-		x.add(rowKey{table: partitionsTable, src: k.name, dst: textID(k.text), rank: max(at, -(1<<63 - 1))}, nil,
-			text(k.text), number(at))
+		x.add(k.partitionRow(at), nil, text(k.text), number(at))
 	}
 	return nil
 }

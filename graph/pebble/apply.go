@@ -63,6 +63,9 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 			return fmt.Errorf("apply touch of %s by %s: %w", b.Refreshes[i].Key.Subject, b.Refreshes[i].Key.Origin, err)
 		}
 	}
+	if err := a.forget(&b.Expired); err != nil {
+		return fmt.Errorf("remove expired names: %w", err)
+	}
 	for i := range b.Stream {
 		a.set(a.newKey(spaceStream).u64(b.Stream[i].Sequence), b.Stream[i].Value...)
 		if edits := b.Stream[i].Edits; len(edits) > 0 {
@@ -96,7 +99,13 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 		// Only now: if the write had failed, the region might have sent a different batch instead.
 		updated = s.startTopologyUpdate(&b)
 	}
-	return s.publishBatch(&b, updated)
+	if err := s.publishBatch(&b, updated); err != nil || len(b.Expired.Names) == 0 {
+		return err
+	}
+	if err := s.releaseNames(ctx); err != nil { // the batch has been applied nevertheless
+		s.opts.Log.Warn("freeing the memory of expired names failed", "region", s.opts.Region, "err", err)
+	}
+	return nil
 }
 
 // An applier turns planned changes into writes of one batch.

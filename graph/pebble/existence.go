@@ -35,6 +35,18 @@ func (t *existenceFilter) load(db *pebble.DB) error {
 	return nil
 }
 
+// reload is load for a filter that is in use, while no batch is written. It returns the number of names.
+func (t *existenceFilter) reload(db *pebble.DB) (int, error) {
+	var loaded existenceFilter
+	if err := loaded.load(db); err != nil {
+		return 0, err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.names, t.deletions = loaded.names, loaded.deletions
+	return len(t.names), nil
+}
+
 func idPrefix(id graph.ID) uint64 { return binary.BigEndian.Uint64(id[:8]) }
 
 func (t *existenceFilter) hasName(id graph.ID) bool {

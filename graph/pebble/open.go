@@ -108,7 +108,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err := errors.Join(s.openFlows(ctx), <-filterLoaded); err != nil {
 		return nil, errors.Join(fmt.Errorf("open graph store in %s: %w", dir, err), db.Close())
 	}
-	s.factsCache, err = ristretto.NewCache(&ristretto.Config[uint64, any]{
+	s.factsCache, err = ristretto.NewCache(&ristretto.Config[uint64, cachedValue]{
 		NumCounters: max(1024, o.FactsBytes/512), MaxCost: o.FactsBytes, BufferItems: 64, IgnoreInternalCost: true,
 	})
 	if err != nil {

@@ -16,6 +16,8 @@ type state struct {
 	rows
 	// flows is the topology's view of the same mark, nil if there is no topology.
 	flows *topology.View
+	// rebuilds is that of the store. Cached facts are validated by the versions of one topology, which the next reuses.
+	rebuilds uint64
 
 	mu   *sync.Mutex // Store.views, guards refs
 	refs int         // number of views, plus one while this is the newest state
@@ -24,7 +26,7 @@ type state struct {
 // publish makes everything that has been applied the newest state. The caller must hold Store.mu, or be opening the
 // store.
 func (s *Store) publish() error {
-	st := &state{mu: &s.views, refs: 1}
+	st := &state{mu: &s.views, refs: 1, rebuilds: s.rebuilds}
 	st.rows.store, st.rows.snap, st.rows.remote, st.rows.mark = s, s.db.NewSnapshot(), s.remoteSnapshot(), s.mark
 	if s.topology != nil {
 		st.flows = s.topology.View()
@@ -92,12 +94,21 @@ func (v *stateView) Topology() view.Topology {
 	return v.flows
 }
 
+// A cachedValue is a value of view.RowCache, with the rebuilds of the state that has cached it.
+type cachedValue struct {
+	value    any
+	rebuilds uint64
+}
+
 // Cached implements view.RowCache.
-func (v *stateView) Cached(key uint64) (any, bool) { return v.store.factsCache.Get(key) }
+func (v *stateView) Cached(key uint64) (any, bool) {
+	cached, ok := v.store.factsCache.Get(key)
+	return cached.value, ok && cached.rebuilds == v.rebuilds
+}
 
 // Cache implements view.RowCache.
 func (v *stateView) Cache(key uint64, value any, size int) {
-	v.store.factsCache.Set(key, value, int64(size))
+	v.store.factsCache.Set(key, cachedValue{value, v.rebuilds}, int64(size))
 }
 
 // publishBatch makes a committed batch visible, after updated has returned (see startTopologyUpdate). The caller must

@@ -77,7 +77,7 @@ type Store struct {
 	id          string
 	stopJournal context.CancelFunc
 	// factsCache has the merged facts of nodes, for view.RowCache.
-	factsCache *ristretto.Cache[uint64, any]
+	factsCache *ristretto.Cache[uint64, cachedValue]
 	reads      atomic.Uint64
 	exists     existenceFilter
 	flowStats  atomic.Pointer[topology.Stats] // last result of FlowStats, nil if there is no topology
@@ -87,6 +87,7 @@ type Store struct {
 	ordinal  uint64 // ordinal of the last batch, if there is a remote store
 	applier  applier
 	topology *topology.Topology // nil if flows are not kept in memory
+	rebuilds uint64             // how often the topology has been replaced
 	// checkpointed is the mark of the topology's last checkpoint, checkpointedAt the time when it was written, and
 	// checkpointTook how long that took.
 	checkpointed   graph.Mark

@@ -88,6 +88,8 @@ type Batch struct {
 	Region    string
 	Changes   []Change
 	Refreshes []Refresh
+	// Expired is removed from the store.
+	Expired Expired
 	// Stream has the entries of the region's change stream that describe the changes, for stores that keep the stream.
 	Stream []StreamEntry
 	// LogEdits are the changes of what the log keeps beside its entries, for stores that have a copy of that.
@@ -101,4 +103,15 @@ type StreamEntry struct {
 	Value    []byte
 	// Edits, unless empty, describe the change in detail. They are stored apart, since followers of the stream do not read them.
 	Edits []byte
+}
+
+// Expired lists the rows without history that a store no longer needs.
+type Expired struct {
+	Observed []Observed
+	// IDs are mentioned by nothing, and have no other observations. Names are those of them that the store has.
+	IDs   []graph.ID
+	Names []graph.Name
+	// Unused are data stores that only their own contributions mention, and that have been dropped or have nothing but
+	// aliases from rules. A store does not remove them; the region may remove these contributions.
+	Unused []graph.ID
 }

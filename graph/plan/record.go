@@ -279,10 +279,14 @@ func (r *Record) equal(o *Record) bool {
 	})
 }
 
-// Expires reports whether any of the record's history may have ended by horizon.
+// Expires reports whether a task graph.Expire with a horizon may remove runs of the record.
 func (r *Record) Expires(horizon int64) bool {
-	n := len(r.Runs)
-	return n > 0 && r.Runs[0].End <= horizon && (n > 1 || r.Runs[0].Deletes)
+	if len(r.Runs) == 0 || r.Runs[0].End > horizon {
+		return false
+	}
+	pruned := *r
+	pruned.prune(r.Segments(slices.Equal), horizon)
+	return len(pruned.Runs) < len(r.Runs)
 }
 
 // effectiveBefore returns the last effective run before index i, or nil.

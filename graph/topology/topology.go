@@ -54,8 +54,10 @@ var ErrFull = errors.New("the graph is too large for the in-memory topology")
 //  6. After an error in a batch nothing is published any more, so that no view ever shows half of a batch.
 type Topology struct {
 	writerTables
-	arena arena
-	flows int // counts downstream entries only, so each flow once
+	// identity is what cached answers refer to, so that they do not keep a topology that has been replaced.
+	identity *byte
+	arena    arena
+	flows    int // counts downstream entries only, so each flow once
 
 	// special marks data stores, and joined processes, that are or were an alias, the target of one, or deleted. All versions share
 	// them: bits are only ever set, and the versioned reference in slotNode decides.
@@ -92,7 +94,7 @@ type retiredBlock struct {
 // New returns an empty topology.
 func New() *Topology {
 	t := &Topology{containers: view.NewContainerIndex(), building: 1, held: map[uint32]int{}, maxRun: maxRun, boundAbove: boundAbove,
-		maxNodes: maxNodesPerClass}
+		maxNodes: maxNodesPerClass, identity: new(byte)}
 	t.undo.old = map[*versionedRef][]uint64{}
 	t.arena.begin()
 	t.current = t.snapshot(0)

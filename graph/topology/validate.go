@@ -8,14 +8,14 @@ import (
 var _ view.Validator = (*View)(nil)
 
 // MarkVersion implements view.Validator.
-func (v *View) MarkVersion(t *view.ReadSet) { t.Source, t.Version = v.t, v.version }
+func (v *View) MarkVersion(t *view.ReadSet) { t.Source, t.Version = v.t.identity, v.version }
 
 // StillValid implements view.Validator: it reports whether an answer that was computed from the reads in t is still
 // right. A versioned reference that was written after t.Version makes it stale, and so does any later change of aliases
 // or deletions, or a node that did not exist then. Answers of another topology, or of a newer version, are never valid.
 func (v *View) StillValid(t *view.ReadSet) bool {
 	switch {
-	case t.Incomplete || t.Source != any(v.t) || v.version < t.Version:
+	case t.Incomplete || t.Source != any(v.t.identity) || v.version < t.Version:
 		return false
 	case v.version == t.Version:
 		return true

@@ -26,6 +26,8 @@ type Options struct {
 	Regions int
 	// Hub is the number of readers of the hub. Default: 1,000,000.
 	Hub int
+	// Jobs is the size of the larger platform of aging. Default: 500.
+	Jobs int
 	// Runs is how often each result is measured; the median counts. Default: 5.
 	Runs int
 	// Seconds is how long each measurement of a rate takes. Default: 3.
@@ -47,7 +49,7 @@ type Options struct {
 func (o *Options) defaults() {
 	o.Tasks, o.Hub = cmp.Or(o.Tasks, 100_000), cmp.Or(o.Hub, 1_000_000)
 	o.Runs, o.Seconds = cmp.Or(o.Runs, 5), cmp.Or(o.Seconds, 3)
-	o.Regions = cmp.Or(o.Regions, 3)
+	o.Regions, o.Jobs = cmp.Or(o.Regions, 3), cmp.Or(o.Jobs, 500)
 	if len(o.Sizes) == 0 {
 		o.Sizes = []int{10_000, 100_000}
 	}
@@ -90,6 +92,7 @@ var benchmarks = []benchmark{
 	{"cache", "queries over regions with and without the answer cache", (*suite).cache},
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
 	{"history", "the size of the history of runs on disk, week by week (3 minutes)", (*suite).history},
+	{"aging", "disk, heap, start and queries after four months and after twelve (5 minutes)", (*suite).aging},
 	{"temporary", "a week of Atlas' messages, two thirds about temporary tables (20 minutes)", (*suite).temporary},
 	{"replay", "freshness during a day of changes, replayed 100 times as fast (15 minutes)", (*suite).replay},
 	{"nebula", "a platform moved from Pebble to NebulaGraph and back (needs -store)", (*suite).nebula},
@@ -101,7 +104,7 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"year", "doubts", "sizing", "sources", "history", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
+var optional = []string{"year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

@@ -8,6 +8,7 @@ import (
 
 	"headwater/demo"
 	"headwater/graph/pebble"
+	regionnode "headwater/region"
 	"headwater/region/log"
 	"headwater/server"
 )
@@ -17,6 +18,7 @@ type benchServer struct {
 	URL   string
 	Store *pebble.Store
 	Log   *log.Log
+	Node  *regionnode.Node
 	// Syncs counts the fsyncs of the log, Waiting its events that have not been applied.
 	Syncs, Pending func() uint64
 	// Settle waits until nothing more follows from the events.
@@ -57,7 +59,7 @@ func start(c server.RegionConfig, dir string) (*benchServer, error) {
 		return nil, err
 	case url := <-up:
 		return &benchServer{
-			URL: url, Store: s.Store, Log: s.Log, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
+			URL: url, Store: s.Store, Log: s.Log, Node: s.Node, Syncs: s.Log.Syncs, Stop: func() error { cancel(); return <-done },
 			Pending: func() uint64 { st := s.Node.Status(); return st.Last - min(st.Last, st.Mark.Position) },
 			Settle:  func() { _ = s.Node.WaitSettled(ctx, s.Node.Receipt()) }, // it fails only if the benchmark ends
 		}, nil

@@ -136,8 +136,8 @@ type examination struct {
 	// rebound has a graph.Rebind for each contribution whose bindings change.
 	rebound map[graph.Key]graph.Delta
 	done    map[graph.ID]reason
-	// bound has the names with bindings.
-	bound []graph.ID
+	// bound has the names with bindings, and unused those that nothing mentions any more.
+	bound, unused []graph.ID
 }
 
 // examine appends the next deltas that bring the graph in line with the lifetimes of names.
@@ -168,9 +168,18 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 	for _, name := range contested {
 		state.Set(contestedPrefix+name.String(), []byte{1})
 	}
+	unused := slices.DeleteFunc(x.unused, func(name graph.ID) bool { return !l.isContested(name) })
+	for _, name := range unused {
+		state.Set(contestedPrefix+name.String(), nil)
+	}
 	if err := b.conclude(ctx, deltas, state); err != nil {
 		return err
 	}
+	l.mu.Lock()
+	for _, name := range unused {
+		delete(l.contested, name)
+	}
+	l.mu.Unlock()
 
 	// A name may have got a reader since the view was opened, which nothing has marked.
 	for _, name := range contested {
@@ -210,6 +219,10 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	h, err := view.HistoryOf(ctx, x.view, name, maxNameUsers)
 	if err != nil {
 		return err
+	}
+	if len(h.Contributions) == 0 {
+		x.unused = append(x.unused, h.IDs...)
+		return nil
 	}
 	if dated.IsPattern(h.Name) { // one date does not replace another
 		return nil
