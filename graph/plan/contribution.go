@@ -19,6 +19,8 @@ type Contribution struct {
 	foldCache map[string]*graph.Content
 	memory    *planMemory
 	loaded    loadedParts
+	// history caches the segments.
+	history cachedSegments
 }
 
 // loadedParts says which parts of a contribution have been loaded.
@@ -157,10 +159,17 @@ func (c *Contribution) contentHash(run *Run) (uint64, error) {
 	return graph.HashContent(graph.AppendContent(nil, whole), whole), nil
 }
 
-// segments returns the history of the contribution, with its variants.
+// segments returns the history of the contribution, with its variants. The caller must not modify it.
 func (c *Contribution) segments() ([]Segment, error) {
+	if c.history.areOf(&c.Record) {
+		return c.history.segments, nil
+	}
 	segs, err := c.runSegments()
-	return c.Record.withVariants(segs), err
+	segs = c.Record.withVariants(segs)
+	if err == nil {
+		c.history = cachedSegments{c.Record.Runs, c.Record.Variation, segs}
+	}
+	return segs, err
 }
 
 // runSegments returns [Record.Segments], comparing contents where necessary.
@@ -248,9 +257,10 @@ type droppedName struct {
 // any, provisionally. It includes runs that another run hides because both began at the same time.
 func (c *Contribution) versions() [][]uint64 {
 	var all [][]uint64
+	seen := make(map[versionKey]bool, len(c.Record.Runs))
 	add := func(hashes []uint64) {
-		if !slices.ContainsFunc(all, func(have []uint64) bool { return slices.Equal(have, hashes) }) {
-			all = append(all, hashes)
+		if key := keyOfVersion(hashes); !seen[key] {
+			all, seen[key] = append(all, hashes), true
 		}
 	}
 	for i := range c.Record.Runs {

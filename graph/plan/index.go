@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"encoding/binary"
 	"maps"
 	"slices"
 
@@ -68,12 +69,37 @@ func (m *nameSet) add(con *Contribution, version []uint64, c *Change) error {
 	return nil
 }
 
+// A versionKey identifies a list of parts. Most have only one.
+type versionKey struct {
+	first  uint64
+	others string
+}
+
+func keyOfVersion(hashes []uint64) versionKey {
+	if len(hashes) == 0 {
+		return versionKey{}
+	}
+	var others []byte
+	for _, h := range hashes[1:] {
+		others = binary.BigEndian.AppendUint64(others, h)
+	}
+	return versionKey{hashes[0], string(others)}
+}
+
+func versionSet(versions [][]uint64) map[versionKey]bool {
+	set := make(map[versionKey]bool, len(versions))
+	for _, v := range versions {
+		set[keyOfVersion(v)] = true
+	}
+	return set
+}
+
 // indexAll sets the nodes that the contribution newly mentions or no longer mentions, in any version that is kept, and
 // the names that are new.
 func (c *Change) indexAll(old, next *Contribution) error {
 	was, is := old.versions(), next.versions()
-	same := func(a []uint64) func([]uint64) bool { return func(b []uint64) bool { return slices.Equal(a, b) } }
-	gone := slices.ContainsFunc(was, func(v []uint64) bool { return !slices.ContainsFunc(is, same(v)) }) ||
+	wasSet, isSet := versionSet(was), versionSet(is)
+	gone := slices.ContainsFunc(was, func(v []uint64) bool { return !isSet[keyOfVersion(v)] }) ||
 		len(next.Record.Runs) == 0 && len(old.Record.Runs) > 0
 	if !gone && len(was) == len(is) {
 		return nil
@@ -91,7 +117,7 @@ func (c *Change) indexAll(old, next *Contribution) error {
 		clear(m.nodes)
 	}
 	for _, v := range is {
-		if !gone && slices.ContainsFunc(was, same(v)) {
+		if !gone && wasSet[keyOfVersion(v)] {
 			continue
 		}
 		if err := m.add(next, v, c); err != nil {

@@ -105,6 +105,7 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		}
 	}
 	is = next.Record.withVariants(is)
+	next.history = cachedSegments{next.Record.Runs, next.Record.Variation, is}
 	p := Planned{Refresh: Refresh{Key: k, Time: d.Time, Observed: d.Observed}}
 	if !next.Record.equal(&old.Record) || len(old.Record.Runs) == 0 {
 		p.Refresh.Record = &next.Record

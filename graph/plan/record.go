@@ -128,7 +128,7 @@ func (r *Run) ready() bool {
 // add adds a delta to the record and returns its run, whose ContentHash is not yet updated. part is the hash of the
 // delta's content, 0 if it is empty.
 func (r *Record) add(d *graph.Delta, part uint64) *Run {
-	r.Runs = slices.Clone(r.Runs)
+	r.Runs = append(make([]Run, 0, len(r.Runs)+1), r.Runs...)
 	deletes := d.State == graph.Deleting
 	if d.Run != "" && !deletes && r.HasOwnRuns() {
 		r.Days = r.RunDays().With(calendar.DayOf(d.Time))
@@ -221,7 +221,7 @@ func (r *Run) hashes(until int64) []uint64 {
 // prune drops runs that are no longer needed: those beyond the newest maxRuns that began no segment, and those whose
 // segment ended by horizon. Siblings of a run are needed as long as the run is.
 func (r *Record) prune(segs []Segment, horizon int64) {
-	begins := map[int]bool{}
+	begins := make([]bool, len(r.Runs))
 	parents := map[uint64]bool{}
 	for _, s := range segs {
 		if s.To > horizon {
@@ -247,15 +247,16 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 	r.thinVariants(kept)
 	r.keepMuting(kept)
 	r.keepRevised(kept, horizon)
-	runs := r.Runs[:0:0]
+	if !slices.Contains(kept, false) {
+		return
+	}
+	runs := make([]Run, 0, len(r.Runs))
 	for i := range r.Runs {
 		if kept[i] {
 			runs = append(runs, r.Runs[i])
 		}
 	}
-	if len(runs) < len(r.Runs) {
-		r.expireVariants(horizon)
-	}
+	r.expireVariants(horizon)
 	r.Runs = runs
 	r.mute()
 }

@@ -1,6 +1,10 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"headwater/graph"
+)
 
 // A Segment is a period during which a contribution reported the same content.
 type Segment struct {
@@ -24,20 +28,36 @@ type Segment struct {
 	run int
 }
 
+// cachedSegments are the segments of some runs and variants. A record replaces these rather than modifying them, so
+// their identity shows whether the segments are still valid.
+type cachedSegments struct {
+	runs      []Run
+	variation *graph.Variation
+	segments  []Segment
+}
+
+func (c *cachedSegments) areOf(r *Record) bool {
+	return len(r.Runs) > 0 && len(c.runs) == len(r.Runs) && &c.runs[0] == &r.Runs[0] && c.variation == r.Variation
+}
+
 // Segments returns the history of the runs, without variants. Runs are ordered by (Start, ID), and each content is valid until a
 // run with another content begins. Segments calls same to compare the contents of two lists of parts if hashes do not
 // decide it.
 func (r *Record) Segments(same func(a, b []uint64) bool) []Segment {
-	var effective []int
+	effective, contents := make([]int, 0, len(r.Runs)), 0
 	for i := range r.Runs {
 		if r.Runs[i].effective() {
+			if i == 0 || r.Runs[i].ContentHash != r.Runs[i-1].ContentHash {
+				contents++
+			}
 			effective = append(effective, i)
 		}
 	}
 	if len(effective) == 0 {
 		return r.provisional()
 	}
-	var segs []Segment
+	segs := make([]Segment, 0, contents)
+	hashes := make([]uint64, 0, len(effective)) // the parts of all runs share it
 	add := func(s Segment) {
 		if n := len(segs); n > 0 {
 			last := &segs[n-1]
@@ -69,7 +89,11 @@ func (r *Record) Segments(same func(a, b []uint64) bool) []Segment {
 				}
 				hash = sums[run.Parent].add(i, hash)
 			}
-			add(Segment{From: run.Start, To: Forever, Parts: run.hashes(Forever), contentHash: hash, Deletes: run.Deletes, run: i})
+			first := len(hashes)
+			for _, p := range run.Parts {
+				hashes = append(hashes, p.Hash)
+			}
+			add(Segment{From: run.Start, To: Forever, Parts: slices.Clip(hashes[first:]), contentHash: hash, Deletes: run.Deletes, run: i})
 			continue
 		}
 		var firsts []int64

@@ -84,6 +84,7 @@ func (r *Record) withVariants(alone []Segment) (segs []Segment) {
 	}
 	edges, next, siblings := r.spanEdges(), 0, map[uint64]sum{}
 	var own []uint64
+	segs = make([]Segment, 0, len(alone)+len(edges))
 	for _, s := range alone {
 		for ; next <= s.newest; next++ {
 			if run := &r.Runs[next]; run.Shape != 0 && run.effective() {

@@ -75,6 +75,9 @@ func (r *suite) age(ctx context.Context, jobs int, days ...int) (costs []agingCo
 	for _, until := range days {
 		var began time.Duration
 		for ; day < until; day++ {
+			if day%30 == 0 {
+				r.log("%d jobs, day %d", jobs, day)
+			}
 			if day == until-timedDays {
 				began = processorTime()
 			}
@@ -218,7 +221,7 @@ func (p *agingPlatform) restart(ctx context.Context, rounds int) (disk, start fl
 		if err := p.stop(); err != nil {
 			return 0, 0, err
 		}
-		disk = float64(folderSize(p.dir)) / (1 << 20)
+		disk = float64(dataSize(p.dir)) / (1 << 20)
 		runtime.GC()
 		began := processorTime()
 		if err := p.start(); err != nil {
@@ -228,4 +231,14 @@ func (p *agingPlatform) restart(ctx context.Context, rounds int) (disk, start fl
 		start = min(start, millisecondsSince(began))
 	}
 	return disk, start, nil
+}
+
+// dataSize is folderSize without the write-ahead logs, which are allocated in advance and would hide any growth.
+func dataSize(dir string) int64 {
+	size := folderSize(dir)
+	logs, _ := filepath.Glob(filepath.Join(dir, "*", "*.log")) // the pattern is valid
+	for _, log := range logs {
+		size -= folderSize(log)
+	}
+	return size
 }
