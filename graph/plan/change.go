@@ -37,6 +37,9 @@ type Change struct {
 	Deletions []DeletionsEdit
 	// History is set if the segments changed: which content was valid when, or whether it is provisional.
 	History bool
+	// SameFlows is set if the change only adds the newest run or removes the oldest ones, and leaves all flows, aliases,
+	// deletions and mentions as they are. That is usual for a job whose SQL has another date in each run.
+	SameFlows bool `json:"-"`
 	// Names are the names that the contribution mentions for the first time, folded, and NameIDs their IDs. Of two
 	// names with the same ID (columns that differ in case) stores keep the one that sorts first.
 	Names   []graph.Name

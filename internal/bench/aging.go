@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math"
 	"net/http"
 	"os"
@@ -13,7 +14,9 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"headwater/graph/pebble/disk"
 	"headwater/ingest"
 	"headwater/ingest/runs"
 	"headwater/internal/simyear"
@@ -91,11 +94,11 @@ func (r *suite) age(ctx context.Context, jobs int, days ...int) (costs []agingCo
 			return nil, err
 		}
 		heap := settledHeap()
-		disk, start, err := p.restart(ctx, r.Runs)
+		size, start, err := p.restart(ctx, r.Runs)
 		if err != nil {
 			return nil, err
 		}
-		costs = append(costs, agingCosts{disk, heap, start, query, intake})
+		costs = append(costs, agingCosts{size, heap, start, query, intake})
 		r.log("%d jobs, day %d: %.2f", jobs, day, costs[len(costs)-1])
 	}
 	return costs, nil
@@ -138,6 +141,9 @@ func (p *agingPlatform) passDay(ctx context.Context) error {
 		runs.Expire(state, horizon)
 		return ingest.Expired{}
 	}
+	if _, err := s.Store.Sync(); err != nil {
+		return err
+	}
 	_, last, err := s.Store.StreamBounds(ctx)
 	yesterday := p.streamed
 	p.streamed = last
@@ -146,7 +152,7 @@ func (p *agingPlatform) passDay(ctx context.Context) error {
 }
 
 // jobsPerFeed is for how many jobs of the simulation there is one pair of those in datedEvents.
-const jobsPerFeed = 50
+const jobsPerFeed = 30
 
 // datedEvents returns a day's runs of the jobs that write a folder each hour, and of those that copy the last one to
 // a table with the date in its name.
@@ -204,11 +210,11 @@ func (p *agingPlatform) timeQueries(ctx context.Context, rounds int) (float64, e
 }
 
 // restart returns the MiB of the folder once it is compacted, and the milliseconds of the best of some starts.
-func (p *agingPlatform) restart(ctx context.Context, rounds int) (disk, start float64, _ error) {
+func (p *agingPlatform) restart(ctx context.Context, rounds int) (size, start float64, _ error) {
 	if err := errors.Join(p.server.Store.Compact(ctx), p.stop()); err != nil {
 		return 0, 0, err
 	}
-	db, err := pebble.Open(filepath.Join(p.dir, "log"), &pebble.Options{ErrorIfNotExists: true})
+	db, err := disk.Open(filepath.Join(p.dir, "log"), &pebble.Options{FS: vfs.Default}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return 0, 0, err
 	}
@@ -221,7 +227,7 @@ func (p *agingPlatform) restart(ctx context.Context, rounds int) (disk, start fl
 		if err := p.stop(); err != nil {
 			return 0, 0, err
 		}
-		disk = float64(dataSize(p.dir)) / (1 << 20)
+		size = float64(dataSize(p.dir)) / (1 << 20)
 		runtime.GC()
 		began := processorTime()
 		if err := p.start(); err != nil {
@@ -230,7 +236,7 @@ func (p *agingPlatform) restart(ctx context.Context, rounds int) (disk, start fl
 		p.server.Settle()
 		start = min(start, millisecondsSince(began))
 	}
-	return disk, start, nil
+	return size, start, nil
 }
 
 // dataSize is folderSize without the write-ahead logs, which are allocated in advance and would hide any growth.

@@ -26,7 +26,7 @@ type Options struct {
 	Regions int
 	// Hub is the number of readers of the hub. Default: 1,000,000.
 	Hub int
-	// Jobs is the size of the larger platform of aging. Default: 500.
+	// Jobs is the size of the larger platform of aging. Default: 300.
 	Jobs int
 	// Runs is how often each result is measured; the median counts. Default: 5.
 	Runs int
@@ -49,7 +49,7 @@ type Options struct {
 func (o *Options) defaults() {
 	o.Tasks, o.Hub = cmp.Or(o.Tasks, 100_000), cmp.Or(o.Hub, 1_000_000)
 	o.Runs, o.Seconds = cmp.Or(o.Runs, 5), cmp.Or(o.Seconds, 3)
-	o.Regions, o.Jobs = cmp.Or(o.Regions, 3), cmp.Or(o.Jobs, 500)
+	o.Regions, o.Jobs = cmp.Or(o.Regions, 3), cmp.Or(o.Jobs, 300)
 	if len(o.Sizes) == 0 {
 		o.Sizes = []int{10_000, 100_000}
 	}

@@ -32,7 +32,7 @@ func main() {
 		"numbers of `tasks` for growth and open, separated by commas; 1000000 takes 10 GB of disk and some minutes to build")
 	flag.IntVar(&o.Regions, "regions", 3, "number of `regions` that share the tasks in regions, gateway, sizing, cache and replay")
 	flag.IntVar(&o.Hub, "hub", 1_000_000, "number of `flows` of the hub")
-	flag.IntVar(&o.Jobs, "jobs", 500, "number of `jobs` in aging, which also measures a tenth of them")
+	flag.IntVar(&o.Jobs, "jobs", 300, "number of `jobs` in aging, which also measures a tenth of them")
 	flag.IntVar(&o.Runs, "runs", 5, "number of `times` that each result is measured; the median is printed first")
 	flag.IntVar(&o.Seconds, "seconds", 3, "duration of each measurement of a rate in `seconds`")
 	flag.StringVar(&o.Dir, "dir", "",

@@ -17,6 +17,8 @@ import (
 const (
 	// ranAgain is for a process that has done the same as before.
 	ranAgain reason = iota + 1
+	// sameFlows is for a process with a plan.Change.SameFlows. The tables that it no longer writes are not concerned.
+	sameFlows
 	// reportsOther is for a process that reports something else, and for a data store that was dropped or has other
 	// names.
 	reportsOther
@@ -36,7 +38,11 @@ func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.
 	}
 	for i := range changes {
 		c := &changes[i]
-		if c.History && c.Key.Subject.Kind() == graph.ProcessKind {
+		switch {
+		case !c.History || c.Key.Subject.Kind() != graph.ProcessKind:
+		case c.SameFlows:
+			mark(c.Key.Subject, sameFlows)
+		default:
 			mark(c.Key.Subject, reportsOther)
 		}
 		for _, e := range c.Deletions {
@@ -153,12 +159,12 @@ func (g *jobGraph) worthComparing(it item) (names []graph.ID) {
 func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 	job := g.resolve(process)
 	outputs := g.uses(job, graph.Downstream)
-	if why == reportsOther {
+	if why >= sameFlows {
 		names, err := view.NodeNamesOf(g.ctx, g.view, job)
 		g.fail(err)
 		return len(names.Names) == 1 && len(outputs) > 0 && !slices.ContainsFunc(outputs, func(f view.Flow) bool {
 			return len(g.Writers(f.To)) > 1 || f.ToDeleted
-		}) && !g.hasHistory(process)
+		}) && !g.hasHistory(process, why)
 	}
 	for _, output := range outputs {
 		var statement graph.ID
@@ -178,10 +184,10 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 }
 
 // hasHistory reports whether a process has done something else before, or an editor has decided about it.
-func (g *jobGraph) hasHistory(process graph.ID) (has bool) {
+func (g *jobGraph) hasHistory(process graph.ID, why reason) (has bool) {
 	g.fail(view.StoredRecords(g.ctx, g.view, process, func(r *plan.Record) error {
 		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
-			hasSeveralContents(r)
+			why != sameFlows && hasSeveralContents(r)
 		return nil
 	}))
 	return has

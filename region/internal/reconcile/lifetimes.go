@@ -17,9 +17,11 @@ import (
 
 // The reasons to examine the lifetimes of a name.
 const (
+	// sameNames is newWriter for a process with a plan.Change.SameFlows: only the names that it uses now are concerned.
+	sameNames reason = iota + 1
 	// newWriter only matters if the name has another one, or has ever been dropped.
 	// For a process, it applies to the names that this uses.
-	newWriter reason = iota + 1
+	newWriter
 	// reused is for a name that has been dropped or renamed, or that has bindings.
 	reused
 	// related is for a name that is among the lifetime.Conclusion.Related of another.
@@ -90,7 +92,11 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 				mark(e.To, reused)
 			}
 		}
-		if c.Key.Subject.Kind() == graph.ProcessKind { // the index has only the names that it mentions for the first time
+		switch {
+		case c.Key.Subject.Kind() != graph.ProcessKind:
+		case c.SameFlows:
+			mark(c.Key.Subject, sameNames)
+		default: // the index has only the names that it mentions for the first time
 			mark(c.Key.Subject, newWriter)
 		}
 		for _, e := range c.Index {
@@ -119,7 +125,7 @@ func (l *lifetimes) matters(ctx context.Context, v view.View, it item) (bool, er
 		}
 		return hasSeveralWriters(ctx, v, it.id)
 	}
-	names, err := l.namesOf(ctx, v, it.id)
+	names, err := l.namesOf(ctx, v, it)
 	for _, name := range names {
 		if matters, err := l.matters(ctx, v, name); matters || err != nil {
 			return matters, err
@@ -206,7 +212,7 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	}
 	x.done[name] = why
 	if name.Kind() == graph.ProcessKind {
-		names, err := x.namesOf(ctx, x.view, name)
+		names, err := x.namesOf(ctx, x.view, item{name, why})
 		if err != nil {
 			return err
 		}
@@ -252,8 +258,8 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 }
 
 // namesOf returns the names that a pending process makes worth examining, sorted.
-func (l *lifetimes) namesOf(ctx context.Context, v view.View, process graph.ID) (names []item, _ error) {
-	reasons := map[graph.ID]reason{}
+func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []item, _ error) {
+	process, reasons := it.id, map[graph.ID]reason{}
 
 	// What was concluded before it was joined with others may no longer hold.
 	hasChanged := false
@@ -275,7 +281,7 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, process graph.ID) 
 	}
 
 	// The names that it has stopped using, or only drops, have no flows. Most jobs have always done the same.
-	if hasChanged {
+	if hasChanged && it.reason != sameNames {
 		changes, _, err := asReported(ctx, v, process)
 		if err != nil && !IsDamaged(err) {
 			return nil, err
