@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -119,6 +121,7 @@ func (r *testNode) sizes() map[string]int {
 }
 
 func TestNothingGrows(t *testing.T) {
+	firstDay := regexp.MustCompile(`(in|out|job)_xg|2026-?03-?01`)
 	for _, engine := range []string{"pebble", "nebula"} {
 		t.Run(engine, func(t *testing.T) {
 			server, err := nebulatest.Start(nebulatest.Options{})
@@ -141,7 +144,18 @@ func TestNothingGrows(t *testing.T) {
 				if got := r.settledTable("fees_{date}").Partitions; len(got) != 2 {
 					t.Errorf("got the partitions %v, want those of two days", got)
 				}
-				return r.sizes()
+				sizes := r.sizes()
+
+				// NebulaGraph's rows are deleted by later batches, and not in the first minutes after a restart.
+				if engine == "nebula" && from == 0 {
+					for _, rows := range []string{"internal_name", "internal_facet", "internal_partition"} {
+						left := server.Rows("test", rows)
+						if text := strings.Join(left, "\n"); len(left) == 0 || firstDay.MatchString(text) {
+							t.Errorf("want rows of %s, but none of the first day:\n%s", rows, text)
+						}
+					}
+				}
+				return sizes
 			}
 			young, old := after(0, 9), after(9, 20)
 			for space := range old {

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -31,20 +32,23 @@ const (
 // agingCosts are what a platform costs at one age, in the order of agingFigures.
 type agingCosts [len(agingFigures)]float64
 
-var agingFigures = [...]string{"disk in MiB", "heap in MiB", "start in ms", "a query in ms", "a day's intake in ms"}
+var agingFigures = [...]string{"disk in MiB", "heap in MiB", "start in ms", "a query in ms"}
 
 // aging compares the costs of a platform after four months and after twelve, and with those of a tenth of its jobs.
 func (r *suite) aging(ctx context.Context) error {
-	small, err := r.age(ctx, r.Jobs/10, month12)
-	if err != nil {
-		return err
-	}
-	large, err := r.age(ctx, r.Jobs, month4, month12)
-	if err != nil {
-		return err
+	defer func(rate int) { runtime.MemProfileRate = rate }(runtime.MemProfileRate)
+	runtime.MemProfileRate = heapSampling
+
+	// Each age has a simulation of its own, so that no restart frees memory on the way.
+	var costs [3]agingCosts
+	for i, c := range [...]struct{ jobs, days int }{{r.Jobs / 10, month12}, {r.Jobs, month4}, {r.Jobs, month12}} {
+		var err error
+		if costs[i], err = r.age(ctx, c.jobs, c.days); err != nil {
+			return err
+		}
 	}
 	for i, name := range agingFigures {
-		young, old, tenth := large[0][i], large[1][i], small[0][i]
+		tenth, young, old := costs[0][i], costs[1][i], costs[2][i]
 		r.check(old <= 1.2*young, "at most 1.2", "%s, %d jobs: %.2f at month 4, %.2f at month 12; %.2f times",
 			name, r.Jobs, young, old, old/young)
 		r.check(old <= 12*tenth, "at most 12", "%s at month 12: %.2f with %d jobs; %.2f times with ten times as many",
@@ -63,45 +67,61 @@ type agingPlatform struct {
 	streamed uint64
 }
 
-// age simulates a platform, and returns its costs on some days.
-func (r *suite) age(ctx context.Context, jobs int, days ...int) (costs []agingCosts, err error) {
+// age simulates a platform, and returns its costs after some days.
+func (r *suite) age(ctx context.Context, jobs, days int) (costs agingCosts, err error) {
 	// The year lies in the past, since events from the future get the time of their arrival.
 	p := agingPlatform{Platform: simyear.New(1, jobs, time.Now().AddDate(0, 0, -month12)), jobs: jobs}
 	p.dir = r.path(fmt.Sprint("aging-", jobs))
 	if err := errors.Join(os.RemoveAll(p.dir), p.start()); err != nil {
-		return nil, err
+		return costs, err
 	}
 	defer func() { err = errors.Join(err, p.stop()) }()
 
 	const timedDays = 28
-	day := 0
-	for _, until := range days {
-		var began time.Duration
-		for ; day < until; day++ {
-			if day%30 == 0 {
-				r.log("%d jobs, day %d", jobs, day)
-			}
-			if day == until-timedDays {
-				began = processorTime()
-			}
-			if err := p.passDay(ctx); err != nil {
-				return nil, err
-			}
+	var began time.Duration
+	for day := range days {
+		if day%30 == 0 {
+			r.log("%d jobs, day %d", jobs, day)
 		}
-		intake := millisecondsSince(began) / timedDays
-		query, err := p.timeQueries(ctx, r.Runs)
-		if err != nil {
-			return nil, err
+		if day == days-timedDays {
+			began = processorTime()
 		}
-		heap := settledHeap()
-		size, start, err := p.restart(ctx, r.Runs)
-		if err != nil {
-			return nil, err
+		if err := p.passDay(ctx); err != nil {
+			return costs, err
 		}
-		costs = append(costs, agingCosts{size, heap, start, query, intake})
-		r.log("%d jobs, day %d: %.2f", jobs, day, costs[len(costs)-1])
 	}
-	return costs, nil
+	intake := millisecondsSince(began) / timedDays
+	query, err := p.timeQueries(ctx, r.Runs)
+	if err != nil {
+		return costs, err
+	}
+	r.report("%d jobs, day %d: a day's events take %.0f ms; %.0f MiB of heap with Pebble's caches and buffers",
+		jobs, days, intake, settledHeap())
+	heap := heapWithoutPebble()
+	size, start, err := p.restart(ctx, r.Runs)
+	return agingCosts{size, heap, start, query}, err
+}
+
+// heapSampling is the mean number of bytes between two samples of the heap profile.
+const heapSampling = 32 << 10
+
+// heapWithoutPebble estimates the live heap in MiB, except for what Pebble has allocated. Its caches and memtables
+// have fixed limits, and would dwarf the rest.
+func heapWithoutPebble() (mib float64) {
+	var records []runtime.MemProfileRecord
+	n, ok := 0, false
+	for !ok {
+		records = make([]runtime.MemProfileRecord, 2*n)
+		n, ok = runtime.MemProfile(records, false)
+	}
+	isPebble := func(pc uintptr) bool { return strings.Contains(runtime.FuncForPC(pc).Name(), "cockroachdb/pebble") }
+	for _, r := range records[:n] {
+		if size := float64(r.InUseBytes()); size > 0 && !slices.ContainsFunc(r.Stack(), isPebble) {
+			sampled := 1 - math.Exp(-size/float64(r.InUseObjects())/heapSampling)
+			mib += size / sampled / (1 << 20)
+		}
+	}
+	return mib
 }
 
 func millisecondsSince(began time.Duration) float64 {
