@@ -139,7 +139,8 @@ func (n *Node) remainsOf(ctx context.Context, v view.View, id graph.ID, horizon 
 	for _, c := range h.Contributions {
 		current, err := c.At(plan.Forever)
 		last, _ := c.Record.LastEvents()
-		if err != nil || last > horizon || !slices.Contains(h.IDs, c.Record.Subject.ID()) || n.lasts(&current, isDropped) {
+		isOwn := slices.Contains(h.IDs, c.Record.Subject.ID())
+		if err != nil || last > horizon || !isOwn || n.lasts(&current, isDropped) {
 			return nil, err
 		}
 	}

@@ -191,7 +191,8 @@ func TestForgetKeepsWhatIsNeeded(t *testing.T) {
 	r.append(schema("reused", 5*minutesPerDay, "a"),
 		graph.Delta{Task: graph.Forget, Node: table("reused").ID(), Time: dayOf(3).UnixNano()})
 	r.expire(6)
-	for name, want := range map[string]bool{"tagged": true, "read": true, "reused": true, "out_a": true, "gone": false} {
+	stored := map[string]bool{"tagged": true, "read": true, "reused": true, "out_a": true, "gone": false}
+	for name, want := range stored {
 		if got := !r.settledTable(name).ID.IsZero(); got != want {
 			t.Errorf("%s is stored: %v, want %v", name, got, want)
 		}

@@ -85,7 +85,8 @@ func (s *Store) Expired(ctx context.Context, ids []graph.ID, horizon int64) (x p
 			}
 		}
 	}
-	err = st.Names(ctx, slices.DeleteFunc(slices.Clone(x.IDs), graph.ID.IsColumn), func(_ graph.ID, n graph.Name) error {
+	nodes := slices.DeleteFunc(slices.Clone(x.IDs), graph.ID.IsColumn)
+	err = st.Names(ctx, nodes, func(_ graph.ID, n graph.Name) error {
 		x.Names = append(x.Names, n)
 		return nil
 	})

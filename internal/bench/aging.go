@@ -181,7 +181,8 @@ func datedEvents(jobs int, day time.Time) (events []string) {
 		run := func(job string, at time.Time, input, output string) {
 			const format = `{"eventType":"COMPLETE","eventTime":%q,"run":{"runId":"%08x-0000-4000-8000-%012x"},` +
 				`"job":{"namespace":"feeds","name":"%s_f%d"},"inputs":[%s],"outputs":[%s]}`
-			events = append(events, fmt.Sprintf(format, at.Format(time.RFC3339), feed, at.Unix(), job, feed, input, output))
+			event := fmt.Sprintf(format, at.Format(time.RFC3339), feed, at.Unix(), job, feed, input, output)
+			events = append(events, event)
 		}
 		var folder string
 		for hour := range 24 {
@@ -189,7 +190,8 @@ func datedEvents(jobs int, day time.Time) (events []string) {
 			folder = fmt.Sprintf(`{"namespace":"s3://lake","name":"f%d/%s"}`, feed, at.Format("dt=2006-01-02/hour=15"))
 			run("land", at, fmt.Sprintf(`{"namespace":"kafka://bus:9092","name":"f%d"}`, feed), folder)
 		}
-		table := fmt.Sprintf(`{"namespace":%q,"name":"dw.f%d_fees_%s"}`, simyear.Namespace, feed, day.Format("20060102"))
+		table := fmt.Sprintf(`{"namespace":%q,"name":"dw.f%d_fees_%s"}`,
+			simyear.Namespace, feed, day.Format("20060102"))
 		run("copy", day.Add(23*time.Hour+30*time.Minute), folder, table)
 	}
 	return events
