@@ -29,7 +29,7 @@ import (
 //     backup), or the catalog needs further namespaces, the follower takes a new snapshot of names. With each snapshot the
 //     changeTracker begins a new generation, since changes may have been missed.
 //  4. Names are never removed from an index. One that its region no longer has can't make an answer wrong; it is gone
-//     when the index is rebuilt after a snapshot.
+//     when the index is rebuilt; see prune.
 //
 // Walks read flows from the region itself, and wait until the follower has the names that belong to them: see Wait.
 type follower struct {
@@ -54,6 +54,8 @@ type follower struct {
 	indexes  []weak.Pointer[border.Index]
 	names    []graph.Name
 	complete bool
+	// snapshots counts how often one has replaced names.
+	snapshots int
 	// unchecked are the names of new aliases in the filter. The indexes have them as the catalog spells them, but not yet as the region
 	// does, which may be in another case. That is no reason for a gap.
 	unchecked []bus.QualifiedName
@@ -149,6 +151,7 @@ func (f *follower) run(ctx context.Context) {
 	stop := make(chan struct{})
 	var saving sync.WaitGroup
 	saving.Go(func() { f.saveLoop(stop) })
+	saving.Go(func() { f.prunePeriodically(ctx) })
 	defer saving.Wait()
 	defer close(stop)
 	backoff := retry.New(minRetryWait, maxRetryWait)
@@ -249,6 +252,7 @@ func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor,
 	defer f.mu.Unlock()
 	if reflect.DeepEqual(filter, f.filter) {
 		f.names, f.cursor, f.complete, f.unchecked = names, cursor, true, nil
+		f.snapshots++
 		f.addNames(names)
 	}
 	f.lastContact, f.err = began, nil

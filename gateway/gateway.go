@@ -92,6 +92,8 @@ type Gateway struct {
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.
 	dials     bool
 	relocated chan struct{}
+	// indexHasForgotten is set if index has names that a follower has pruned. That gives relocated a value too.
+	indexHasForgotten atomic.Bool
 
 	// applying is held while a version of the catalog is applied.
 	applying sync.Mutex
@@ -267,7 +269,7 @@ func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
 // indexFor returns the border index of a version of the catalog. For another naming it builds one from the names that the followers
 // have. That takes long for a large border, and queries go on meanwhile: g.applying is held, but not g.mu.
 func (g *Gateway) indexFor(state *catalog.State) *border.Index {
-	if index, ok := g.BorderIndex().For(state); ok {
+	if index, ok := g.BorderIndex().For(state); ok && !g.indexHasForgotten.Swap(false) {
 		return index
 	}
 	index := border.New(state)

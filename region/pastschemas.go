@@ -102,6 +102,9 @@ func (n *Node) schemaHistory(ctx context.Context, id graph.ID) (history []pastSc
 		}
 	}
 
+	// A job whose SQL has a date changes with each run, and most such jobs report no schema.
+	writers = slices.DeleteFunc(writers, func(k graph.Key) bool { return !mayReportColumns(x.written.Contribution(k)) })
+
 	// Go from one change of any writer to the next.
 	for at := int64(0); at != plan.Forever; {
 		columns, until, err := x.writtenColumns(names, writers, at)
@@ -114,6 +117,18 @@ func (n *Node) schemaHistory(ctx context.Context, id graph.ID) (history []pastSc
 		at = until
 	}
 	return history, nil
+}
+
+// mayReportColumns reports whether any version of a contribution, which may be nil, affects the schema of an output.
+func mayReportColumns(c *plan.Contribution) bool {
+	if c == nil {
+		return false
+	}
+	affects := func(w graph.Dataset) bool { return len(w.Facts.Columns)+len(w.Facts.Deleted) > 0 }
+	contents, err := c.Contents()
+	return err != nil || slices.ContainsFunc(contents, func(c *graph.Content) bool {
+		return c.Streaming || slices.ContainsFunc(c.Writes, affects)
+	})
 }
 
 // writtenColumns merges the columns that writers reported for some names at a time. until is when one of them next changes.
