@@ -40,8 +40,9 @@ type Variation struct {
 	Cut bool `json:",omitempty"`
 	// Lapsed are the inputs that the latest runs no longer read, and that may yet return.
 	Lapsed []LapsedInput `json:",omitempty"`
-	// Rhythms outlast the runs that they were learnt from.
-	Rhythms []Rhythm `json:",omitempty"`
+	// Rhythms outlast the runs that they were learnt from: they become Remembered whenever runs expire. A conclusion
+	// reads only those and writes only these, so it does not depend on itself.
+	Rhythms, Remembered []Rhythm `json:",omitempty"`
 	// Horizon, unless 0, is the time up to which runs have expired.
 	Horizon int64 `json:",omitempty"`
 }
@@ -124,12 +125,15 @@ func CodeVariation(c *codec.Coder, p **Variation) {
 		CodeName(c, &l.Name)
 		c.Int64(&l.Last)
 	})
-	codec.List(c, &v.Rhythms, 1, func(c *codec.Coder, r *Rhythm) {
-		c.Uint(&r.Of)
-		c.Int64(&r.Period)
-		c.Int64(&r.Last)
-	})
+	codec.List(c, &v.Rhythms, 1, codeRhythm)
+	codec.List(c, &v.Remembered, 1, codeRhythm)
 	c.Int64(&v.Horizon)
+}
+
+func codeRhythm(c *codec.Coder, r *Rhythm) {
+	c.Uint(&r.Of)
+	c.Int64(&r.Period)
+	c.Int64(&r.Last)
 }
 
 func codeStores(c *codec.Coder, s *Stores) {

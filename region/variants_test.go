@@ -240,6 +240,24 @@ func TestVariantsDependOnNoOrderOrRestart(t *testing.T) {
 	}
 }
 
+func TestVariantsSettleWhileRunsExpire(t *testing.T) {
+	for seed := range uint64(longtest.Sizes(100, 10, 2)) {
+		r := start(t, vfs.NewMem(), "data", reconciling())
+		for _, d := range reportsOf(randomVariants(rand.New(rand.NewPCG(seed, 4)), 150)...) {
+			before := r.node.Status().Last
+			r.append(d)
+			if err := r.node.SweepOnce(t.Context(), time.Unix(0, d.Time).AddDate(0, 0, -20)); err != nil {
+				t.Fatal(err)
+			}
+			r.settle()
+			if entries := r.node.Status().Last - before; entries > 15 || r.node.Stats.Dead.Load() > 0 {
+				t.Fatalf("seed %d: a run has led to %d entries, or to a dead letter", seed, entries)
+			}
+		}
+		r.stop()
+	}
+}
+
 func TestFrequentVariantsKeepFewRuns(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", reconciling())
 	const days = 20

@@ -268,7 +268,7 @@ func (r *Record) expireVariants(horizon int64) {
 		return
 	}
 	v := *r.Variation
-	v.Horizon = horizon
+	v.Horizon, v.Remembered = horizon, v.Rhythms
 	v.Spans = slices.DeleteFunc(slices.Clone(v.Spans), func(s graph.VariantSpan) bool { return s.To <= horizon })
 	r.Variation = &v
 }

@@ -198,7 +198,7 @@ type Store interface {
 	Applied(ctx context.Context) (graph.Mark, error)
 	// Contributions iterates over the records after a key, in key order.
 	Contributions(ctx context.Context, after graph.Key) iter.Seq2[plan.Record, error]
-	// Names iterates over every name that was ever mentioned, except columns.
+	// Names iterates over every name that was mentioned and has not been forgotten, except columns.
 	Names(ctx context.Context) iter.Seq2[graph.Name, error]
 	Close() error
 }

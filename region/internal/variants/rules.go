@@ -88,7 +88,7 @@ func (h *history) rememberedPauses(f *feature) []pause {
 		return nil
 	}
 	first := f.sightings[0].run.Start
-	for _, r := range h.Stored.Rhythms {
+	for _, r := range h.Stored.Remembered {
 		if r.Of != f.hash {
 			continue
 		}

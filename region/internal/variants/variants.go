@@ -109,7 +109,7 @@ func Conclude(job *Job) *graph.Variation {
 
 	// Near the horizon too few runs are left to show what has returned, so the older half stays as it was concluded.
 	if job.hasExpired() && len(job.Runs) > 0 {
-		v.Horizon = job.Stored.Horizon
+		v.Horizon, v.Remembered = job.Stored.Horizon, job.Stored.Remembered
 		newest := job.Runs[len(job.Runs)-1].Start
 		middle := v.Horizon + (newest-v.Horizon)/2
 		v.Spans = append(clip(job.Stored.Spans, 0, middle), clip(v.Spans, middle, plan.Forever)...)
@@ -180,12 +180,12 @@ func (h *history) rhythms() (rhythms []graph.Rhythm) {
 		if !f.isAlive() {
 			r.Last = h.lastSeen(f)
 		}
-		if r.Period > day && f.isAlive() || f.kind == inputFeature && !f.isAlive() && (f.isBrief || r.Period > day) {
+		if r.Period > day || f.kind == inputFeature && !f.isAlive() && f.isBrief {
 			rhythms = append(rhythms, r)
 		}
 	}
 	if h.hasExpired() {
-		for _, r := range h.Stored.Rhythms {
+		for _, r := range h.Stored.Remembered {
 			if !seen[r.Of] && r.Last < h.Stored.Horizon && h.now()-r.Last < year+month {
 				rhythms = append(rhythms, r)
 			}
