@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/dated"
 )
 
 // Covers decides, for each output of a content, whether its lineage is what the process reports or what is derived from
@@ -126,6 +127,11 @@ const maxCovers = 1 << 16
 
 // lookUpCovered returns the outputs covered by the SQL of a content, from the cache if possible.
 func (d *Deriver) lookUpCovered(subject graph.Name, c *graph.Content) covered {
+	// The dates in the values of a run do not matter, and would fill the cache with one entry for each day.
+	statements := c.SQL
+	if !dated.InSQL(statements) {
+		statements, _, _ = dated.Replace(statements)
+	}
 	m := &d.cache
 	m.mu.Lock()
 	if m.entries == nil || len(m.entries) >= maxCovers {
@@ -142,7 +148,7 @@ func (d *Deriver) lookUpCovered(subject graph.Name, c *graph.Content) covered {
 	text(c.Dialect)
 	text(c.Database.Namespace)
 	text(c.Database.Schema)
-	text(c.SQL)
+	text(statements)
 	for _, list := range [...][]graph.Dataset{c.Reads, c.Writes} {
 		for i := range list {
 			text(list[i].Name.Namespace)

@@ -177,10 +177,15 @@ func (h *history) rhythms() (rhythms []graph.Rhythm) {
 	for _, f := range h.features {
 		seen[f.hash] = true
 		r := graph.Rhythm{Of: f.hash, Period: (f.period + day/2) / day * day}
+		if f.period > 0 && f.kind == inputFeature && f.isAlive() { // all runs of a dormant job expire
+			r.Period = max(r.Period, day)
+		} else if r.Period <= day {
+			r.Period = 0
+		}
 		if !f.isAlive() {
 			r.Last = h.lastSeen(f)
 		}
-		if r.Period > day || f.kind == inputFeature && !f.isAlive() && f.isBrief {
+		if r.Period > 0 || f.kind == inputFeature && !f.isAlive() && f.isBrief {
 			rhythms = append(rhythms, r)
 		}
 	}
