@@ -99,6 +99,11 @@ const (
 	Explain
 	// Forget removes the partitions of Node that were created by Time, and all else of it if nothing uses it any more.
 	Forget
+	// Retract applies Retraction to what Origin reports for Subject, and derives its lineage again from Time on.
+	Retract
+	// Observe stores Observed, without a run. Unobserve removes those of Observed that are stored with Time.
+	Observe
+	Unobserve
 )
 
 // A Delta is what one message reports about one subject, or a task of the region's own.
@@ -114,6 +119,8 @@ type Delta struct {
 	Variation *Variation `json:",omitempty"`
 	// Explanations are set for Explain.
 	Explanations []Explanation `json:",omitempty"`
+	// Retraction is set for Retract.
+	Retraction *Retraction `json:",omitempty"`
 	// Activity is set for SetActivity.
 	Activity Activity `json:",omitzero"`
 

@@ -106,6 +106,12 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = explainState
 	case SetActivity:
 		state = activityState
+	case Retract:
+		state = retractState
+	case Observe:
+		state = observeState
+	case Unobserve:
+		state = unobserveState
 	case RederiveUsers:
 		subject, state = Name{Kind: DataStoreKind, Column: d.Node.String()}, rederiveState
 	case Forget:
@@ -135,6 +141,9 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	if d.Task == Explain {
 		CodeExplanations(c, &d.Explanations)
 	}
+	if d.Task == Retract {
+		codeRetraction(c, &d.Retraction)
+	}
 	if d.Task == SetActivity {
 		codec.Small(c, &d.Activity)
 	}
@@ -153,7 +162,11 @@ func codeDelta(c *codec.Coder, d *Delta) {
 // In the binary form a delta's task is a special value of its state, and the node of RederiveUsers and Forget is the column
 // of an otherwise empty subject.
 const (
-	explainState  = 240
+	explainState   = 240
+	unobserveState = 244
+	observeState   = 245
+	retractState   = 246
+
 	forgetState   = 248
 	activityState = 249
 	variantsState = 250
@@ -183,6 +196,12 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = SetVariants
 	case state == explainState:
 		d.Task = Explain
+	case state == retractState:
+		d.Task = Retract
+	case state == observeState:
+		d.Task = Observe
+	case state == unobserveState:
+		d.Task = Unobserve
 	case state == activityState:
 		d.Task = SetActivity
 	case state != rederiveState && state != forgetState:

@@ -320,6 +320,8 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 		return n.rederive(ctx, s, d, planned)
 	case graph.Forget: // see planForget
 		return nil
+	case graph.Retract, graph.Observe, graph.Unobserve:
+		return n.planUndo(ctx, s, d, planned)
 	case graph.RederiveUsers:
 		return n.scheduleUsers(ctx, d.Node, d.Time)
 	}

@@ -166,8 +166,10 @@ func (n *Node) lasts(v *plan.Version, isDropped bool) bool {
 	})
 }
 
-// forgets reports whether an entry consists of tasks graph.Forget.
-func forgets(e log.Entry) bool { return len(e.Deltas) > 0 && e.Deltas[0].Task == graph.Forget }
+// forgets reports whether an entry consists of tasks graph.Forget, or of tasks graph.Unobserve.
+func forgets(e log.Entry) bool {
+	return len(e.Deltas) > 0 && (e.Deltas[0].Task == graph.Forget || e.Deltas[0].Task == graph.Unobserve)
+}
 
 // splitAtForget returns the first entries that can be one batch, and whether that forgets.
 func splitAtForget(entries []log.Entry) (_ []log.Entry, isForget bool) {
@@ -180,6 +182,9 @@ func splitAtForget(entries []log.Entry) (_ []log.Entry, isForget bool) {
 // planForget plans an entry of tasks graph.Forget, which have one time. It returns the rows to remove.
 func (n *Node) planForget(ctx context.Context, s *plan.State, tasks []graph.Delta, planned func(plan.Planned)) (
 	plan.Expired, error) {
+	if tasks[0].Task == graph.Unobserve {
+		return n.planUnobserve(ctx, tasks)
+	}
 	store, ok := n.store.(forgetter)
 	if !ok {
 		return plan.Expired{}, nil
@@ -192,6 +197,8 @@ func (n *Node) planForget(ctx context.Context, s *plan.State, tasks []graph.Delt
 	if err != nil {
 		return x, err
 	}
+
+	x.KeepPaths = tasks[0].Time <= ruleTime // the names have not aged: they have just been retracted
 
 	// These leave no deletion behind, which would outrank the alias that a rule gives the name if it returns.
 	erased := map[graph.Key]bool{}

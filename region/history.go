@@ -2,10 +2,14 @@ package region
 
 import (
 	"context"
+	"math"
 	"slices"
+	"time"
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/internal/undo"
+	"headwater/region/internal/journal"
 	"headwater/region/log"
 )
 
@@ -15,20 +19,43 @@ type History interface {
 	Record(s ingest.State, events [][]graph.Delta) (committed func())
 }
 
-// appendWithHistory appends a delivery, and in the same write what it adds to the history.
+// appendWithHistory appends a delivery, and in the same write what it adds to the history and to the journal.
 func (n *Node) appendWithHistory(ctx context.Context, d log.Delivery) (uint64, error) {
 	if n.options.History == nil {
 		return n.log.AppendDelivery(ctx, d)
 	}
 	history := n.log.BeginBeside()
+	durable := n.journal.Record(history, undo.SenderOf(ctx), time.Now().UnixNano(), d.Events)
 	defer n.options.History.Record(history, d.Events)()
 	if d.State == nil {
 		d.State = history
 	} else {
 		d.State.Include(history)
 	}
-	return n.log.AppendDelivery(ctx, d)
+	offset, err := n.log.AppendDelivery(ctx, d)
+	if err == nil {
+		durable()
+	}
+	return offset, err
 }
+
+// openJournal opens the record of arrivals, which is kept together with a History. If the region has data but no such
+// record, that begins now.
+func (n *Node) openJournal() error {
+	var began int64
+	if _, last := n.log.Bounds(); n.applied.Revision > 0 || last > n.applied.Position {
+		began = time.Now().UnixNano()
+	}
+	if n.options.History == nil {
+		began = math.MaxInt64
+	}
+	state := n.log.BeginBeside()
+	n.journal = journal.Open(state, began, isRetractable)
+	return state.Err()
+}
+
+// ExpireArrivals removes from a state the record of who has sent what, for the weeks that have ended by a time.
+func ExpireArrivals(s ingest.State, t time.Time) { journal.Expire(s, t.UnixNano()) }
 
 // addPartitions adds to completed runs the partitions that their SQL names, unless they report any themselves.
 func (n *Node) addPartitions(events [][]graph.Delta) {

@@ -42,6 +42,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/scrub"
 	"headwater/region/bus"
+	"headwater/region/internal/journal"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
@@ -84,6 +85,7 @@ type Node struct {
 	listings    listings
 	leads       leads
 	learning    learning
+	journal     *journal.Journal
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
 
@@ -125,7 +127,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if mark.Position > 0 {
 		n.derivations.clock.others = time.Now().UnixNano()
 	}
-	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads(), n.openLearned()); err != nil {
+	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads(), n.openLearned(), n.openJournal()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

@@ -184,7 +184,7 @@ paths:
       tags: [Lineage]
       x-role: producer
       x-only: region
-      requestBody:
+      requestBody: &listing
         required: true
         content:
           application/json:
@@ -218,6 +218,23 @@ paths:
       x-role: editor
       x-only: region
       responses: *listingResponses
+  /api/v1/preview:
+    post:
+      operationId: preview
+      summary: Show what messages would add, change and delete
+      description: Nothing is stored. The client must also be allowed to read. See docs/undo.md.
+      tags: [Lineage]
+      x-role: producer
+      x-only: region
+      parameters:
+        - {name: source, in: query, schema: {type: string}, description: "The source whose listing this is, if it is one."}
+      requestBody: *listing
+      responses:
+        "200":
+          description: The differences in current jobs and data stores.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Preview"}}
+        default: *error
   /api/v1/namespaces/{namespace}/datasets/{name}:
     parameters: &nodeName
       - {name: namespace, in: path, required: true, schema: {type: string}}
@@ -750,6 +767,28 @@ components:
         line: {type: integer}
         reason: {type: string}
         unread: {type: boolean, description: "Items of this place may be missing, and are not deleted."}
+    Preview:
+      type: object
+      required: [source, accepted, rejected, added, changed, deleted, changes, caveats]
+      properties:
+        source: {type: string}
+        accepted: {type: integer}
+        rejected: {type: array, items: {type: string}}
+        added: {type: integer}
+        changed: {type: integer}
+        deleted: {type: integer}
+        changes:
+          type: array
+          items:
+            type: object
+            properties:
+              effect: {type: string, enum: [ADDED, CHANGED, DELETED]}
+              kind: {type: string, enum: [PROCESS, DATASTORE]}
+              region: {type: string}
+              namespace: {type: string}
+              name: {type: string}
+              details: {type: array, items: {type: string}}
+        caveats: {type: array, items: {type: string}}
     ListingResult:
       type: object
       required: [accepted, deleted, receipt]

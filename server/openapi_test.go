@@ -294,6 +294,7 @@ func callIngestion(s *describedServer, event string) {
 	s.call(200, "DELETE /api/v1/namespaces/db/datasets/orders", "")
 	s.call(404, "DELETE /api/v1/namespaces/db/datasets/missing", "")
 	s.call(200, "PUT /api/v1/sources/jobs?wait=applied", `{"kind": "folder", "items": [{"where": "a", "message": `+event+`}, {"message": {}}], "partial": true}`)
+	s.call(200, "POST /api/v1/preview?source=jobs", `{"kind": "folder", "items": [{"message": `+event+`}]}`)
 	s.call(200, "DELETE /api/v1/sources/jobs", "")
 }
 

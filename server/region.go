@@ -182,7 +182,7 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 		Region: c.Region, Sink: s.Node, Reader: s.Node, Naming: s.deriver.Naming, Sampling: float64(c.TraceSampling), Expiry: time.Duration(c.TraceExpiry), Log: logger,
 	})
 	s.queries = s.newQueryDecoder()
-	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire, s.history.Expire)
+	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire, s.history.Expire, s.expireArrivals)
 	sink := reportSink{s.Node, s.deriver, jobs}
 	s.intake = source.NewHTTP(source.HTTPOptions{Sink: settlingSink{sink, s}, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
 	if err := s.trackSources(sink); err != nil {

@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/trace"
 	"headwater/internal/call"
 	"headwater/internal/shared"
+	"headwater/internal/undo"
 	"headwater/region/bus/embedded"
 	"headwater/region/rpc"
 	"headwater/region/standby"
@@ -49,6 +50,7 @@ func (s *Region) routes() (http.Handler, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
 		},
+		Undo:    s.undoForClient,
 		Declare: s.declareForClient, Usage: s.usageForClient, Runs: s.runsWithLineage, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
 	})
 	if err != nil {
@@ -68,6 +70,7 @@ func (s *Region) routes() (http.Handler, error) {
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handle("POST /api/v1/lineage", access.Produce, s.intake)
 	s.router.handle("POST /api/v1/lineage/batch", access.Produce, s.intake)
+	s.router.handle("POST "+source.PreviewPath, access.Produce, s.intake.Previews(s.preview))
 	s.router.handle("POST /api/v1/logs/{format}", access.Produce, s.intake.Logs(s.queries.Record))
 	s.router.handleFunc("POST "+TemporaryPath+"check", access.Edit, s.checkTemporary)
 	s.router.handleFunc("POST "+TemporaryPath+"prune", access.Edit, s.pruneTemporary)
@@ -109,6 +112,8 @@ func (s *Region) routeGateways() (err error) {
 	stream := embedded.Handler(checkedStream{embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s}, s.logger)
 	calls := &call.Server{Region: s.config.Region}
 	s.Node.Share(calls)
+	undo.RetractShared.Handle(calls, s.Node.RetractShared)
+	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)

@@ -51,6 +51,7 @@ var restrictedRoutes = map[string]restrictedUse{
 	"POST " + gateway.MembersPath:                  refusedUse,
 	"POST " + TemporaryPath + "check":              refusedUse,
 	"POST " + TemporaryPath + "prune":              refusedUse,
+	"POST " + source.PreviewPath:                   refusedUse,
 	"/api/v1/dead/":                                refusedUse,
 	"DELETE /api/v1/namespaces/":                   refusedUse,
 	"DELETE " + source.ListingPath + "{source...}": refusedUse,

@@ -267,6 +267,8 @@ func (c *policyCluster) checkEditors() {
 		`declare(changes: {kind: TAG, action: REMOVE, of: ` + dbRef("mart.contacts") + `, value: "PII"}) { position }`,
 		`declare(changes: {kind: OWNER, of: {id: "` + hidden[0] + `"}, value: "me"}) { position }`,
 		`deleteNode(of: {namespace: "jobs", name: "copy"}) { position }`,
+		`retract(since: "2020-01-01T00:00:00Z") { reports }`,
+		`retireJobs { count }`,
 	} {
 		editor.want("mutation { "+mutation+" }", `"FORBIDDEN"`)
 	}

@@ -18,6 +18,7 @@ import (
 	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/ingest/source"
+	"headwater/internal/undo"
 	"headwater/member"
 )
 
@@ -94,7 +95,7 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				refuse(w, r, err)
 				return
 			}
-			ctx := access.NewContext(r.Context(), who)
+			ctx := undo.WithSender(access.NewContext(r.Context(), who), undo.Sender{Client: who.Name})
 			if r.URL.Path == feed.ChangesPath || strings.Contains(strings.ToLower(r.Header.Get("Accept")), "text/event-stream") {
 				var stop context.CancelFunc
 				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, pattern)

@@ -108,12 +108,19 @@ func (s *Store) oldest(now time.Time) time.Time { return Later(now.Add(-s.retent
 
 // Record adds what events report about runs to a transaction. Call committed when that has ended, whatever the outcome.
 func (s *Store) Record(state ingest.State, events [][]graph.Delta) (committed func()) {
-	r := runs.Recorder{State: state, Oldest: s.oldest(time.Now())}
-	for _, deltas := range events {
-		for i := range deltas {
-			r.Record(&deltas[i])
+	return s.Edit(state, func(r *runs.Recorder) {
+		for _, deltas := range events {
+			for i := range deltas {
+				r.Record(&deltas[i])
+			}
 		}
-	}
+	})
+}
+
+// Edit is Record for any change of the history.
+func (s *Store) Edit(state ingest.State, edit func(*runs.Recorder)) (committed func()) {
+	r := runs.Recorder{State: state, Oldest: s.oldest(time.Now())}
+	edit(&r)
 	return func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()

@@ -27,6 +27,8 @@ var examples = map[string][]string{
 	"shadow":      {"--out ./shadow orders_daily.dws_order_revenue"},
 	"switch":      {"--out ./switch dwd.refunds dwd.refunds_v2"},
 	"load":        {"events.ndjson", "--dbt target"},
+	"retract":     {"--since 2h", "--token-name staging --since 2h --apply"},
+	"retire":      {"--last-run-before 90d", "--namespace airflow --activity one-off --apply"},
 	"declare":     {"corrections.csv"},
 	"job":         {"show dwd_settlements"},
 	"quality":     {"flags"},

@@ -41,7 +41,7 @@ var layout = map[string][]string{
 	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
-	"ingest/source":      {"ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
+	"ingest/source":      {"internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 	"ingest/trace":       {"ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
@@ -69,7 +69,7 @@ var layout = map[string][]string{
 	"ingest/internal/clickhouse":    {"ingest/metadata", "ingest/naming"},
 	"ingest/internal/routines":      {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
 	"ingest/internal/procedures":    {"ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
-	"ingest/pull":                   {"internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
+	"ingest/pull":                   {"internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
 	"ingest/internal/program":        {"ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
@@ -132,6 +132,10 @@ var layout = map[string][]string{
 	"internal/call":      {},
 	"internal/cachefile": {},
 	"internal/shared":    {"graph", "internal/call", "internal/doubt"},
+	// Previews and retractions.
+	"internal/undo":           {"graph", "internal/call"},
+	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/undo"},
+
 	// It removes secrets from the folders of earlier releases.
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
@@ -149,7 +153,7 @@ var layout = map[string][]string{
 	// Times as people write them.
 	"internal/usertime": {},
 	// The generated client of these tools and of the commands.
-	"internal/apiclient": {"internal/usertime"},
+	"internal/apiclient": {"internal/undo", "internal/usertime"},
 	// The page as static files.
 	"internal/site": {"internal/retry"},
 
@@ -158,7 +162,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
+	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
 	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log", "internal/dated"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
@@ -193,7 +197,7 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
+	"gateway":              {"internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
@@ -203,7 +207,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse"},
+	"gateway/internal/api": {"internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -300,7 +304,7 @@ var homes = map[string][]string{
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
-	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "internal/purezstd", "region/rpc", "server"},
+	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
 	"github.com/microsoft/go-mssqldb":        {"ingest/dbcatalog"},
 	"github.com/sijms/go-ora/v2":             {"ingest/dbcatalog"},

@@ -32,6 +32,7 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 		connect := clientFlags(f)
 		wait := f.Bool("wait", true, "wait until the events can be queried")
 		settled := f.Bool("settled", false, settledUsage)
+		preview := f.Bool("preview", false, previewUsage)
 		quiet := f.Bool("quiet", false, "do not print progress")
 		most := f.Int("faults", 20, "print at most this many `faults`")
 		project := f.String("dbt", "", "also load the artifacts of dbt in this `folder`, usually target")
@@ -46,6 +47,9 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 			}
 			if *settled && !*wait {
 				return wrongFlags("--settled waits, so it does not go with --wait=false")
+			}
+			if *preview && (*settled || isSet(f, "wait")) {
+				return wrongFlags("--preview stores nothing, so there is nothing to wait for")
 			}
 			logs.Namespace = *namespace
 			find, err := logs.finder(*project != "")
@@ -97,6 +101,9 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 					what = "accepted in part: "
 				}
 				fmt.Fprintln(log, what+escapeControls(f.String()))
+			}
+			if *preview {
+				return previewLoad(ctx, plainWriter{out}, files, models, o, *asJSON)
 			}
 			p, err := source.Load(ctx, files, o)
 			deleted := 0

@@ -37,11 +37,7 @@ func readDBT(folder, namespace, jobs string) (*dbtProject, error) {
 
 // send sends the events as a listing, so that the server deletes the models that are gone, and adds them to a progress.
 func (d *dbtProject) send(ctx context.Context, o source.LoadOptions, p *source.Progress, log io.Writer) (deleted int, err error) {
-	var l ingest.Listing
-	for line := range bytes.Lines(d.events) {
-		l.Items = append(l.Items, ingest.Item{Body: line})
-	}
-	result, err := source.SendListing(ctx, d.name, "dbt", &l, o)
+	result, err := source.SendListing(ctx, d.name, "dbt", d.listing(), o)
 	if errors.Is(err, source.ErrNoListings) {
 		o.Stdin = bytes.NewReader(d.events)
 		var sent source.Progress
@@ -57,4 +53,12 @@ func (d *dbtProject) send(ctx context.Context, o source.LoadOptions, p *source.P
 	}
 	p.Sent, p.Failed, p.Receipt = p.Sent+result.Accepted, p.Failed+len(result.Rejected), cmp.Or(result.Receipt, p.Receipt)
 	return result.Deleted, err
+}
+
+func (d *dbtProject) listing() *ingest.Listing {
+	var l ingest.Listing
+	for line := range bytes.Lines(d.events) {
+		l.Items = append(l.Items, ingest.Item{Body: line})
+	}
+	return &l
 }

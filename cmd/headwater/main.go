@@ -66,6 +66,8 @@ func jobs(out, log io.Writer) []job {
 	curate := []command{
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
 		{"declare", "FILE.csv", "declare or remove flows, owners, descriptions and tags", declareCommand(plain)},
+		{"retract", "", "undo what a source, a token or a job namespace has reported", retractCommand(plain)},
+		{"retire", "", "list dormant and one-off jobs, and retire them", retireCommand(plain)},
 		{"job", "VERB [NAMESPACE] NAME [NAMESPACE NAME]", "show the sources that report a job; join two processes, or keep them apart", jobCommand(plain)},
 		{"tag", "VERB [ARGUMENT ...]", "tag columns by hand or by rules, and see where the tags end up", tagCommand(plain)},
 		{"quality", "VERB [ARGUMENT ...]", "flag flows as wrong or missing, resolve flags, and keep a history of the score", qualityCommand(plain)},

@@ -70,6 +70,7 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 		f.StringVar(&o.data, "data", "", "`folder` to keep the graph in, without --server; by default it is deleted at the end")
 		f.StringVar(&o.html, "html", "", "write the picture, the pages of tables and jobs, and the search to this `folder` as static files, and exit")
 		f.BoolVar(&o.dryRun, "dry-run", false, "only print what is understood")
+		preview := f.Bool("preview", false, "with --server, "+previewUsage)
 		f.BoolVar(&o.settled, "settled", false, "with --server, "+settledUsage)
 		f.IntVar(&o.problems, "problems", 3, "print at most this many `problems` of each file")
 		f.DurationVar(&o.Patience, "patience", time.Minute, "`duration` to wait for a server that is down or overloaded")
@@ -89,6 +90,8 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 				return errors.New("--listen and --data are for serving the result, which --server sends instead")
 			case isSet(f, "html") && (isSet(f, "server") || isSet(f, "listen") || isSet(f, "data") || o.dryRun):
 				return wrongFlags("--html writes files, so it does not go with --server, --listen, --data or --dry-run")
+			case *preview && (!isSet(f, "server") || o.dryRun || o.settled):
+				return wrongFlags("--preview needs --server, and does not go with --dry-run or --settled")
 			case isSet(f, "settled") && o.dryRun:
 				return wrongFlags("--dry-run stores nothing, so --settled has nothing to wait for")
 			case isSet(f, "settled") && !isSet(f, "server"):
@@ -108,6 +111,9 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 				o.out = plainWriter{log}
 			}
 			scans, failed, err := o.read(ctx, args)
+			if err == nil && *preview {
+				return errors.Join(o.preview(ctx, plainWriter{out}, connect(), scans, *asJSON), failed)
+			}
 			if err == nil && *asJSON {
 				err = printJSON(plainWriter{out}, o.summaries)
 			}

@@ -82,6 +82,9 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	ResolveFlag{}.kind():   decode[ResolveFlag],
 	TrackQuality{}.kind():  decode[TrackQuality],
 	RecordQuality{}.kind(): decode[RecordQuality],
+
+	RecordRetraction{}.kind(): decode[RecordRetraction],
+	RecordRetirement{}.kind(): decode[RecordRetirement],
 }
 
 // codecVersion is the first byte of an encoded command.

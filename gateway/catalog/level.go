@@ -16,7 +16,7 @@ import (
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
-const knownLevel = 3
+const knownLevel = 4
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
@@ -24,6 +24,8 @@ func levelOf(c Change) int {
 		return 2
 	}
 	switch c.(type) {
+	case RecordRetraction, RecordRetirement:
+		return 4
 	case GrantTerm:
 		return 3
 	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"maps"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -44,6 +45,9 @@ func (a *applier) forget(x *plan.Expired) error {
 	}
 	if err := a.forgetColumns(gone); err != nil {
 		return err
+	}
+	if x.KeepPaths {
+		maps.DeleteFunc(gone, func(id graph.ID, _ graph.Name) bool { return id == pathID(id) })
 	}
 	return a.forgetNames(gone)
 }

@@ -111,6 +111,8 @@ type Expired struct {
 	// IDs are mentioned by nothing, and have no other observations. Names are those of them that the store has.
 	IDs   []graph.ID
 	Names []graph.Name
+	// KeepPaths keeps the paths of their columns, which recent entries of the change stream refer to.
+	KeepPaths bool
 	// Unused are data stores that only their own contributions mention, and that have been dropped or have nothing but
 	// aliases from rules. A store does not remove them; the region may remove these contributions.
 	Unused []graph.ID

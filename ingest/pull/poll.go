@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/retry"
+	"headwater/internal/undo"
 )
 
 // A Schedule says how often a source is pulled.
@@ -34,6 +35,7 @@ func (t *Tracker) Poll(s *Source, schedule Schedule, log *slog.Logger) func(ctx 
 	}
 	return func(ctx context.Context) {
 		defer attempted()
+		ctx = undo.WithSender(ctx, undo.Sender{Source: s.Name}) // logs are appended while they are read
 		if s.after != nil {
 			select {
 			case <-s.after:

@@ -22,6 +22,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
 	"headwater/internal/doubt"
+	"headwater/internal/undo"
 )
 
 // A Store durably keeps values by name.
@@ -87,6 +88,8 @@ type Update struct {
 	Cursor      string
 	// Err is why reading ended early.
 	Err error
+	// preview, unless nil, gets the events in place of the sink, and nothing is stored.
+	preview *[][]graph.Delta
 }
 
 // Limits of what is kept for sources.
@@ -124,6 +127,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 		return result, err
 	}
 	defer t.endTurn()
+	ctx = undo.WithSender(ctx, undo.Sender{Source: name})
 	u.Began = cmp.Or(u.Began, time.Now())
 	old := t.state(name)
 	next := old.clone()
@@ -186,6 +190,10 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	if err := cmp.Or(ctx.Err(), t.options.Admit(ctx, events)); err != nil {
 		return result, err
 	}
+	if u.preview != nil {
+		*u.preview = events
+		return result, nil
+	}
 	if len(next.Reports) > len(old.Reports) {
 		if err := t.save(name, next.clone()); err != nil {
 			return result, err
@@ -222,6 +230,7 @@ func (t *Tracker) Remove(ctx context.Context, name string) (result ingest.Applie
 	if old.Status.LastAttempt.IsZero() && len(old.Reports) == 0 {
 		return result, &graph.NotFoundError{What: "the source " + name}
 	}
+	ctx = undo.WithSender(ctx, undo.Sender{Source: name})
 	now := time.Now()
 	events := t.deletions(name, old.lacking(nil, nil), now)
 	for _, deltas := range events {

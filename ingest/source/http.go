@@ -183,6 +183,10 @@ func (h *HTTP) writeError(w http.ResponseWriter, r *http.Request, err error) {
 // Decode decodes an event. If the decoder panics the event is rejected, since producers would retry it forever
 // otherwise. Every message passes here, so this is where the limits of JSON apply.
 func (h *HTTP) Decode(ctx context.Context, body []byte, now time.Time) (d ingest.Decoded) {
+	stats, isPreview := &h.Stats, ctx.Value(previewKey{}) != nil
+	if isPreview {
+		stats = new(HTTPStats)
+	}
 	defer func() {
 		if p := recover(); p != nil {
 			h.options.Log.Error("decoding an event panicked",
@@ -190,7 +194,7 @@ func (h *HTTP) Decode(ctx context.Context, body []byte, now time.Time) (d ingest
 			reason := "the event could not be decoded because of an internal error; see the server's log"
 			d = ingest.Decoded{Rejected: []ingest.Rejected{{Path: "$", Reason: reason}}}
 		}
-		h.Stats.Clamped.Add(uint64(d.Clamped))
+		stats.Clamped.Add(uint64(d.Clamped))
 	}()
 	// The decoders stop at that depth themselves, and say where it is.
 	if e, ok := errors.AsType[*budget.Error](budget.JSON(body)); ok && e.Limit != budget.JSONDepth {
@@ -201,9 +205,9 @@ func (h *HTTP) Decode(ctx context.Context, body []byte, now time.Time) (d ingest
 		return ingest.Reject("$", "the message "+err.Error())
 	}
 	if !d.Fatal() {
-		h.Stats.Warnings.Add(uint64(len(d.Rejected)))
+		stats.Warnings.Add(uint64(len(d.Rejected)))
 	}
-	if d.Fatal() && h.options.AddTrace != nil {
+	if d.Fatal() && h.options.AddTrace != nil && !isPreview {
 		if ok, err := h.options.AddTrace(ctx, body, now); ok && err == nil {
 			return ingest.Decoded{}
 		} else if ok {

@@ -20,6 +20,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
 	"headwater/internal/retry"
+	"headwater/internal/undo"
 )
 
 // KafkaOptions configure a Kafka. All fields but Log are required.
@@ -118,6 +119,7 @@ func (k *Kafka) append(ctx context.Context, messages []*kgo.Record) bool {
 
 // appendDecoded is append for messages that have been decoded.
 func (k *Kafka) appendDecoded(ctx context.Context, messages []*kgo.Record, decoded []ingest.Decoded) bool {
+	ctx = undo.WithSender(ctx, undo.Sender{Source: "kafka:" + k.options.Topic})
 	for waiting := false; ; waiting = true {
 		var err error
 		if sink, ok := k.options.Sink.(ingest.StateSink); ok && needState(decoded) {

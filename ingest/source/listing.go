@@ -62,22 +62,11 @@ func (h *HTTP) Listings(sources Sources) http.Handler {
 		case r.Method == http.MethodDelete:
 			applied, err = sources.Remove(r.Context(), name)
 		default:
-			// The messages are checked when they are decoded, so only the list and its items count here.
-			const levels = 3
-			if err = budget.JSONOutline(body, levels); err != nil {
-				err = fmt.Errorf("the listing %w", err)
-				break
+			var kind string
+			var l ingest.Listing
+			if kind, l, err = decodeListing(body); err == nil {
+				applied, err = sources.Accept(r.Context(), name, kind, l)
 			}
-			var q listingRequest
-			if json.Unmarshal(body, &q) != nil || q.Items == nil || len(q.Kind) > maxKind {
-				err = &graph.BadInputError{What: `the body must be JSON like {"kind": "folder", "items": [{"where": "…", "message": {…}}]}`}
-				break
-			}
-			l := ingest.Listing{Problems: q.Problems, Unread: q.Unread, Partial: q.Partial}
-			for _, item := range q.Items {
-				l.Items = append(l.Items, ingest.Item{Where: item.Where, Body: item.Message})
-			}
-			applied, err = sources.Accept(r.Context(), name, q.Kind, l)
 		}
 		h.Stats.Accepted.Add(uint64(applied.Accepted))
 		h.Stats.Rejected.Add(uint64(len(applied.Rejected)))
@@ -105,6 +94,25 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 	if err != nil {
 		return result, err
 	}
+	body, err := encodeListing(kind, listing)
+	if err != nil {
+		return result, err
+	}
+	path := ListingPath + url.PathEscape(name) + o.waitQuery()
+	l.method, l.timeout, l.answer = http.MethodPut, listingTimeout, &result
+	a, status, err := l.post(ctx, path, body)
+	switch {
+	case err != nil:
+	case status == http.StatusNotFound || status == http.StatusMethodNotAllowed:
+		err = ErrNoListings
+	case status != http.StatusOK:
+		err = fmt.Errorf("the server answered %d: %s", status, a.Error)
+	}
+	return result, err
+}
+
+// encodeListing returns the body of a request, compressed with gzip.
+func encodeListing(kind string, listing *ingest.Listing) ([]byte, error) {
 	q := listingRequest{Kind: kind, Items: make([]listedItem, len(listing.Items)), Problems: listing.Problems, Unread: listing.Unread, Partial: listing.Partial}
 	for i, item := range listing.Items {
 		q.Items[i] = listedItem{item.Where, item.Body}
@@ -114,17 +122,24 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 	out := json.NewEncoder(zipped)
 	out.SetEscapeHTML(false)
 	if err := cmp.Or(out.Encode(q), zipped.Close()); err != nil {
-		return result, err
+		return nil, err
 	}
-	path := ListingPath + url.PathEscape(name) + o.waitQuery()
-	l.method, l.timeout, l.answer = http.MethodPut, listingTimeout, &result
-	a, status, err := l.post(ctx, path, body.Bytes())
-	switch {
-	case err != nil:
-	case status == http.StatusNotFound || status == http.StatusMethodNotAllowed:
-		err = ErrNoListings
-	case status != http.StatusOK:
-		err = fmt.Errorf("the server answered %d: %s", status, a.Error)
+	return body.Bytes(), nil
+}
+
+func decodeListing(body []byte) (kind string, l ingest.Listing, _ error) {
+	// The messages are checked when they are decoded, so only the list and its items count here.
+	const levels = 3
+	if err := budget.JSONOutline(body, levels); err != nil {
+		return "", l, fmt.Errorf("the listing %w", err)
 	}
-	return result, err
+	var q listingRequest
+	if json.Unmarshal(body, &q) != nil || q.Items == nil || len(q.Kind) > maxKind {
+		return "", l, &graph.BadInputError{What: `the body must be JSON like {"kind": "folder", "items": [{"where": "…", "message": {…}}]}`}
+	}
+	l = ingest.Listing{Problems: q.Problems, Unread: q.Unread, Partial: q.Partial}
+	for _, item := range q.Items {
+		l.Items = append(l.Items, ingest.Item{Where: item.Where, Body: item.Message})
+	}
+	return q.Kind, l, nil
 }

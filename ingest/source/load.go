@@ -116,6 +116,8 @@ type loader struct {
 	method  string
 	timeout time.Duration
 	answer  any
+	// collect, unless nil, gets the batches in place of the server.
+	collect func([]RawEvent) error
 }
 
 func newLoader(o LoadOptions) (*loader, error) {
@@ -209,6 +211,9 @@ func (l *loader) flush(ctx context.Context) error {
 	l.batch, l.batchBytes = nil, 0
 	if len(batch) == 0 {
 		return nil
+	}
+	if l.collect != nil {
+		return l.collect(batch)
 	}
 	if err := l.send(ctx, batch); err != nil {
 		return fmt.Errorf("send events of %s: %w", l.progress.File, err)

@@ -5,6 +5,7 @@ package apiclient
 import (
 	"context"
 	"encoding/json"
+	"headwater/internal/undo"
 	"time"
 
 	"github.com/Khan/genqlient/graphql"
@@ -19,6 +20,27 @@ type AcceptRegionResponse struct {
 
 // GetAnswer returns AcceptRegionResponse.Answer, and is useful for accessing the field via an interface.
 func (v *AcceptRegionResponse) GetAnswer() Change { return v.Answer }
+
+// Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
+type Activity string
+
+const (
+	// It has a definition, or recurs at its own rhythm.
+	ActivityActive Activity = "ACTIVE"
+	// It has missed several of its turns while other jobs of its reporter ran.
+	ActivityDormant Activity = "DORMANT"
+	// It ran on one occasion, some time ago, and has no definition.
+	ActivityOneOff Activity = "ONE_OFF"
+	// The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
+	ActivityEnded Activity = "ENDED"
+)
+
+var AllActivity = []Activity{
+	ActivityActive,
+	ActivityDormant,
+	ActivityOneOff,
+	ActivityEnded,
+}
 
 // Affected includes the requested fields of the GraphQL type Affected.
 // The GraphQL type's documentation follows.
@@ -4867,6 +4889,189 @@ type ResolveFlagResponse struct {
 // GetAnswer returns ResolveFlagResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ResolveFlagResponse) GetAnswer() Change { return v.Answer }
 
+// RetireJobsAnswer includes the requested fields of the GraphQL type Retirement.
+// The GraphQL type's documentation follows.
+//
+// The jobs that have been retired, or would be.
+type RetireJobsAnswer struct {
+	// False for a preview.
+	Applied bool `json:"applied"`
+	// The number of jobs.
+	Count int `json:"count"`
+	// The number of selected jobs that stay because they have created a view.
+	Spared int `json:"spared"`
+	// The first of them, those that have not run for longest first.
+	Jobs []RetireJobsAnswerJobsIdleJob `json:"jobs"`
+	// The regions that have not responded. After `apply`, repeat the change for them.
+	Gaps []Gap `json:"gaps"`
+}
+
+// GetApplied returns RetireJobsAnswer.Applied, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswer) GetApplied() bool { return v.Applied }
+
+// GetCount returns RetireJobsAnswer.Count, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswer) GetCount() int { return v.Count }
+
+// GetSpared returns RetireJobsAnswer.Spared, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswer) GetSpared() int { return v.Spared }
+
+// GetJobs returns RetireJobsAnswer.Jobs, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswer) GetJobs() []RetireJobsAnswerJobsIdleJob { return v.Jobs }
+
+// GetGaps returns RetireJobsAnswer.Gaps, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswer) GetGaps() []Gap { return v.Gaps }
+
+// RetireJobsAnswerJobsIdleJob includes the requested fields of the GraphQL type IdleJob.
+// The GraphQL type's documentation follows.
+//
+// A job that is dormant or one-off.
+type RetireJobsAnswerJobsIdleJob struct {
+	// Its region.
+	Region string `json:"region"`
+	// Its namespace.
+	Namespace string `json:"namespace"`
+	// Its name.
+	Name string `json:"name"`
+	// Its environment, or null for production.
+	Environment string `json:"environment"`
+	// Its activity before the retirement.
+	Activity Activity `json:"activity"`
+	// When its last run began.
+	LastRunAt time.Time `json:"lastRunAt"`
+}
+
+// GetRegion returns RetireJobsAnswerJobsIdleJob.Region, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetRegion() string { return v.Region }
+
+// GetNamespace returns RetireJobsAnswerJobsIdleJob.Namespace, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetNamespace() string { return v.Namespace }
+
+// GetName returns RetireJobsAnswerJobsIdleJob.Name, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetName() string { return v.Name }
+
+// GetEnvironment returns RetireJobsAnswerJobsIdleJob.Environment, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetEnvironment() string { return v.Environment }
+
+// GetActivity returns RetireJobsAnswerJobsIdleJob.Activity, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetActivity() Activity { return v.Activity }
+
+// GetLastRunAt returns RetireJobsAnswerJobsIdleJob.LastRunAt, and is useful for accessing the field via an interface.
+func (v *RetireJobsAnswerJobsIdleJob) GetLastRunAt() time.Time { return v.LastRunAt }
+
+// RetireJobsResponse is returned by RetireJobs on success.
+type RetireJobsResponse struct {
+	// Ends dormant and one-off jobs, except those that have created a view which still exists. A job that runs again comes back.
+	// All selectors that are set must match.
+	Answer RetireJobsAnswer `json:"answer"`
+}
+
+// GetAnswer returns RetireJobsResponse.Answer, and is useful for accessing the field via an interface.
+func (v *RetireJobsResponse) GetAnswer() RetireJobsAnswer { return v.Answer }
+
+// RetractAnswer includes the requested fields of the GraphQL type Retraction.
+// The GraphQL type's documentation follows.
+//
+// What a retraction has done, or would do.
+type RetractAnswer struct {
+	// False for a preview.
+	Applied bool `json:"applied"`
+	// The number of selected reports. A report is what one message says about one job or data store.
+	Reports int `json:"reports"`
+	// How many of the reports were selected by their event time, because their arrival is not on record.
+	Estimated int `json:"estimated"`
+	// The number of jobs and data stores that return.
+	Added int `json:"added"`
+	// The number of jobs and data stores whose own current report changes.
+	Changed int `json:"changed"`
+	// The number of jobs and data stores that disappear.
+	Deleted int `json:"deleted"`
+	// What can't be restored exactly, in words.
+	Caveats []string `json:"caveats"`
+	// Who sent the other reports.
+	Senders []RetractAnswerSendersReportSender `json:"senders"`
+	// The first of these changes, deletions first. Changes of past lineage and of runs are not listed.
+	Changes []undo.Change `json:"changes"`
+	// The regions that have not responded. After `apply`, repeat the retraction for them.
+	Gaps []Gap `json:"gaps"`
+}
+
+// GetApplied returns RetractAnswer.Applied, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetApplied() bool { return v.Applied }
+
+// GetReports returns RetractAnswer.Reports, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetReports() int { return v.Reports }
+
+// GetEstimated returns RetractAnswer.Estimated, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetEstimated() int { return v.Estimated }
+
+// GetAdded returns RetractAnswer.Added, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetAdded() int { return v.Added }
+
+// GetChanged returns RetractAnswer.Changed, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetChanged() int { return v.Changed }
+
+// GetDeleted returns RetractAnswer.Deleted, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetDeleted() int { return v.Deleted }
+
+// GetCaveats returns RetractAnswer.Caveats, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetCaveats() []string { return v.Caveats }
+
+// GetSenders returns RetractAnswer.Senders, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetSenders() []RetractAnswerSendersReportSender { return v.Senders }
+
+// GetChanges returns RetractAnswer.Changes, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetChanges() []undo.Change { return v.Changes }
+
+// GetGaps returns RetractAnswer.Gaps, and is useful for accessing the field via an interface.
+func (v *RetractAnswer) GetGaps() []Gap { return v.Gaps }
+
+// RetractAnswerSendersReportSender includes the requested fields of the GraphQL type ReportSender.
+// The GraphQL type's documentation follows.
+//
+// The selected reports of one client and source in one region.
+type RetractAnswerSendersReportSender struct {
+	// The region.
+	Region string `json:"region"`
+	// The identity, such as `token airflow`. It is null for what the server has read itself.
+	Client string `json:"client"`
+	// The source, as `retract` takes it.
+	Source string `json:"source"`
+	// The number of reports.
+	Reports int `json:"reports"`
+	// When the first one arrived.
+	FirstArrival time.Time `json:"firstArrival"`
+	// When the last one arrived.
+	LastArrival time.Time `json:"lastArrival"`
+}
+
+// GetRegion returns RetractAnswerSendersReportSender.Region, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetRegion() string { return v.Region }
+
+// GetClient returns RetractAnswerSendersReportSender.Client, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetClient() string { return v.Client }
+
+// GetSource returns RetractAnswerSendersReportSender.Source, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetSource() string { return v.Source }
+
+// GetReports returns RetractAnswerSendersReportSender.Reports, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetReports() int { return v.Reports }
+
+// GetFirstArrival returns RetractAnswerSendersReportSender.FirstArrival, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetFirstArrival() time.Time { return v.FirstArrival }
+
+// GetLastArrival returns RetractAnswerSendersReportSender.LastArrival, and is useful for accessing the field via an interface.
+func (v *RetractAnswerSendersReportSender) GetLastArrival() time.Time { return v.LastArrival }
+
+// RetractResponse is returned by Retract on success.
+type RetractResponse struct {
+	// Removes the reports that arrived in a span of time, and restores what they had replaced. All selectors that are set must
+	// match, and `apply` needs at least one. A retraction can't be undone. It is safe to repeat.
+	Answer RetractAnswer `json:"answer"`
+}
+
+// GetAnswer returns RetractResponse.Answer, and is useful for accessing the field via an interface.
+func (v *RetractResponse) GetAnswer() RetractAnswer { return v.Answer }
+
 // RootCauseAnswer includes the requested fields of the GraphQL type RootCause.
 // The GraphQL type's documentation follows.
 //
@@ -8167,6 +8372,82 @@ func (v *__ResolveFlagInput) GetAccept() bool { return v.Accept }
 
 // GetNote returns __ResolveFlagInput.Note, and is useful for accessing the field via an interface.
 func (v *__ResolveFlagInput) GetNote() string { return v.Note }
+
+// __RetireJobsInput is used internally by genqlient
+type __RetireJobsInput struct {
+	Namespace     string     `json:"namespace,omitempty"`
+	Environment   string     `json:"environment,omitempty"`
+	Activity      string     `json:"activity,omitempty"`
+	LastRunBefore *time.Time `json:"lastRunBefore"`
+	Region        string     `json:"region,omitempty"`
+	Apply         bool       `json:"apply"`
+	Why           string     `json:"why"`
+	First         int        `json:"first"`
+}
+
+// GetNamespace returns __RetireJobsInput.Namespace, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetNamespace() string { return v.Namespace }
+
+// GetEnvironment returns __RetireJobsInput.Environment, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetEnvironment() string { return v.Environment }
+
+// GetActivity returns __RetireJobsInput.Activity, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetActivity() string { return v.Activity }
+
+// GetLastRunBefore returns __RetireJobsInput.LastRunBefore, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetLastRunBefore() *time.Time { return v.LastRunBefore }
+
+// GetRegion returns __RetireJobsInput.Region, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetRegion() string { return v.Region }
+
+// GetApply returns __RetireJobsInput.Apply, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetApply() bool { return v.Apply }
+
+// GetWhy returns __RetireJobsInput.Why, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetWhy() string { return v.Why }
+
+// GetFirst returns __RetireJobsInput.First, and is useful for accessing the field via an interface.
+func (v *__RetireJobsInput) GetFirst() int { return v.First }
+
+// __RetractInput is used internally by genqlient
+type __RetractInput struct {
+	Source    string     `json:"source,omitempty"`
+	Token     string     `json:"token,omitempty"`
+	Namespace string     `json:"namespace,omitempty"`
+	Since     time.Time  `json:"since"`
+	Until     *time.Time `json:"until"`
+	Region    string     `json:"region,omitempty"`
+	Apply     bool       `json:"apply"`
+	Why       string     `json:"why"`
+	First     int        `json:"first"`
+}
+
+// GetSource returns __RetractInput.Source, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetSource() string { return v.Source }
+
+// GetToken returns __RetractInput.Token, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetToken() string { return v.Token }
+
+// GetNamespace returns __RetractInput.Namespace, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetNamespace() string { return v.Namespace }
+
+// GetSince returns __RetractInput.Since, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetSince() time.Time { return v.Since }
+
+// GetUntil returns __RetractInput.Until, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetUntil() *time.Time { return v.Until }
+
+// GetRegion returns __RetractInput.Region, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetRegion() string { return v.Region }
+
+// GetApply returns __RetractInput.Apply, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetApply() bool { return v.Apply }
+
+// GetWhy returns __RetractInput.Why, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetWhy() string { return v.Why }
+
+// GetFirst returns __RetractInput.First, and is useful for accessing the field via an interface.
+func (v *__RetractInput) GetFirst() int { return v.First }
 
 // __RootCauseInput is used internally by genqlient
 type __RootCauseInput struct {
@@ -13446,6 +13727,144 @@ func ResolveFlag(
 	}
 
 	data_ = &ResolveFlagResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by RetireJobs.
+const RetireJobs_Operation = `
+mutation RetireJobs ($namespace: String, $environment: String, $activity: Activity, $lastRunBefore: DateTime, $region: String, $apply: Boolean!, $why: String!, $first: Int!) {
+	answer: retireJobs(namespace: $namespace, environment: $environment, activity: $activity, lastRunBefore: $lastRunBefore, region: $region, apply: $apply, why: $why, first: $first) {
+		applied
+		count
+		spared
+		jobs {
+			region
+			namespace
+			name
+			environment
+			activity
+			lastRunAt
+		}
+		gaps {
+			region
+			reason
+		}
+	}
+}
+`
+
+func RetireJobs(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	namespace string,
+	environment string,
+	activity string,
+	lastRunBefore *time.Time,
+	region string,
+	apply bool,
+	why string,
+	first int,
+) (data_ *RetireJobsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "RetireJobs",
+		Query:  RetireJobs_Operation,
+		Variables: &__RetireJobsInput{
+			Namespace:     namespace,
+			Environment:   environment,
+			Activity:      activity,
+			LastRunBefore: lastRunBefore,
+			Region:        region,
+			Apply:         apply,
+			Why:           why,
+			First:         first,
+		},
+	}
+
+	data_ = &RetireJobsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by Retract.
+const Retract_Operation = `
+mutation Retract ($source: String, $token: String, $namespace: String, $since: DateTime!, $until: DateTime, $region: String, $apply: Boolean!, $why: String!, $first: Int!) {
+	answer: retract(source: $source, token: $token, namespace: $namespace, since: $since, until: $until, region: $region, apply: $apply, why: $why, first: $first) {
+		applied
+		reports
+		estimated
+		added
+		changed
+		deleted
+		caveats
+		senders {
+			region
+			client
+			source
+			reports
+			firstArrival
+			lastArrival
+		}
+		changes {
+			effect
+			kind
+			region
+			namespace
+			name
+			details
+		}
+		gaps {
+			region
+			reason
+		}
+	}
+}
+`
+
+func Retract(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	source string,
+	token string,
+	namespace string,
+	since time.Time,
+	until *time.Time,
+	region string,
+	apply bool,
+	why string,
+	first int,
+) (data_ *RetractResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Retract",
+		Query:  Retract_Operation,
+		Variables: &__RetractInput{
+			Source:    source,
+			Token:     token,
+			Namespace: namespace,
+			Since:     since,
+			Until:     until,
+			Region:    region,
+			Apply:     apply,
+			Why:       why,
+			First:     first,
+		},
+	}
+
+	data_ = &RetractResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -18,6 +18,7 @@ bindings:
   Doubt: {type: headwater/internal/apiclient.Doubt}
   Finding: {type: headwater/internal/apiclient.Finding}
   Gap: {type: headwater/internal/apiclient.Gap}
+  GraphChange: {type: headwater/internal/undo.Change}
   ReportedName: {type: headwater/internal/apiclient.ReportedName}
   Tag: {type: headwater/internal/apiclient.Tag}
   Truncation: {type: headwater/internal/apiclient.Truncation}
@@ -42,6 +43,7 @@ bindings:
   FlowFlagState: {type: string}
   GlobalTableKind: {type: string}
   Granularity: {type: string}
+  GraphEffect: {type: string}
   ImpactCause: {type: string}
   ImpactChange: {type: string}
   ImpactEffect: {type: string}

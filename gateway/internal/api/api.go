@@ -73,6 +73,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/undo"
 )
 
 // Options configure the API. Only Reader is required.
@@ -93,6 +94,8 @@ type Options struct {
 	// Declare makes declarations in the name of the client, and returns their positions in the logs of the regions once they are
 	// applied. If it is nil, Mutation.declare is refused.
 	Declare func(ctx context.Context, changes []declared.Change) (positions string, err error)
+	// Undo retracts reports or retires jobs, or previews that. If it is nil, these mutations are refused.
+	Undo func(ctx context.Context, q undo.Request) (undo.Result, []view.Gap, error)
 	// Usage asks the regions of the names in a question, or all if it has none. If it is nil, nothing is known about usage.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)
 	// Runs has the history of runs. If it is nil, nothing is known about them.

@@ -28,6 +28,8 @@ type ResolverRoot interface {
 type MutationResolver interface {
 	SetRegion(ctx context.Context, name string, addresses []string, note string, clientMutationID *string) (*CatalogChange, error)
 	AcceptRegion(ctx context.Context, name string, why string, clientMutationID *string) (*CatalogChange, error)
+	Retract(ctx context.Context, source *string, token *string, namespace *string, since string, until *string, region *string, apply bool, why string, first int) (*Retraction, error)
+	RetireJobs(ctx context.Context, namespace *string, environment *string, activity *Activity, lastRunBefore *string, region *string, apply bool, why string, first int) (*Retirement, error)
 	RemoveRegion(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	SetNamespaceRule(ctx context.Context, namespace string, region string, apart bool, was string, why string, clientMutationID *string) (*CatalogChange, error)
 	RemoveNamespaceRule(ctx context.Context, namespace string, clientMutationID *string) (*CatalogChange, error)
@@ -627,6 +629,14 @@ var objectBindings = []executor.Object{
 		{Name: "cursor", Go: (*edge[*GlobalTableMember]).Cursor},
 		{Name: "node", Go: "Node"},
 	}},
+	{Name: "GraphChange", Go: (*GraphChange)(nil), Fields: []executor.Field{
+		{Name: "effect", Go: "Effect"},
+		{Name: "kind", Go: "Kind"},
+		{Name: "region", Go: "Region"},
+		{Name: "namespace", Go: "Namespace"},
+		{Name: "name", Go: "Name"},
+		{Name: "details", Go: "Details"},
+	}},
 	{Name: "GroupFlow", Go: (*GroupFlow)(nil), Fields: []executor.Field{
 		{Name: "from", Go: "From"},
 		{Name: "to", Go: "To"},
@@ -647,6 +657,14 @@ var objectBindings = []executor.Object{
 		{Name: "temporary", Go: "Temporary"},
 		{Name: "unimportant", Go: "Unimportant"},
 		{Name: "filtered", Go: "Filtered"},
+	}},
+	{Name: "IdleJob", Go: (*IdleJob)(nil), Fields: []executor.Field{
+		{Name: "region", Go: "Region"},
+		{Name: "namespace", Go: "Namespace"},
+		{Name: "name", Go: "Name"},
+		{Name: "environment", Go: "Environment"},
+		{Name: "activity", Go: "Activity"},
+		{Name: "lastRunAt", Go: "LastRunAt"},
 	}},
 	{Name: "Impact", Go: (*impact)(nil), Fields: []executor.Field{
 		{Name: "root", Go: "Root"},
@@ -749,6 +767,8 @@ var objectBindings = []executor.Object{
 	{Name: "Mutation", Go: ResolverRoot.Mutation, Fields: []executor.Field{
 		{Name: "setRegion", Go: MutationResolver.SetRegion, Args: []string{"name", "addresses", "note", "clientMutationId"}},
 		{Name: "acceptRegion", Go: MutationResolver.AcceptRegion, Args: []string{"name", "why", "clientMutationId"}},
+		{Name: "retract", Go: MutationResolver.Retract, Args: []string{"source", "token", "namespace", "since", "until", "region", "apply", "why", "first"}},
+		{Name: "retireJobs", Go: MutationResolver.RetireJobs, Args: []string{"namespace", "environment", "activity", "lastRunBefore", "region", "apply", "why", "first"}},
 		{Name: "removeRegion", Go: MutationResolver.RemoveRegion, Args: []string{"name", "clientMutationId"}},
 		{Name: "setNamespaceRule", Go: MutationResolver.SetNamespaceRule, Args: []string{"namespace", "region", "apart", "was", "why", "clientMutationId"}},
 		{Name: "removeNamespaceRule", Go: MutationResolver.RemoveNamespaceRule, Args: []string{"namespace", "clientMutationId"}},
@@ -1138,6 +1158,14 @@ var objectBindings = []executor.Object{
 		{Name: "path", Go: "Path"},
 		{Name: "cells", Go: "Cells"},
 	}},
+	{Name: "ReportSender", Go: (*ReportSender)(nil), Fields: []executor.Field{
+		{Name: "region", Go: "Region"},
+		{Name: "client", Go: "Client"},
+		{Name: "source", Go: "Source"},
+		{Name: "reports", Go: "Reports"},
+		{Name: "firstArrival", Go: "FirstArrival"},
+		{Name: "lastArrival", Go: "LastArrival"},
+	}},
 	{Name: "ReportValue", Go: (*ReportValue)(nil), Fields: []executor.Field{
 		{Name: "text", Go: "Text"},
 		{Name: "number", Go: "Number"},
@@ -1148,6 +1176,25 @@ var objectBindings = []executor.Object{
 		{Name: "region", Go: "Region"},
 		{Name: "namespace", Go: "Namespace"},
 		{Name: "name", Go: "Name"},
+	}},
+	{Name: "Retirement", Go: (*Retirement)(nil), Fields: []executor.Field{
+		{Name: "applied", Go: "Applied"},
+		{Name: "count", Go: "Count"},
+		{Name: "jobs", Go: "Jobs"},
+		{Name: "spared", Go: "Spared"},
+		{Name: "gaps", Go: "Gaps"},
+	}},
+	{Name: "Retraction", Go: (*Retraction)(nil), Fields: []executor.Field{
+		{Name: "applied", Go: "Applied"},
+		{Name: "reports", Go: "Reports"},
+		{Name: "estimated", Go: "Estimated"},
+		{Name: "senders", Go: "Senders"},
+		{Name: "added", Go: "Added"},
+		{Name: "changed", Go: "Changed"},
+		{Name: "deleted", Go: "Deleted"},
+		{Name: "changes", Go: "Changes"},
+		{Name: "caveats", Go: "Caveats"},
+		{Name: "gaps", Go: "Gaps"},
 	}},
 	{Name: "RootCause", Go: (*RootCause)(nil), Fields: []executor.Field{
 		{Name: "root", Go: "Root"},
@@ -4411,6 +4458,52 @@ type Mutation {
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
+  """
+  Removes the reports that arrived in a span of time, and restores what they had replaced. All selectors that are set must
+  match, and ` + "`" + `apply` + "`" + ` needs at least one. A retraction can't be undone. It is safe to repeat.
+  """
+  retract(
+    "The name of a scanned or pulled source, ` + "`" + `kafka:TOPIC` + "`" + `, or for other reports their source system, such as ` + "`" + `openlineage` + "`" + `."
+    source: String
+    "The name of the token that sent the reports, or that of another identity as the audit trail has it."
+    token: String
+    "The namespace of the jobs that the reports are about."
+    namespace: String
+    "The earliest time of arrival. The event times do not matter."
+    since: DateTime!
+    "The time before which the reports arrived. Default: now."
+    until: DateTime
+    "The only region to change. Default: all."
+    region: String
+    "Makes the change, and adds it to the audit trail. Otherwise the result is a preview."
+    apply: Boolean! = false
+    "The reason, for the audit trail."
+    why: String! = ""
+    "How many changes are listed, up to 10,000. It does not limit the change."
+    first: Int! = 100
+  ): Retraction! @requires(right: EDIT) @unfiltered
+  """
+  Ends dormant and one-off jobs, except those that have created a view which still exists. A job that runs again comes back.
+  All selectors that are set must match.
+  """
+  retireJobs(
+    "The namespace of the jobs."
+    namespace: String
+    "Their environment, in which ` + "`" + `*` + "`" + ` matches any text, or ` + "`" + `production` + "`" + `."
+    environment: String
+    "DORMANT or ONE_OFF. Default: both."
+    activity: Activity
+    "A time before which their last run began."
+    lastRunBefore: DateTime
+    "The only region to change. Default: all."
+    region: String
+    "Makes the change, and adds it to the audit trail. Otherwise the result is a preview."
+    apply: Boolean! = false
+    "The reason, for the audit trail."
+    why: String! = ""
+    "How many jobs are listed, up to 10,000. It does not limit the change."
+    first: Int! = 100
+  ): Retirement! @requires(right: EDIT) @unfiltered
   "Removes a region. That is refused while rules, aliases or global tables use it; the error lists them."
   removeRegion(
     "The name of the region."
@@ -5911,6 +6004,102 @@ enum RunEvidence {
   OVERLAP
   "The times fit, but for one of the runs only its job is known to use the data store."
   JOB
+}
+
+"What a retraction has done, or would do."
+type Retraction {
+  "False for a preview."
+  applied: Boolean!
+  "The number of selected reports. A report is what one message says about one job or data store."
+  reports: Int!
+  "How many of the reports were selected by their event time, because their arrival is not on record."
+  estimated: Int!
+  "Who sent the other reports."
+  senders: [ReportSender!]!
+  "The number of jobs and data stores that return."
+  added: Int!
+  "The number of jobs and data stores whose own current report changes."
+  changed: Int!
+  "The number of jobs and data stores that disappear."
+  deleted: Int!
+  "The first of these changes, deletions first. Changes of past lineage and of runs are not listed."
+  changes: [GraphChange!]!
+  "What can't be restored exactly, in words."
+  caveats: [String!]!
+  "The regions that have not responded. After ` + "`" + `apply` + "`" + `, repeat the retraction for them."
+  gaps: [Gap!]!
+}
+
+"The selected reports of one client and source in one region."
+type ReportSender {
+  "The region."
+  region: String!
+  "The identity, such as ` + "`" + `token airflow` + "`" + `. It is null for what the server has read itself."
+  client: String
+  "The source, as ` + "`" + `retract` + "`" + ` takes it."
+  source: String!
+  "The number of reports."
+  reports: Int!
+  "When the first one arrived."
+  firstArrival: DateTime!
+  "When the last one arrived."
+  lastArrival: DateTime!
+}
+
+"What happens to a job or a data store."
+enum GraphEffect {
+  "It appears."
+  ADDED
+  "It is reported differently."
+  CHANGED
+  "It disappears."
+  DELETED
+}
+
+"A difference in the current state of a job or a data store."
+type GraphChange {
+  "What happens to the node."
+  effect: GraphEffect!
+  "Its kind."
+  kind: NodeKind!
+  "Its region."
+  region: String!
+  "Its namespace."
+  namespace: String!
+  "Its name."
+  name: String!
+  "The inputs, outputs and columns that differ, such as ` + "`" + `+ reads shop.orders` + "`" + `."
+  details: [String!]!
+}
+
+"The jobs that have been retired, or would be."
+type Retirement {
+  "False for a preview."
+  applied: Boolean!
+  "The number of jobs."
+  count: Int!
+  "The first of them, those that have not run for longest first."
+  jobs: [IdleJob!]!
+  "The number of selected jobs that stay because they have created a view."
+  spared: Int!
+  "The regions that have not responded. After ` + "`" + `apply` + "`" + `, repeat the change for them."
+  gaps: [Gap!]!
+}
+
+"A job that is dormant or one-off."
+type IdleJob {
+  "Its region."
+  region: String!
+  "Its namespace."
+  namespace: String!
+  "Its name."
+  name: String!
+  "Its environment, or null for production."
+  environment: String
+  "Its activity before the retirement."
+  activity: Activity!
+  "When its last run began."
+  lastRunAt: DateTime
 }
 `},
 }

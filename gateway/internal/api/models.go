@@ -374,6 +374,22 @@ type GlobalTableMember struct {
 	Sources []string `json:"sources"`
 }
 
+// A difference in the current state of a job or a data store.
+type GraphChange struct {
+	// What happens to the node.
+	Effect GraphEffect `json:"effect"`
+	// Its kind.
+	Kind NodeKind `json:"kind"`
+	// Its region.
+	Region string `json:"region"`
+	// Its namespace.
+	Namespace string `json:"namespace"`
+	// Its name.
+	Name string `json:"name"`
+	// The inputs, outputs and columns that differ, such as `+ reads shop.orders`.
+	Details []string `json:"details"`
+}
+
 // Flows between two groups, or between a group and a node.
 type GroupFlow struct {
 	// The ID of the group or node that the data comes from.
@@ -416,6 +432,22 @@ type Hidden struct {
 	Unimportant int `json:"unimportant"`
 	// Nodes that do not match the filter in the query.
 	Filtered int `json:"filtered"`
+}
+
+// A job that is dormant or one-off.
+type IdleJob struct {
+	// Its region.
+	Region string `json:"region"`
+	// Its namespace.
+	Namespace string `json:"namespace"`
+	// Its name.
+	Name string `json:"name"`
+	// Its environment, or null for production.
+	Environment *string `json:"environment"`
+	// Its activity before the retirement.
+	Activity Activity `json:"activity"`
+	// When its last run began.
+	LastRunAt *string `json:"lastRunAt"`
 }
 
 // A problem that no other explains.
@@ -1045,6 +1077,22 @@ type ReportRow struct {
 	Cells []*ReportValue `json:"cells"`
 }
 
+// The selected reports of one client and source in one region.
+type ReportSender struct {
+	// The region.
+	Region string `json:"region"`
+	// The identity, such as `token airflow`. It is null for what the server has read itself.
+	Client *string `json:"client"`
+	// The source, as `retract` takes it.
+	Source string `json:"source"`
+	// The number of reports.
+	Reports int `json:"reports"`
+	// When the first one arrived.
+	FirstArrival string `json:"firstArrival"`
+	// When the last one arrived.
+	LastArrival string `json:"lastArrival"`
+}
+
 // A value in a report. If it is not known, it has neither a text nor a number.
 type ReportValue struct {
 	// The value, if its type is TEXT.
@@ -1065,6 +1113,44 @@ type ReportedName struct {
 	Namespace string `json:"namespace"`
 	// The name within the namespace.
 	Name string `json:"name"`
+}
+
+// The jobs that have been retired, or would be.
+type Retirement struct {
+	// False for a preview.
+	Applied bool `json:"applied"`
+	// The number of jobs.
+	Count int `json:"count"`
+	// The first of them, those that have not run for longest first.
+	Jobs []*IdleJob `json:"jobs"`
+	// The number of selected jobs that stay because they have created a view.
+	Spared int `json:"spared"`
+	// The regions that have not responded. After `apply`, repeat the change for them.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// What a retraction has done, or would do.
+type Retraction struct {
+	// False for a preview.
+	Applied bool `json:"applied"`
+	// The number of selected reports. A report is what one message says about one job or data store.
+	Reports int `json:"reports"`
+	// How many of the reports were selected by their event time, because their arrival is not on record.
+	Estimated int `json:"estimated"`
+	// Who sent the other reports.
+	Senders []*ReportSender `json:"senders"`
+	// The number of jobs and data stores that return.
+	Added int `json:"added"`
+	// The number of jobs and data stores whose own current report changes.
+	Changed int `json:"changed"`
+	// The number of jobs and data stores that disappear.
+	Deleted int `json:"deleted"`
+	// The first of these changes, deletions first. Changes of past lineage and of runs are not listed.
+	Changes []*GraphChange `json:"changes"`
+	// What can't be restored exactly, in words.
+	Caveats []string `json:"caveats"`
+	// The regions that have not responded. After `apply`, repeat the retraction for them.
+	Gaps []*view.Gap `json:"gaps"`
 }
 
 // Why a node is late or wrong.
@@ -2311,6 +2397,53 @@ func (e *FlowFlagState) UnmarshalGQL(v any) error {
 }
 
 func (e FlowFlagState) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What happens to a job or a data store.
+type GraphEffect string
+
+const (
+	// It appears.
+	GraphEffectAdded GraphEffect = "ADDED"
+	// It is reported differently.
+	GraphEffectChanged GraphEffect = "CHANGED"
+	// It disappears.
+	GraphEffectDeleted GraphEffect = "DELETED"
+)
+
+var AllGraphEffect = []GraphEffect{
+	GraphEffectAdded,
+	GraphEffectChanged,
+	GraphEffectDeleted,
+}
+
+func (e GraphEffect) IsValid() bool {
+	switch e {
+	case GraphEffectAdded, GraphEffectChanged, GraphEffectDeleted:
+		return true
+	}
+	return false
+}
+
+func (e GraphEffect) String() string {
+	return string(e)
+}
+
+func (e *GraphEffect) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = GraphEffect(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid GraphEffect", str)
+	}
+	return nil
+}
+
+func (e GraphEffect) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

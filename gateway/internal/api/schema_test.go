@@ -118,6 +118,11 @@ query tags {
 }
 query policies { catalog { policies { tag groups identities why } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
+mutation undo {
+	retract(since: "") { applied reports estimated added changed deleted caveats gaps { region }
+		senders { region client source reports firstArrival lastArrival } changes { effect kind region namespace name details } }
+	retireJobs { applied count spared gaps { region } jobs { region namespace name environment activity lastRunAt } }
+}
 mutation changeTags {
 	flagFlow(kind: WRONG, to: {id: "x"}) { version } resolveFlag(number: 1, accept: true) { version } trackQuality(on: true) { version }
 	setSecurityLevels(levels: []) { version } defineTag(name: "") { version } removeTagDefinition(name: "") { version }

@@ -3,13 +3,14 @@ package activity
 import (
 	"strings"
 	"sync"
+	"unique"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/calendar"
 )
 
-// An Agenda has the days of all reporters, and knows which jobs must be judged when one gains a day. It takes about 40
+// An Agenda has the days of all reporters, and knows which jobs must be judged when one gains a day. It takes about 150
 // bytes for each job that has runs. The zero value is empty, and it is safe for concurrent use.
 type Agenda struct {
 	mu        sync.Mutex
@@ -21,6 +22,32 @@ type reporterKey struct{ system, namespace string }
 type reporter struct {
 	days calendar.Days
 	jobs map[jobKey]entry
+	// records has the days that add up to days. stale is set if one of them has lost a day since they were added up.
+	records map[recordKey]calendar.Days
+	stale   bool
+}
+
+type recordKey struct {
+	job    jobKey
+	origin unique.Handle[string]
+}
+
+func keyOf(job graph.ID, r *plan.Record) recordKey {
+	return recordKey{jobKey(job[:]), unique.Make(r.Origin)}
+}
+
+// setDays replaces the days of a record. If it has lost any, as by a retraction, all jobs must be judged again.
+func (rep *reporter) setDays(key recordKey, days calendar.Days, due func(graph.ID)) {
+	if before := rep.records[key]; !rep.stale && before != days && days.Union(before) != days {
+		rep.stale = true
+		for job := range rep.jobs {
+			due(job.id())
+		}
+	}
+	rep.records[key] = days
+	if days.IsZero() {
+		delete(rep.records, key)
+	}
 }
 
 // A jobKey is the ID of a job without the part for columns.
@@ -41,7 +68,7 @@ func (a *Agenda) reporterOf(r *plan.Record) *reporter {
 	}
 	if a.reporters[key] == nil {
 		own := reporterKey{strings.Clone(key.system), strings.Clone(key.namespace)}
-		a.reporters[own] = &reporter{jobs: map[jobKey]entry{}}
+		a.reporters[own] = &reporter{jobs: map[jobKey]entry{}, records: map[recordKey]calendar.Days{}}
 	}
 	return a.reporters[key]
 }
@@ -50,8 +77,7 @@ func (a *Agenda) reporterOf(r *plan.Record) *reporter {
 func (a *Agenda) Add(job graph.ID, r *plan.Record, due func(graph.ID)) {
 	days := r.RunDays()
 	if days.IsZero() {
-		if len(r.Runs) == 0 && r.HasOwnRuns() {
-			a.remove(job, r)
+		if r.HasOwnRuns() && a.remove(job, r, due) {
 			due(job) // it may have another record
 		}
 		return
@@ -59,6 +85,7 @@ func (a *Agenda) Add(job graph.ID, r *plan.Record, due func(graph.ID)) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	rep, own := a.reporterOf(r), entry{last: days.Last(), due: days.Last() + casualAfter}
+	rep.setDays(keyOf(job, r), days, due)
 	before := rep.days
 	rep.days, rep.jobs[jobKey(job[:])] = rep.days.Union(days), own
 	today := rep.days.Last()
@@ -87,7 +114,9 @@ func (a *Agenda) Load(r *plan.Record, rests bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	rep := a.reporterOf(r)
-	rep.days = rep.days.Union(days)
+	if key := keyOf(job, r); rep.records[key].IsZero() {
+		rep.days, rep.records[key] = rep.days.Union(days), days
+	}
 	if _, known := rep.jobs[jobKey(job[:])]; !known {
 		last := days.Last()
 		rep.jobs[jobKey(job[:])] = entry{last: last, due: last + casualAfter, rests: rests}
@@ -114,21 +143,34 @@ func (k jobKey) id() (id graph.ID) {
 	return id
 }
 
-func (a *Agenda) remove(job graph.ID, r *plan.Record) {
+// remove takes out a record without days. It reports whether that is empty, or has had days.
+func (a *Agenda) remove(job graph.ID, r *plan.Record, due func(graph.ID)) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	rep := a.reporterOf(r)
+	rep := a.reporters[reporterKey{graph.System(r.Origin), r.Subject.Namespace}]
+	if rep == nil || len(r.Runs) > 0 && rep.records[keyOf(job, r)].IsZero() {
+		return len(r.Runs) == 0
+	}
+	rep.setDays(keyOf(job, r), calendar.Days{}, due)
 	delete(rep.jobs, jobKey(job[:]))
 	if len(rep.jobs) == 0 {
 		delete(a.reporters, reporterKey{graph.System(r.Origin), r.Subject.Namespace})
 	}
+	return true
 }
 
 // Days returns those of a record's reporter.
 func (a *Agenda) Days(r *plan.Record) calendar.Days {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.reporterOf(r).days.Union(r.RunDays())
+	rep := a.reporterOf(r)
+	if rep.stale {
+		rep.days, rep.stale = calendar.Days{}, false
+		for _, days := range rep.records {
+			rep.days = rep.days.Union(days)
+		}
+	}
+	return rep.days.Union(r.RunDays())
 }
 
 // Postpone notes that a job need not be judged before a day, or if it rests, not for any later day. It has no effect

@@ -1,0 +1,245 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest"
+	"headwater/ingest/naming"
+	"headwater/ingest/redact"
+	"headwater/internal/dated"
+	"headwater/internal/undo"
+)
+
+// Preview returns what events would change, and changes nothing. s is a state that is discarded afterwards, and name
+// takes the place of Options.Name, which learns from what it sees. isListing is set for the events of a scan.
+func (n *Node) Preview(ctx context.Context, s ingest.State, events [][]graph.Delta,
+	name func(context.Context, []graph.Delta) []graph.Delta, isListing bool) (diff undo.Difference, err error) {
+	if err := n.WaitApplied(ctx, n.Receipt()); err != nil {
+		return diff, err
+	}
+
+	// These are the steps of prepare, without those that remember names.
+	for e, deltas := range events {
+		for i := range deltas {
+			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
+		}
+		if n.options.Splicer != nil {
+			deltas = n.options.Splicer.Splice(s, deltas)
+		}
+		for i := range deltas {
+			isDated := dated.InSQL(deltas[i].Content.SQL)
+			deltas[i].Content.EachName(deltas[i].Subject, func(name graph.Name, _ bool) {
+				_, _, ok := n.splitDated(name.DataStore())
+				isDated = isDated || ok
+			})
+			if isDated && n.options.FoldDates {
+				deltas[i] = n.foldDelta(deltas[i])
+			}
+		}
+		events[e] = name(ctx, deltas)
+	}
+	n.markCovered(events)
+
+	err = n.readStore(ctx, func(v view.View) error {
+		t := n.newTrial(v)
+		for _, deltas := range events {
+			for i := range deltas {
+				if err := t.add(ctx, &deltas[i]); err != nil {
+					return err
+				}
+			}
+		}
+		return t.describe(ctx, &diff, func(id graph.ID) bool { return isListing && t.outputs[id] })
+	})
+	return diff, err
+}
+
+// A trial plans deltas over a state that is never written.
+type trial struct {
+	node  *Node
+	view  view.View
+	state *plan.State
+	// before has what the contributions reported at first, or nil.
+	before map[graph.Key]*graph.Content
+	names  map[graph.ID]graph.Name
+	// dropped says for the data stores whose deletions change whether they end up dropped.
+	dropped map[graph.ID]bool
+	// outputs are the data stores that the changed contributions write, before or afterwards.
+	outputs map[graph.ID]bool
+}
+
+func (n *Node) newTrial(v view.View) *trial {
+	return &trial{
+		node: n, view: v, state: plan.NewState(), before: map[graph.Key]*graph.Content{},
+		names: map[graph.ID]graph.Name{}, dropped: map[graph.ID]bool{}, outputs: map[graph.ID]bool{},
+	}
+}
+
+// add plans a report or a task graph.Retract.
+func (t *trial) add(ctx context.Context, d *graph.Delta) (err error) {
+	key := d.Key()
+	if _, ok := t.before[key]; !ok {
+		if err := plan.LoadContribution(ctx, t.node.store, t.state, key); err != nil {
+			return err
+		}
+		if t.before[key], _, _, err = t.state.Current(key); err != nil {
+			return err
+		}
+		t.names[key.Subject] = d.Subject
+	}
+	var p plan.Planned
+	if d.Task == graph.Retract {
+		p, err = plan.Retract(ctx, t.node.store, t.state, key, d.Retraction)
+	} else {
+		p, err = plan.LoadAndPlan(ctx, t.node.store, t.state, d)
+	}
+	if p.Change != nil {
+		for _, e := range p.Change.Deletions {
+			t.dropped[e.Node] = e.Deletions.At(plan.Forever) != nil
+		}
+	}
+	return err
+}
+
+// outline returns the inputs, outputs and columns of a content, which may be nil, in words. It adds the nodes that the
+// content keeps in existence to a set.
+func (t *trial) outline(ctx context.Context, subject graph.Name, c *graph.Content, used map[graph.ID]bool) []string {
+	if c == nil {
+		return nil
+	}
+	reads, writes := c.Reads, c.Writes
+	if derived := t.node.tablesOfSQL(ctx, t.view, subject, c); derived != nil {
+		reads, writes = slices.Concat(reads, derived.Reads), slices.Concat(writes, derived.Writes)
+	}
+	if subject.Kind == graph.ProcessKind {
+		used[subject.ID()] = true
+	}
+
+	var lines []string
+	for i, d := range slices.Concat(reads, writes) {
+		id, verb := d.Name.ID(), "writes "
+		t.names[id], used[id] = d.Name, used[id] || d.Lifecycle != graph.LifecycleDrop
+		t.outputs[id] = t.outputs[id] || i >= len(reads)
+		if i < len(reads) {
+			verb = "reads "
+		} else if d.Lifecycle == graph.LifecycleDrop {
+			verb = "drops "
+		}
+		if id != subject.ID() {
+			lines = append(lines, verb+d.Name.Name)
+			continue
+		}
+		for _, column := range d.Facts.Columns {
+			lines = append(lines, "column "+column.Path)
+		}
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
+}
+
+// lacking returns the lines of one sorted list that another lacks, each after a sign.
+func lacking(sign string, lines, other []string) (missing []string) {
+	for _, line := range lines {
+		if _, ok := slices.BinarySearch(other, line); !ok {
+			missing = append(missing, sign+line)
+		}
+	}
+	return missing
+}
+
+// describe adds the changes of the current graph to diff. vanishes reports whether a data store is deleted once
+// nothing uses or describes it.
+func (t *trial) describe(ctx context.Context, diff *undo.Difference, vanishes func(graph.ID) bool) error {
+	details, changed := map[graph.ID][]string{}, map[graph.Key]bool{}
+	usedBefore, used := map[graph.ID]bool{}, map[graph.ID]bool{}
+	for _, key := range slices.SortedFunc(maps.Keys(t.before), graph.Key.Compare) {
+		before, subject := t.before[key], t.names[key.Subject]
+		after, _, _, err := t.state.Current(key)
+		if err != nil {
+			return err
+		}
+		if before == after || before != nil && after != nil && before.Equal(after) {
+			continue
+		}
+		was, is := t.outline(ctx, subject, before, usedBefore), t.outline(ctx, subject, after, used)
+		lines := slices.Concat(details[key.Subject], lacking("- ", was, is), lacking("+ ", is, was))
+		if before != nil && after != nil && before.SQL != after.SQL {
+			lines = append(lines, "different SQL")
+		}
+		details[key.Subject], changed[key] = lines, true
+	}
+
+	ids := slices.Concat(slices.Collect(maps.Keys(usedBefore)), slices.Collect(maps.Keys(used)))
+	for _, id := range graph.SortedSet(slices.AppendSeq(ids, maps.Keys(t.dropped))) {
+		name, known, existed := t.names[id], false, false
+		_, err := t.view.Nodes(ctx, []graph.ID{id}, view.WantBrief, func(n view.Node) error {
+			name, known, existed = cmp.Or(name, n.Name), true, n.Deleted == 0
+			return nil
+		})
+		isJob, exists := id.Kind() == graph.ProcessKind, existed
+		switch dropped, ok := t.dropped[id]; {
+		case ok:
+			exists = !dropped
+		case used[id]:
+			exists = existed || !known || isJob
+		case existed && (isJob || vanishes(id)) && err == nil:
+			exists, err = t.isUsedByOthers(ctx, id, changed)
+		}
+		if err != nil {
+			return err
+		}
+
+		lines, differs := details[id]
+		c := undo.Change{Kind: "DATASTORE", Region: name.Region, Namespace: name.Namespace, Name: name.Name}
+		c.Details = append([]string{}, lines...)
+		if isJob {
+			c.Kind = "PROCESS"
+		}
+		switch {
+		case exists && !existed:
+			c.Effect = undo.Added
+		case existed && !exists:
+			c.Effect = undo.Deleted
+		case exists && differs:
+			c.Effect = undo.Changed
+		default:
+			continue
+		}
+		diff.Add(c)
+	}
+	diff.Sort()
+	return nil
+}
+
+// isUsedByOthers reports whether a contribution outside a set describes a node, or reads or writes it.
+func (t *trial) isUsedByOthers(ctx context.Context, id graph.ID, set map[graph.Key]bool) (used bool, err error) {
+	note := func(k graph.Key) {
+		k.Origin, _ = graph.SourceOrigin(k.Origin)
+		used = used || !set[k] && !isConclusion(k.Origin) && graph.System(k.Origin) != graph.RuleOrigin
+	}
+	_, err = t.view.Contributions(ctx, []graph.ID{id}, func(v plan.Version) error {
+		if v.Content != nil {
+			note(v.Record.Key())
+		}
+		return nil
+	})
+	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
+		if err != nil || used || id.Kind() == graph.ProcessKind {
+			break
+		}
+		q := view.FlowQuery{Layer: graph.UseLayer, Dir: dir}
+		_, err = t.view.Flows(ctx, []graph.ID{id}, q, func(flows []view.Flow) error {
+			for _, f := range flows {
+				note(f.Contribution)
+			}
+			return nil
+		})
+	}
+	return used, err
+}

@@ -1,0 +1,110 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/jobstate"
+	"headwater/internal/undo"
+	"headwater/internal/wildcard"
+)
+
+// RetireJobs ends the dormant and one-off jobs that q selects, except the creators of views that exist. Unless apply
+// is set, it only lists them.
+func (n *Node) RetireJobs(ctx context.Context, q undo.Retirement, apply bool) (result undo.Result, err error) {
+	if err := n.WaitSettled(ctx, n.Receipt()); err != nil {
+		return result, err
+	}
+	var idle []graph.ID
+	for record, err := range n.store.Contributions(ctx, graph.Key{}) {
+		if err != nil {
+			return result, err
+		}
+		if record.Activity != graph.Active && record.DeletedAt() == 0 {
+			idle = append(idle, record.Subject.ID())
+		}
+	}
+
+	var events [][]graph.Delta
+	err = n.readStore(ctx, func(v view.View) error {
+		v = view.JoinJobs(v)
+		if result, err = n.idleJobs(ctx, v, graph.SortedSet(idle), q); err != nil || !apply {
+			return err
+		}
+		for _, job := range result.Jobs {
+			deltas, err := retiring(ctx, v, job.Name.ID())
+			if err != nil {
+				return err
+			}
+			events = append(events, deltas)
+		}
+		return nil
+	})
+	if err != nil || !apply {
+		return result, err
+	}
+	for batch := range slices.Chunk(events, tasksPerWrite) {
+		if _, err := n.Append(undo.WithSender(ctx, undo.Sender{Source: undo.RetirementSource}), batch); err != nil {
+			return result, err
+		}
+	}
+	return result, n.WaitSettled(ctx, n.Receipt())
+}
+
+// idleJobs returns the jobs of some processes that q selects.
+func (n *Node) idleJobs(ctx context.Context, v view.View, processes []graph.ID, q undo.Retirement) (
+	result undo.Result, _ error) {
+	var ids []graph.ID
+	var names []graph.Name
+	if _, err := v.Nodes(ctx, processes, view.WantUncached, func(node view.Node) error {
+		if q.Namespace == "" || q.Namespace == node.Name.Namespace {
+			ids, names = append(ids, node.ID), append(names, node.Name)
+		}
+		return nil
+	}); err != nil {
+		return result, err
+	}
+	index := jobstate.NewIndex(v)
+	if err := index.Load(ctx, ids); err != nil {
+		return result, err
+	}
+
+	for i, name := range names {
+		state := index.Job(ids[i])
+		job := undo.Job{Name: name, Activity: state.Activity, LastRun: state.LastRun}
+		job.Environment = n.environmentOf(name)
+		inEnvironment := q.Environment == "" || q.Environment == cmp.Or(job.Environment, undo.Production) ||
+			job.Environment != "" && wildcard.Match(q.Environment, job.Environment)
+		switch {
+		case state.IsActive() || !inEnvironment || q.Activity != "" && q.Activity != job.Activity.String():
+		case !q.LastRunBefore.IsZero() && !time.Unix(0, job.LastRun).Before(q.LastRunBefore):
+		case state.Flow(graph.ID{}, graph.ID{}).IsActive(): // it feeds a view
+			result.Spared++
+		default:
+			result.Jobs = append(result.Jobs, job)
+		}
+	}
+	result.Count = len(result.Jobs)
+	return result, nil
+}
+
+// retiring returns the deletions of an inactive job. They have the time at which it became inactive, so a run that
+// has begun since brings it back, even if its events arrive late.
+func retiring(ctx context.Context, v view.View, job graph.ID) (deltas []graph.Delta, err error) {
+	_, err = v.Contributions(ctx, []graph.ID{job}, func(c plan.Version) error {
+		if r := &c.Record; r.Activity != graph.Active && r.DeletedAt() == 0 {
+			last, _ := r.LastEvents()
+			deltas = append(deltas, graph.Delta{
+				Subject: c.ReportedName(), Origin: r.Key().AsReported().Origin,
+				State: graph.Deleting, Time: max(r.InactiveSince, last+1),
+			})
+		}
+		return nil
+	})
+	return deltas, err
+}

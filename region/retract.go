@@ -1,0 +1,312 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/ingest"
+	"headwater/ingest/runs"
+	"headwater/internal/dated"
+	"headwater/internal/undo"
+	"headwater/region/internal/journal"
+	"headwater/region/log"
+)
+
+// A retraction takes reports out of the graph and the history of runs. These invariants hold:
+//
+//  1. It only appends to the log, so every copy of the region does the same. Intake goes on meanwhile.
+//  2. A contribution loses its runs, and regains those that they have displaced, in one task.
+//  3. Every step can be repeated, and the journal keeps the reports until the last step. A retraction that was
+//     interrupted is therefore finished by running it again.
+type retraction struct {
+	*Node
+	query   undo.Retraction
+	sources undo.Sources
+	// The span is [from, until). since is when the journal begins, and began when the retraction did.
+	from, until, since, began int64
+
+	targets map[graph.Key]*target
+	// retracted are the selected reports of the journal, and observed the names of their facets and partitions. others
+	// are the remaining reports about these names and about the targets.
+	retracted, others []*journal.Report
+	observed          map[graph.ID]graph.Name
+	// names has all that the targets mention. written has the time from which each of their outputs may differ.
+	names   map[graph.ID]graph.Name
+	written map[graph.ID]int64
+
+	listed []undo.Listed
+	result undo.Result
+}
+
+// Retract removes reports as if they had never arrived, and returns once that has settled. Unless apply is set, it
+// only returns what it would do. Calls must not overlap with each other, or with listings of sources.
+func (n *Node) Retract(ctx context.Context, q undo.Retraction, sources undo.Sources, apply bool) (undo.Result, error) {
+	x := retraction{
+		Node: n, query: q, sources: sources, began: time.Now().UnixNano(), targets: map[graph.Key]*target{},
+		observed: map[graph.ID]graph.Name{}, names: map[graph.ID]graph.Name{}, written: map[graph.ID]int64{},
+	}
+	clamp := func(t time.Time) int64 { return min(max(int64(t.Sub(time.Unix(0, 0))), 0), x.began) }
+	x.from, x.until = clamp(q.From), clamp(cmp.Or(q.Until, time.Now()))
+	state := n.log.BeginBeside()
+	x.since = n.journal.Since(state)
+	if err := cmp.Or(state.Err(), n.WaitDerived(ctx, n.Receipt())); err != nil {
+		return x.result, err
+	}
+	if err := x.selectReports(ctx); err != nil || len(x.targets) == 0 {
+		return x.result, err
+	}
+	if err := n.readStore(ctx, func(v view.View) error { return x.preview(ctx, v) }); err != nil || !apply {
+		return x.result, err
+	}
+
+	for _, step := range []func(context.Context) error{
+		x.noteEarlierTables, x.retractObservations, x.retractRuns, x.restoreConcurrent, x.judgeInactive,
+		// The first round revives the jobs that were overtaken, and the second derives their readers' past again.
+		x.retractConclusions, x.retractConclusions,
+		x.forgetUnused, x.finish,
+	} {
+		err := step(ctx)
+		if err == nil {
+			err = n.WaitSettled(ctx, n.Receipt())
+		}
+		if err != nil {
+			return x.result, fmt.Errorf("the retraction is incomplete, so run it again: %w", err)
+		}
+	}
+	return x.result, n.awaitStandby(ctx, n.Receipt(), false)
+}
+
+// readStore calls f with a view of the store.
+func (n *Node) readStore(ctx context.Context, f func(view.View) error) error {
+	v, err := n.store.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	return errors.Join(f(v), v.Close())
+}
+
+// preview fills in the result, and notes what the later steps need to know of the state before them.
+func (x *retraction) preview(ctx context.Context, v view.View) error {
+	trial := x.newTrial(v)
+	for _, t := range x.sortedTargets() {
+		task := x.task(t)
+		if err := x.survey(ctx, v, t, task.Time); err != nil {
+			return err
+		}
+		if err := trial.add(ctx, &task); err != nil {
+			return err
+		}
+		now, _, _, err := trial.state.Current(task.Key())
+		if err != nil {
+			return err
+		}
+		for _, r := range t.lost() {
+			x.result.Times = append(x.result.Times, r.Time)
+			x.listed = append(x.listed, undo.Listed{
+				Source: r.Sender.Source, Subject: t.subject, Origin: t.origin,
+				Exists: now != nil, WasDeleted: r.State == graph.Deleting,
+				WasRemoved: r.State == graph.Deleting && r.Arrived != 0 && strings.HasPrefix(r.Run, graph.RemovedRun),
+			})
+		}
+		x.warnAbout(t)
+	}
+	slices.Sort(x.result.Times)
+	x.listed = slices.Compact(x.listed)
+
+	stale, err := x.sources.Retracted(x.listed, time.Unix(0, x.until), false)
+	if err != nil {
+		return err
+	}
+	for _, source := range stale {
+		x.result.Warn(fmt.Sprintf("Scan or pull the source %q again: its list of problems does not return, "+
+			"nor does a report that a later scan found unchanged.", source))
+	}
+	if _, err := x.observationTasks(ctx); err != nil { // for its caveat
+		return err
+	}
+	return trial.describe(ctx, &x.result.Difference, func(graph.ID) bool { return true })
+}
+
+// survey notes the names that a target mentions, also in what is derived from it. It changes from a time on.
+func (x *retraction) survey(ctx context.Context, v view.View, t *target, from int64) error {
+	stored, err := view.StoredContributions(ctx, v, t.subject.ID())
+	if err != nil {
+		return err
+	}
+	contents, lost := []*graph.Content{{}}, runsOf(t.lost())
+	for _, r := range t.retracted {
+		contents = append(contents, &r.Content)
+	}
+	for _, c := range stored {
+		if c.Record.Origin != t.origin && c.Record.Origin != graph.DerivedOrigin(t.origin) {
+			continue
+		}
+		all, err := c.Contents()
+		if err != nil {
+			return err
+		}
+		contents = append(contents, all...)
+		for _, run := range c.Record.Runs {
+			if c.Record.Origin == t.origin && lost[run.Key()] == nil {
+				t.firstOther = min(t.firstOther, run.Start)
+			}
+		}
+	}
+
+	changes := func(id graph.ID) { x.written[id] = min(cmp.Or(x.written[id], from), from) }
+	changes(t.subject.ID())
+	x.names[t.subject.ID()] = t.subject
+	var ids graph.IDCache
+	for _, c := range contents {
+		c.EachName(t.subject, func(name graph.Name, writes bool) {
+			id := ids.Base(name)
+			x.names[id] = name.DataStore()
+			if writes {
+				changes(id)
+			}
+			if len(t.estimated) > 0 {
+				t.mentions = append(t.mentions, id)
+			}
+		})
+		for _, read := range c.Reads {
+			if len(read.Facts.Columns)+len(read.Aliases) > 0 {
+				changes(ids.ID(read.Name))
+			}
+		}
+	}
+	t.mentions = graph.SortedSet(t.mentions)
+	return nil
+}
+
+// warnAbout adds the caveats for what the reports of a target have left outside the graph and the history of runs.
+func (x *retraction) warnAbout(t *target) {
+	if graph.AuthorityOf(t.origin, "") == graph.ByObservation {
+		x.result.Warn("Usage counts and audited reads from query logs stay, and traces report recurring flows again.")
+	}
+	for _, r := range t.retracted {
+		if r.Time < x.since {
+			x.warnUnrecorded("If one of these runs was also reported before then, it is removed all the same.")
+		}
+		if slices.ContainsFunc(r.Observed, func(o graph.Observation) bool { return dated.IsPattern(o.Name) }) {
+			x.result.Warn("Dated names that have been folded into one data store stay folded.")
+		}
+	}
+}
+
+// appendTasks appends entries that neither the journal nor the history records.
+func (n *Node) appendTasks(ctx context.Context, state *log.Txn, entries ...[]graph.Delta) error {
+	if err := n.CanAppend(); err != nil {
+		return err
+	}
+	entries = slices.DeleteFunc(entries, func(e []graph.Delta) bool { return len(e) == 0 })
+	offset, err := n.log.AppendDelivery(ctx, log.Delivery{Events: entries, State: state})
+	if err != nil {
+		return err
+	}
+	return n.waitOffset(ctx, offset)
+}
+
+// A historyEditor is a History from which events can be removed.
+type historyEditor interface {
+	Edit(s ingest.State, edit func(*runs.Recorder)) (committed func())
+}
+
+// tasksPerWrite is how many contributions are changed at once. Events that arrive meanwhile wait for no more.
+const tasksPerWrite = 100
+
+// retractRuns takes the reports out of their contributions, and out of the history.
+func (x *retraction) retractRuns(ctx context.Context) error {
+	for targets := range slices.Chunk(x.sortedTargets(), tasksPerWrite) {
+		if err := x.retractFrom(ctx, targets); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (x *retraction) retractFrom(ctx context.Context, targets []*target) error {
+	var tasks []graph.Delta
+	state := x.log.BeginBeside()
+	for _, t := range targets {
+		tasks = append(tasks, x.task(t))
+		history, ok := x.options.History.(historyEditor)
+		if !ok {
+			continue
+		}
+
+		// A deletion has removed the schedule of a task, but not the facet that it was read from.
+		definitions, err := x.observations(ctx, []graph.ID{t.subject.ID()}, func(o plan.Observed) bool {
+			return o.Name == "task" && o.Time < x.since && strings.HasPrefix(t.origin, "task")
+		})
+		if err != nil {
+			return err
+		}
+		own := x.log.BeginBeside()
+		defer history.Edit(own, func(h *runs.Recorder) { t.editHistory(h, definitions) })()
+		state.Include(own)
+	}
+	return x.appendTasks(ctx, state, tasks)
+}
+
+// editHistory removes the lost reports, and records those again that may have shared a key with them.
+func (t *target) editHistory(h *runs.Recorder, definitions []plan.Observed) {
+	for _, r := range t.lost() {
+		h.Retract(&r.Delta)
+	}
+	if n := len(t.estimated); n > 0 {
+		h.RetractSpan(t.subject.ID(), t.mentions, t.estimated[0].Time, t.estimated[n-1].Time)
+	}
+	for _, o := range definitions {
+		d := observationDelta(graph.Report, t.subject, o)
+		d.Origin = t.origin
+		h.Record(&d)
+	}
+	lost := runsOf(t.lost())
+	for _, r := range t.kept {
+		if r.Run == "" || r.State == graph.Deleting || lost[r.RunKey()] != nil || len(t.estimated) > 0 {
+			h.Record(&r.Delta)
+		}
+	}
+}
+
+// restoreConcurrent adds the events of retracted runs again that have arrived since the journal was read.
+func (x *retraction) restoreConcurrent(ctx context.Context) error {
+	const longestWrite = int64(time.Minute)
+	late, err := x.readJournal(ctx, x.began-longestWrite, func(r *journal.Report) bool {
+		t := x.targets[r.Key()]
+		isSame := func(o *journal.Report) bool { return o.Arrived == r.Arrived && o.Index == r.Index }
+		inRun := func(o *journal.Report) bool { return o.RunKey() == r.RunKey() }
+		return t != nil && !x.selects(r) &&
+			!slices.ContainsFunc(t.kept, isSame) && slices.ContainsFunc(t.retracted, inRun)
+	})
+	if err != nil || len(late) == 0 {
+		return err
+	}
+	var events [][]graph.Delta
+	for _, r := range late {
+		events = append(events, []graph.Delta{r.Delta})
+	}
+	state := x.log.BeginBeside()
+	if x.options.History != nil {
+		defer x.options.History.Record(state, events)()
+	}
+	return x.appendTasks(ctx, state, events...)
+}
+
+// finish updates what the sources are known to have, and takes the reports out of the journal.
+func (x *retraction) finish(ctx context.Context) error {
+	if _, err := x.sources.Retracted(x.listed, time.Unix(0, x.until), true); err != nil {
+		return err
+	}
+	state := x.log.BeginBeside()
+	journal.Remove(state, x.retracted)
+	return x.appendTasks(ctx, state)
+}

@@ -1,0 +1,246 @@
+package region
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/internal/calendar"
+	"headwater/internal/undo"
+	"headwater/region/internal/journal"
+)
+
+// maxRetracted is how many reports one retraction may select. They are all held in memory.
+const maxRetracted = 500_000
+
+// A target is a contribution that loses reports.
+type target struct {
+	subject graph.Name
+	origin  string
+	// retracted and kept are its reports in the order of their arrival.
+	retracted, kept []*journal.Report
+	// estimated are made up from the stored runs that the journal lacks.
+	estimated []*journal.Report
+	// mentions has the names in its contents if it has such runs.
+	mentions []graph.ID
+	// firstOther is the start of its first stored run that is not retracted, or plan.Forever.
+	firstOther int64
+}
+
+func (t *target) lost() []*journal.Report { return slices.Concat(t.retracted, t.estimated) }
+
+func (x *retraction) targetOf(subject graph.Name, origin string) *target {
+	key := graph.Key{Subject: subject.ID(), Origin: origin}
+	if x.targets[key] == nil {
+		x.targets[key] = &target{subject: subject, origin: origin, firstOther: plan.Forever}
+	}
+	return x.targets[key]
+}
+
+// sortedTargets returns the targets in the order of their keys.
+func (x *retraction) sortedTargets() (all []*target) {
+	for _, key := range slices.SortedFunc(maps.Keys(x.targets), graph.Key.Compare) {
+		all = append(all, x.targets[key])
+	}
+	return all
+}
+
+func (x *retraction) selects(r *journal.Report) bool {
+	return x.from <= r.Arrived && r.Arrived < x.until && x.query.Matches(r.Sender, r.Namespace)
+}
+
+// readJournal returns the reports that have arrived since a time and that want selects.
+func (x *retraction) readJournal(ctx context.Context, from int64, want func(*journal.Report) bool) (
+	[]*journal.Report, error) {
+	state := x.log.BeginBeside()
+	reports, err := journal.Read(ctx, state, from, plan.Forever, want)
+	return reports, cmp.Or(err, state.Err())
+}
+
+// selectReports finds the targets, with the reports that they lose and keep.
+func (x *retraction) selectReports(ctx context.Context) (err error) {
+	x.retracted, err = x.readJournal(ctx, x.from, func(r *journal.Report) bool {
+		if !x.selects(r) {
+			return false
+		}
+		x.result.Count++
+		return x.result.Count <= maxRetracted
+	})
+	if err != nil {
+		return err
+	}
+	if x.result.Count > maxRetracted {
+		const format = "%d reports match, and at most %d can be retracted at once; choose a shorter span"
+		return &graph.BadInputError{What: fmt.Sprintf(format, x.result.Count, maxRetracted)}
+	}
+	for _, r := range x.retracted {
+		t := x.targetOf(r.Subject, r.Origin)
+		t.retracted = append(t.retracted, r)
+		x.countArrival(r)
+		for _, o := range r.Observed {
+			x.observed[o.Name.ID()] = o.Name
+		}
+	}
+	if err := x.selectUnrecorded(ctx); err != nil || len(x.targets) == 0 {
+		return err
+	}
+
+	x.others, err = x.readJournal(ctx, 0, func(r *journal.Report) bool {
+		sharesNode := func(o graph.Observation) bool { return !x.observed[o.Name.ID()].IsZero() }
+		return !x.selects(r) && (x.targets[r.Key()] != nil || slices.ContainsFunc(r.Observed, sharesNode))
+	})
+	for _, r := range x.others {
+		if t := x.targets[r.Key()]; t != nil {
+			t.kept = append(t.kept, r)
+		}
+	}
+
+	// The arrival of a run that the journal has is known, whatever its event time is.
+	for key, t := range x.targets {
+		known := runsOf(slices.Concat(t.kept, t.retracted))
+		t.estimated = slices.DeleteFunc(t.estimated, func(r *journal.Report) bool { return known[r.RunKey()] != nil })
+		x.result.Estimated += len(t.estimated)
+		if len(t.lost()) == 0 {
+			delete(x.targets, key)
+		}
+	}
+	x.result.Count += x.result.Estimated
+	return err
+}
+
+func (x *retraction) countArrival(r *journal.Report) {
+	senders := x.result.Senders
+	i := slices.IndexFunc(senders, func(a undo.Arrivals) bool { return a.Sender == r.Sender })
+	if i < 0 {
+		i = len(senders)
+		senders = append(senders, undo.Arrivals{Sender: r.Sender, Region: x.options.Region, First: r.Arrived})
+	}
+	senders[i].Reports++
+	senders[i].Last, x.result.Senders = r.Arrived, senders
+}
+
+// warnUnrecorded adds a caveat that follows from the start of the journal.
+func (x *retraction) warnUnrecorded(consequence string) {
+	since := time.Unix(0, x.since).UTC().Format(time.RFC3339)
+	const format = "Region %s has no record of arrivals before %s. %s"
+	x.result.Warn(fmt.Sprintf(format, x.options.Region, since, consequence))
+}
+
+// selectUnrecorded selects stored runs by their event time, for the part of the span that the journal does not cover.
+func (x *retraction) selectUnrecorded(ctx context.Context) error {
+	switch {
+	case x.from >= x.since:
+		return nil
+	case x.query.Token != "":
+		x.warnUnrecorded("What the token sent earlier stays; select it by namespace or source.")
+		return nil
+	}
+	x.warnUnrecorded("Earlier reports are selected by their event time, and only as far as their runs are stored.")
+
+	listed := x.sources.Keys(x.query.Source)
+	for record, err := range x.store.Contributions(ctx, graph.Key{}) {
+		if err != nil {
+			return err
+		}
+		r := journal.Report{Sender: undo.Sender{Source: graph.System(record.Origin)}}
+		if listed[record.Key()] {
+			r.Sender.Source = x.query.Source
+		}
+		if record.Subject.Kind == graph.ProcessKind {
+			r.Namespace = record.Subject.Namespace
+		}
+		if !isRetractable(record.Origin) || !x.query.Matches(r.Sender, r.Namespace) {
+			continue
+		}
+		for _, run := range record.Runs {
+			if run.Start < x.from || run.Start >= min(x.until, x.since) || run.Retires() {
+				continue
+			}
+			t := x.targetOf(record.Subject, record.Origin)
+			r.Delta = graph.Delta{Subject: record.Subject, Origin: record.Origin, Run: run.ID, State: run.State()}
+			for _, r.Time = range slices.Compact([]int64{run.Start, run.End}) {
+				t.estimated = append(t.estimated, new(r))
+			}
+		}
+	}
+	return nil
+}
+
+func runsOf(reports []*journal.Report) map[graph.RunKey][]*journal.Report {
+	runs := map[graph.RunKey][]*journal.Report{}
+	for _, r := range reports {
+		runs[r.RunKey()] = append(runs[r.RunKey()], r)
+	}
+	return runs
+}
+
+// displacedRuns is how many runs on either side of a retracted one may have been pruned because of it.
+const displacedRuns = 17
+
+// task returns the task graph.Retract of a target.
+func (x *retraction) task(t *target) graph.Delta {
+	d := graph.Delta{Task: graph.Retract, Subject: t.subject, Origin: t.origin, Time: plan.Forever}
+	d.Retraction = &graph.Retraction{Days: x.emptiedDays(t)}
+	lost, kept := runsOf(t.lost()), runsOf(t.kept)
+
+	all := slices.Concat(t.lost(), t.kept)
+	slices.SortStableFunc(all, func(a, b *journal.Report) int { return cmp.Compare(a.Time, b.Time) })
+	var order []graph.RunKey
+	seen, reportsStarts := map[graph.RunKey]bool{}, false
+	for _, r := range all {
+		k := r.RunKey()
+		if !seen[k] {
+			seen[k], order = true, append(order, k)
+		}
+		if lost[k] != nil {
+			d.Time = min(d.Time, r.Time)
+		}
+		reportsStarts = reportsStarts || r.State == graph.Started
+	}
+
+	isLost := func(k graph.RunKey) bool { return lost[k] != nil }
+	for i, k := range order {
+		near := order[max(i-displacedRuns, 0):min(i+displacedRuns, len(order))]
+		switch {
+		case isLost(k):
+			d.Retraction.Runs = append(d.Retraction.Runs, k)
+		case i < len(order)-displacedRuns && !slices.ContainsFunc(near, isLost):
+			continue
+		case reportsStarts && kept[k][0].State != graph.Started && kept[k][0].Arrived < x.since+calendar.DayLength:
+			continue // the journal begins in the middle of this run
+		}
+		for _, r := range kept[k] {
+			report := r.Delta
+			report.Observed = nil
+			d.Retraction.Kept = append(d.Retraction.Kept, report)
+		}
+	}
+	return d
+}
+
+// emptiedDays returns the starts of the days on which a target has no run but those that it loses.
+func (x *retraction) emptiedDays(t *target) []int64 {
+	days := map[int64]bool{}
+	for _, r := range t.retracted {
+		// Before the journal, a job that existed may have had runs which are no longer stored.
+		if r.Time >= x.since || r.Time < t.firstOther {
+			days[calendar.DayOf(r.Time).Start()] = true
+		}
+	}
+	if n := len(t.estimated); n > 0 {
+		for day := calendar.DayOf(t.estimated[0].Time); day <= calendar.DayOf(t.estimated[n-1].Time); day++ {
+			days[day.Start()] = true
+		}
+	}
+	for _, r := range t.kept {
+		if r.Run != "" && r.State != graph.Deleting {
+			delete(days, calendar.DayOf(r.Time).Start())
+		}
+	}
+	return slices.Sorted(maps.Keys(days))
+}
