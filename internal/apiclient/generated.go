@@ -21,27 +21,6 @@ type AcceptRegionResponse struct {
 // GetAnswer returns AcceptRegionResponse.Answer, and is useful for accessing the field via an interface.
 func (v *AcceptRegionResponse) GetAnswer() Change { return v.Answer }
 
-// Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
-type Activity string
-
-const (
-	// It has a definition, or recurs at its own rhythm.
-	ActivityActive Activity = "ACTIVE"
-	// It has missed several of its turns while other jobs of its reporter ran.
-	ActivityDormant Activity = "DORMANT"
-	// It ran on one occasion, some time ago, and has no definition.
-	ActivityOneOff Activity = "ONE_OFF"
-	// The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
-	ActivityEnded Activity = "ENDED"
-)
-
-var AllActivity = []Activity{
-	ActivityActive,
-	ActivityDormant,
-	ActivityOneOff,
-	ActivityEnded,
-}
-
 // Affected includes the requested fields of the GraphQL type Affected.
 // The GraphQL type's documentation follows.
 //
@@ -4935,7 +4914,7 @@ type RetireJobsAnswerJobsIdleJob struct {
 	// Its environment, or null for production.
 	Environment string `json:"environment"`
 	// Its activity before the retirement.
-	Activity Activity `json:"activity"`
+	Activity string `json:"activity"`
 	// When its last run began.
 	LastRunAt time.Time `json:"lastRunAt"`
 }
@@ -4953,7 +4932,7 @@ func (v *RetireJobsAnswerJobsIdleJob) GetName() string { return v.Name }
 func (v *RetireJobsAnswerJobsIdleJob) GetEnvironment() string { return v.Environment }
 
 // GetActivity returns RetireJobsAnswerJobsIdleJob.Activity, and is useful for accessing the field via an interface.
-func (v *RetireJobsAnswerJobsIdleJob) GetActivity() Activity { return v.Activity }
+func (v *RetireJobsAnswerJobsIdleJob) GetActivity() string { return v.Activity }
 
 // GetLastRunAt returns RetireJobsAnswerJobsIdleJob.LastRunAt, and is useful for accessing the field via an interface.
 func (v *RetireJobsAnswerJobsIdleJob) GetLastRunAt() time.Time { return v.LastRunAt }
