@@ -211,7 +211,8 @@ func TestVariantsDependOnNoOrderOrRestart(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 3))
 			lines := randomVariants(random, 48)
-			atOnce, shaken := start(t, vfs.NewMem(), "data", reconciling()), start(t, vfs.NewMem(), "data", reconciling())
+			atOnce := start(t, vfs.NewMem(), "data", reconciling())
+			shaken := start(t, vfs.NewMem(), "data", reconciling())
 			atOnce.append(reportsOf(lines...)...)
 			atOnce.settle()
 
@@ -232,7 +233,8 @@ func TestVariantsDependOnNoOrderOrRestart(t *testing.T) {
 				if day > 0 {
 					at.AsOf = startOfDay(day).Add(time.Minute)
 				}
-				if got, want := shaken.describeAll("t0, t1, t2", at), atOnce.describeAll("t0, t1, t2", at); got != want {
+				got, want := shaken.describeAll("t0, t1, t2", at), atOnce.describeAll("t0, t1, t2", at)
+				if got != want {
 					t.Fatalf("as of day %d: got %s, want %s, after\n%s", day, got, want, strings.Join(lines, "\n"))
 				}
 			}

@@ -37,7 +37,8 @@ func (r *Record) shownAt(at int64) Record {
 
 // planActivity plans a task graph.SetActivity. It changes no row, but readers see it.
 func (s *State) planActivity(old *Contribution, d *graph.Delta) Planned {
-	if old == nil || len(old.Record.Runs) == 0 || old.Record.Activity == d.Activity && old.Record.InactiveSince == d.Time {
+	if old == nil || len(old.Record.Runs) == 0 ||
+		old.Record.Activity == d.Activity && old.Record.InactiveSince == d.Time {
 		return Planned{}
 	}
 	next, key := *old, old.Record.Key()

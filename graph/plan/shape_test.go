@@ -25,7 +25,8 @@ func TestRunsOfEarlierReleasesGetShapesAndDays(t *testing.T) {
 	for i, sql := range []string{"select 1 from a", "select 2 from b", "select 3 from a"} {
 		d, at := graph.Delta{Content: graph.Content{SQL: sql}}, int64(i+1)*1e14
 		encoded, hash := d.Seal()
-		run := Run{ID: fmt.Sprint(i), Start: at, End: at, Complete: at, ContentHash: hash, Parts: []Part{{hash, at, at}}}
+		run := Run{ID: fmt.Sprint(i), Start: at, End: at, Complete: at, ContentHash: hash}
+		run.Parts = []Part{{hash, at, at}}
 		record.Runs, parts[hash] = append(record.Runs, run), encoded
 	}
 	runs, contents, err := NewContribution(record, parts).Shapes()

@@ -8,8 +8,8 @@ import (
 
 // Most deltas repeat the run before them, or at least follow it. They are planned with few parts, or none.
 
-// position returns the index of d's run, or len(r.Runs) if it is new. plain is false if d or an existing run is a special
-// case: a deletion, streaming, muted, or not part of a run.
+// position returns the index of d's run, or len(r.Runs) if it is new. plain is false if d or an existing run is a
+// special case: a deletion, streaming, muted, or not part of a run.
 func (r *Record) position(d *graph.Delta) (at int, plain bool) {
 	if len(r.Runs) == 0 || d.Run == "" || d.State == graph.Deleting || d.Task != graph.Report || d.Content.Streaming {
 		return 0, false
@@ -44,7 +44,8 @@ func (r *Record) repeats(d *graph.Delta, part uint64) (drop int, ok bool) {
 		return 0, false // it may not be the newest
 	case at == n-1:
 		run := &r.Runs[at]
-		if d.Time < run.Start || run.Failed > 0 || d.State == graph.Failed || d.State == graph.Aborted || len(run.Parts) > 1 || len(run.Parts) == 1 && run.Parts[0].Hash != part {
+		if d.Time < run.Start || run.Failed > 0 || d.State == graph.Failed || d.State == graph.Aborted ||
+			len(run.Parts) > 1 || len(run.Parts) == 1 && run.Parts[0].Hash != part {
 			return 0, false
 		}
 		if run.effective() {
@@ -102,8 +103,8 @@ func (r *Record) appends(d *graph.Delta) bool {
 	return at == n && d.Time > last.Start || at == n-1 && d.Time >= last.Start && !last.effective()
 }
 
-// NewestParts returns the parts of the newest run and of the newest effective ones with their siblings and variants: what
-// planning a delta that appends needs.
+// NewestParts returns the parts of the newest run and of the newest effective ones with their siblings and variants:
+// what planning a delta that appends needs.
 func (r *Record) NewestParts() []uint64 {
 	n := len(r.Runs)
 	if n == 0 {

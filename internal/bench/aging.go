@@ -65,6 +65,8 @@ type agingPlatform struct {
 	server *benchServer
 	// streamed is the end of the change stream on the day before.
 	streamed uint64
+	// arrived has the last key in the journal of arrivals for each day within the retention.
+	arrived []string
 }
 
 // age simulates a platform, and returns its costs after some days.
@@ -159,6 +161,7 @@ func (p *agingPlatform) passDay(ctx context.Context) error {
 	horizon := p.Now().Add(-agingRetention)
 	expireRuns := func(state ingest.State, _ time.Time) ingest.Expired {
 		runs.Expire(state, horizon)
+		p.expireArrivals(state)
 		return ingest.Expired{}
 	}
 	if _, err := s.Store.Sync(); err != nil {
@@ -169,6 +172,25 @@ func (p *agingPlatform) passDay(ctx context.Context) error {
 	p.streamed = last
 	return errors.Join(err, s.Store.TrimStream(ctx, yesterday), s.Node.ForgetOnce(ctx, p.Now(), horizon),
 		s.Node.SweepOnce(ctx, horizon), s.Node.ExpireStateOnce(ctx, p.Now(), expireRuns))
+}
+
+// expireArrivals ends a day in the region's journal, and removes the days before the retention. Its keys have the real
+// time of arrival, by which the whole year is within one week.
+func (p *agingPlatform) expireArrivals(state ingest.State) {
+	const prefix = "sent/week/"
+	last := prefix
+	if n := len(p.arrived); n > 0 {
+		last = p.arrived[n-1]
+	}
+	state.Scan(last, ingest.PrefixEnd(prefix), func(key string, _ []byte) bool {
+		last = key
+		return true
+	})
+	p.arrived = append(p.arrived, last)
+	if len(p.arrived) > int(agingRetention/(24*time.Hour)) {
+		state.DeleteRange(prefix, p.arrived[0])
+		p.arrived = p.arrived[1:]
+	}
 }
 
 // jobsPerFeed is for how many jobs of the simulation there is one pair of those in datedEvents.

@@ -41,7 +41,8 @@ func (s Server) post(ctx context.Context, path, body string, into any) error {
 func (s Server) Send(ctx context.Context, events []string) error {
 	for batch := range slices.Chunk(events, 1000) {
 		var result struct{ Summary struct{ Successful int } }
-		if err := s.post(ctx, "/api/v1/lineage/batch?wait=applied", "["+strings.Join(batch, ",")+"]", &result); err != nil {
+		body := "[" + strings.Join(batch, ",") + "]"
+		if err := s.post(ctx, "/api/v1/lineage/batch?wait=applied", body, &result); err != nil {
 			return err
 		}
 		if result.Summary.Successful != len(batch) {

@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -162,17 +163,13 @@ func neighbourhood(ctx context.Context, v view.View, q doubt.PendingQuery) (map[
 			}
 			return nil
 		})
-		if failed == nil {
-			failed = err
-		}
+		failed = cmp.Or(failed, err)
 		return to
 	}
 	stores := func(names []graph.ID) (stores []graph.ID) {
 		for _, name := range names {
 			node, err := v.Resolve(ctx, name)
-			if failed == nil {
-				failed = err
-			}
+			failed = cmp.Or(failed, err)
 			near[node] = name
 			if node.Kind() == graph.DataStoreKind {
 				stores = append(stores, node)

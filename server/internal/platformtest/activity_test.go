@@ -41,14 +41,14 @@ func TestAnswersOverMonths(t *testing.T) {
 			affected { node { name } effect activity } doubts { kind } } }`
 	}
 	lineage := func(table, filter string) string {
-		return `{ lineage(of: {namespace: "db", name: "` + table + `"}, direction: DOWNSTREAM, filter: {` + filter + `}) {
-			nodes { node { name } } edges { activity } } }`
+		return `{ lineage(of: {namespace: "db", name: "` + table + `"}, direction: DOWNSTREAM,
+			filter: {` + filter + `}) { nodes { node { name } } edges { activity } } }`
 	}
 	for _, url := range []string{s.alone.url, s.url} {
 		servertest.Settle(t, url)
 		for query, want := range map[string]struct{ has, lacks string }{
-			impact("raw.fees"): {`{ods.fees},BREAKS,ACTIVE},{{ads.campaign},CHANGES,DORMANT},{{ads.mail},CHANGES,DORMANT}],[]`,
-				"fines"},
+			impact("raw.fees"): {`{ods.fees},BREAKS,ACTIVE},{{ads.campaign},CHANGES,DORMANT},` +
+				`{{ads.mail},CHANGES,DORMANT}],[]`, "fines"},
 			impact("raw.old"):                                  {`{[],[]}`, "errors"},
 			impact("raw.new"):                                  {`{[],[{LAPSED}]}`, "errors"},
 			lineage("raw.fees", ""):                            {"DORMANT", "fines"},
@@ -56,12 +56,15 @@ func TestAnswersOverMonths(t *testing.T) {
 			lineage("raw.fines", ""):                           {"ONE_OFF", "fees"},
 			lineage("raw.fines", `environments: "production"`): {"ods.fines", "dbt_pr"},
 
-			`{ incidents { nodes { cause { node { name } } } } }`:                                {"{[]}", "campaign"},
-			`{ rootCause(of: {name: "ads.campaign"}) { suspects { cause { node { name } } } } }`: {"{campaign}", "old"},
-			`{ report(name: "unused") { rows { node { name } } } }`:                              {"ods.fees", "ads.campaign"},
-			`{ node(of: {namespace: "night", name: "old"}) { ... on Process { activity } } }`:    {"ENDED", "errors"},
+			`{ incidents { nodes { cause { node { name } } } } }`: {"{[]}", "campaign"},
+			`{ rootCause(of: {name: "ads.campaign"}) {
+				suspects { cause { node { name } } } } }`: {"{campaign}", "old"},
+			`{ report(name: "unused") { rows { node { name } } } }`: {"ods.fees", "ads.campaign"},
+			`{ node(of: {namespace: "night", name: "old"}) {
+				... on Process { activity } } }`: {"ENDED", "errors"},
 			`{ node(of: {namespace: "night", name: "sync"}) { ... on Process { variants {
-				reads { name } writes { name } intervalSeconds } } } }`: {"{[{raw.fees}],[{ods.fees}],86400}", "errors"},
+				reads { name } writes { name }
+				intervalSeconds } } } }`: {"{[{raw.fees}],[{ods.fees}],86400}", "errors"},
 		} {
 			until(t, func() string {
 				answer := servertest.PostQuery(t, url, query)

@@ -68,7 +68,7 @@ func TestSimulatedYear(t *testing.T) {
 	}
 	for name, score := range map[string]simyear.Score{"one server": alone, "regions": federated} {
 		if score.Recall() < 0.99 || score.Precision() < 0.98 || score.Expected < jobs {
-			t.Errorf("%s: the recall is %.3f, and the precision %.3f: %+v", name, score.Recall(), score.Precision(), score)
+			t.Errorf("%s: recall %.3f, precision %.3f: %+v", name, score.Recall(), score.Precision(), score)
 		}
 	}
 }
