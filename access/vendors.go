@@ -13,7 +13,7 @@ import (
 var entraIssuer = regexp.MustCompile(`^https://(login\.microsoftonline\.(com|us)|sts\.windows\.net|` +
 	`login\.partner\.microsoftonline\.cn|[^./]+\.ciamlogin\.com)/`)
 
-// errEntraVersion is told to the client, since nothing else shows what is wrong with its token.
+// errEntraVersion is returned to the client, since nothing else shows what is wrong with its token.
 var errEntraVersion = Refuse(ErrUnauthenticated, "this is a version 1 token of Entra ID, and the server expects "+
 	"version 2: set requestedAccessTokenVersion to 2 in the manifest of the application")
 

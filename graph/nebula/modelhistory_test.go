@@ -22,7 +22,7 @@ import (
 )
 
 // A testRegion is a region on a store, so that jobs are joined, flows removed and reused names told apart as in a
-// server. Its model is updated only when the test says so.
+// server. Its model is updated only when the test asks for it.
 type testRegion struct {
 	*testStore
 	t    *testing.T

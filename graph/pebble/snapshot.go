@@ -60,11 +60,15 @@ func (s *Snapshot) Flows(ctx context.Context, layer graph.Layer,
 	return s.rows.AllFlows(ctx, layer, graph.Downstream, emit)
 }
 
-// ColumnPath returns the path of a column that was ever mentioned, in the case in which some data store has it.
+// ColumnPath returns the path of a column that was ever mentioned, in the case in which some data store has it. It
+// returns a graph.NotFoundError if the path has been forgotten.
 func (s *Snapshot) ColumnPath(column graph.ID) (string, error) {
 	b, err := get(s.rows.snap, inSpace(spaceName).id(pathID(column)))
 	if err != nil {
 		return "", err
+	}
+	if b == nil {
+		return "", &graph.NotFoundError{What: "the path of column " + column.String()}
 	}
 	n, err := graph.DecodeName(b)
 	if err != nil {

@@ -200,7 +200,11 @@ func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err er
 		if e.Schemas, err = schemaChanges(ctx, r.Node.Background(), e.Edits.Schemas); err != nil {
 			return err
 		}
-		if err := addPaths(b, snapshot, e.Edits.Flows); err != nil {
+		err = addPaths(b, snapshot, e.Edits.Flows)
+		if _, isForgotten := errors.AsType[*graph.NotFoundError](err); isForgotten {
+			return &bus.CursorError{Reason: bus.ErrExpired, Cursor: b.Cursor, Newest: b.Head}
+		}
+		if err != nil {
 			return err
 		}
 		b.Entries, b.Cursor = append(b.Entries, e), entries[i].Cursor()
