@@ -116,7 +116,9 @@ func (s *sharer) settle(ctx context.Context, index *border.Index, nodes []graph.
 	for _, a := range answers {
 		for _, own := range a.value {
 			node := index.Node(own.Name)
-			all[node] = shared.Life{Dropped: max(all[node].Dropped, own.Dropped), Written: max(all[node].Written, own.Written)}
+			all[node] = shared.Life{
+				Dropped: max(all[node].Dropped, own.Dropped), Written: max(all[node].Written, own.Written),
+			}
 		}
 	}
 	lives := map[string][]shared.Life{}

@@ -27,7 +27,9 @@ func Dump(ctx context.Context, v view.View, ids []graph.ID) (string, error) {
 		if s.Content != nil {
 			content = graph.AppendContent(nil, s.Content)
 		}
-		lines = append(lines, fmt.Sprintf("%+v %x %v %d", s.Record, content, s.Provisional, s.From))
+		variation := s.Record.Variation
+		s.Record.Variation = nil // it would be printed as its address
+		lines = append(lines, fmt.Sprintf("%+v %+v %x %v %d", s.Record, variation, content, s.Provisional, s.From))
 		return nil
 	}); err != nil {
 		return "", err

@@ -140,14 +140,15 @@ func (m *Model) Apply(_ context.Context, b plan.Batch) error {
 	return nil
 }
 
-// ForgetScopes leaves the runs as 25457b2 and earlier releases have stored them: without whether they have named datasets.
+// ForgetScopes leaves the runs as 25457b2 and earlier releases have stored them: without whether they have named datasets,
+// their shapes and their days.
 func (m *Model) ForgetScopes() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for k, r := range m.records {
-		r.Runs = slices.Clone(r.Runs)
+		r = plan.Record{Subject: r.Subject, Origin: r.Origin, Runs: slices.Clone(r.Runs), Bindings: r.Bindings, Removals: r.Removals}
 		for i := range r.Runs {
-			r.Runs[i].Scope, r.Runs[i].Muted = plan.ScopeUnknown, false
+			r.Runs[i].Scope, r.Runs[i].Muted, r.Runs[i].Shape = plan.ScopeUnknown, false, 0
 		}
 		m.records[k] = r
 	}
