@@ -72,12 +72,15 @@ type trial struct {
 	dropped map[graph.ID]bool
 	// outputs are the data stores that the changed contributions write, before or afterwards.
 	outputs map[graph.ID]bool
+	// gained has the contents of the runs that are new to each contribution.
+	gained map[graph.Key][]*graph.Content
 }
 
 func (n *Node) newTrial(v view.View) *trial {
 	return &trial{
 		node: n, view: v, state: plan.NewState(), before: map[graph.Key]*graph.Content{},
 		names: map[graph.ID]graph.Name{}, dropped: map[graph.ID]bool{}, outputs: map[graph.ID]bool{},
+		gained: map[graph.Key][]*graph.Content{},
 	}
 }
 
@@ -100,6 +103,9 @@ func (t *trial) add(ctx context.Context, d *graph.Delta) (err error) {
 		p, err = plan.LoadAndPlan(ctx, t.node.store, t.state, d)
 	}
 	if p.Change != nil {
+		if d.Run != "" && d.State != graph.Failed && len(p.Change.PutParts) > 0 {
+			t.gained[key] = append(t.gained[key], &d.Content)
+		}
 		for _, e := range p.Change.Deletions {
 			t.dropped[e.Node] = e.Deletions.At(plan.Forever) != nil
 		}
@@ -164,13 +170,28 @@ func (t *trial) describe(ctx context.Context, diff *undo.Difference, vanishes fu
 		if err != nil {
 			return err
 		}
-		if before == after || before != nil && after != nil && before.Equal(after) {
+		isSame := before == after || before != nil && after != nil && before.Equal(after)
+		if isSame && len(t.gained[key]) == 0 {
 			continue
 		}
 		was, is := t.outline(ctx, subject, before, usedBefore), t.outline(ctx, subject, after, used)
 		lines := slices.Concat(details[key.Subject], lacking("- ", was, is), lacking("+ ", is, was))
 		if before != nil && after != nil && before.SQL != after.SQL {
 			lines = append(lines, "different SQL")
+		}
+
+		// Which other runs count is only concluded afterwards.
+		var others []string
+		for i := 0; i < len(t.gained[key]) && after != nil; i++ {
+			others = append(others, lacking("", t.outline(ctx, subject, t.gained[key][i], used), is)...)
+		}
+		slices.Sort(others)
+		lines = append(lines, lacking("+ in some runs: ", slices.Compact(others), was)...)
+		if isSame && len(lines) == 0 {
+			continue
+		}
+		if t.state.Contribution(key).Record.MayVary() && before != nil {
+			diff.Warn("The runs of a job differ. What only some use is in its lineage if they are a variant.")
 		}
 		details[key.Subject], changed[key] = lines, true
 	}

@@ -77,7 +77,11 @@ func (n *Node) idleJobs(ctx context.Context, v view.View, processes []graph.ID, 
 	for i, name := range names {
 		state := index.Job(ids[i])
 		job := undo.Job{Name: name, Activity: state.Activity, LastRun: state.LastRun}
-		job.Environment = n.environmentOf(name)
+		environment, err := n.environmentOfOutputs(ctx, v, ids[i])
+		if err != nil {
+			return result, err
+		}
+		job.Environment = cmp.Or(n.environmentOf(name), environment)
 		inEnvironment := q.Environment == "" || q.Environment == cmp.Or(job.Environment, undo.Production) ||
 			job.Environment != "" && wildcard.Match(q.Environment, job.Environment)
 		switch {
@@ -91,6 +95,23 @@ func (n *Node) idleJobs(ctx context.Context, v view.View, processes []graph.ID, 
 	}
 	result.Count = len(result.Jobs)
 	return result, nil
+}
+
+// environmentOfOutputs returns the environment that all outputs of a job are in, or "".
+func (n *Node) environmentOfOutputs(ctx context.Context, v view.View, job graph.ID) (string, error) {
+	outputs, _, err := view.Uses(ctx, v, []graph.ID{job}, graph.Downstream)
+	if err != nil {
+		return "", err
+	}
+	var all []string
+	_, err = v.Nodes(ctx, outputs[job], view.WantUncached, func(store view.Node) error {
+		all = append(all, n.environmentOf(store.Name))
+		return nil
+	})
+	if len(slices.Compact(all)) != 1 {
+		return "", err
+	}
+	return all[0], err
 }
 
 // retiring returns the deletions of an inactive job. They have the time at which it became inactive, so a run that

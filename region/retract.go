@@ -132,7 +132,18 @@ func (x *retraction) preview(ctx context.Context, v view.View) error {
 	if _, err := x.observationTasks(ctx); err != nil { // for its caveat
 		return err
 	}
-	return trial.describe(ctx, &x.result.Difference, func(graph.ID) bool { return true })
+	return trial.describe(ctx, &x.result.Difference, func(id graph.ID) bool { return x.isOnlyInTargets(ctx, v, id) })
+}
+
+// isOnlyInTargets reports whether no other contribution has ever mentioned a name. One that has ended keeps the name,
+// and may even return.
+func (x *retraction) isOnlyInTargets(ctx context.Context, v view.View, name graph.ID) bool {
+	h, err := view.HistoryOf(ctx, v, name, maxRemains+2*len(x.targets))
+	return err == nil && !slices.ContainsFunc(h.Contributions, func(c *plan.Contribution) bool {
+		k := c.Record.Key()
+		k.Origin, _ = graph.SourceOrigin(k.Origin)
+		return x.targets[k] == nil && !isConclusion(k.Origin) && graph.System(k.Origin) != graph.RuleOrigin
+	})
 }
 
 // survey notes the names that a target mentions, also in what is derived from it. It changes from a time on.
@@ -157,6 +168,9 @@ func (x *retraction) survey(ctx context.Context, v view.View, t *target, from in
 		for _, run := range c.Record.Runs {
 			if c.Record.Origin == t.origin && lost[run.Key()] == nil {
 				t.firstOther = min(t.firstOther, run.Start)
+				if !run.Retires() {
+					t.lastOther = max(t.lastOther, run.End)
+				}
 			}
 		}
 	}

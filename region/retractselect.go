@@ -28,8 +28,9 @@ type target struct {
 	estimated []*journal.Report
 	// mentions has the names in its contents if it has such runs.
 	mentions []graph.ID
-	// firstOther is the start of its first stored run that is not retracted, or plan.Forever.
-	firstOther int64
+	// firstOther is the start of its first stored run that is not retracted, or plan.Forever. lastOther is the end of
+	// the last.
+	firstOther, lastOther int64
 }
 
 func (t *target) lost() []*journal.Report { return slices.Concat(t.retracted, t.estimated) }
@@ -228,7 +229,7 @@ func (x *retraction) emptiedDays(t *target) []int64 {
 	days := map[int64]bool{}
 	for _, r := range t.retracted {
 		// Before the journal, a job that existed may have had runs which are no longer stored.
-		if r.Time >= x.since || r.Time < t.firstOther {
+		if r.Time >= x.since || r.Time < t.firstOther || r.Time > t.lastOther {
 			days[calendar.DayOf(r.Time).Start()] = true
 		}
 	}

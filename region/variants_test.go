@@ -1,6 +1,7 @@
 package region
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -161,6 +162,16 @@ func TestVariantThatItsOwnAliasEndsStaysEnded(t *testing.T) {
 	r.settle()
 	if got, last := r.describe("t", view.At{}), r.node.Status().Last; got != "t < s2" || last > 3 {
 		t.Errorf("got %s after %d entries", got, last)
+	}
+}
+
+func TestPreviewShowsWhatOlderRunsUse(t *testing.T) {
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	r.append(reportsOf("50 j: s1 > t")...)
+	asReported := func(_ context.Context, deltas []graph.Delta) []graph.Delta { return deltas }
+	diff, err := r.node.Preview(t.Context(), nil, [][]graph.Delta{reportsOf("1 j: s2 > t")}, asReported, false)
+	if err != nil || !strings.Contains(fmt.Sprint(diff.Changes), "+ in some runs: reads s2") {
+		t.Errorf("got %+v, %v", diff, err)
 	}
 }
 

@@ -69,6 +69,12 @@ func deliveries(h *runs.History) (all []delivery) {
 			all = append(all, delivery{timeOf(r.Start), timeOf(r.End)})
 		}
 	}
+	if len(all) > 0 && len(h.Skips) > 0 { // a turn in which nothing was to be done is not missing
+		for _, at := range h.Skips {
+			all = append(all, delivery{timeOf(at), timeOf(at)})
+		}
+		slices.SortStableFunc(all, func(a, b delivery) int { return a.start.Compare(b.start) })
+	}
 	var fresh, ascending []delivery
 	seen, highest := map[string]bool{}, ""
 	for _, w := range h.Writes {

@@ -36,7 +36,7 @@ var layout = map[string][]string{
 	// Ways in. SQL knows no graph.
 	"ingest":             {"graph", "internal/mention"},
 	"ingest/application": {"graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
-	"ingest/openlineage": {"graph", "ingest", "ingest/naming", "internal/budget"},
+	"ingest/openlineage": {"internal/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
@@ -97,7 +97,7 @@ var layout = map[string][]string{
 	"impact/repository": {"internal/dbttarget", "impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.
-	"ingest/runs":       {"graph", "graph/codec", "ingest", "internal/mention", "internal/runuse"},
+	"ingest/runs":       {"internal/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/runuse"},
 	"analysis/health":   {"internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/runuse"},
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
@@ -163,13 +163,14 @@ var layout = map[string][]string{
 
 	// A region.
 	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
-	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log", "internal/dated"},
+	"region/internal/reconcile": {"internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log", "internal/dated"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
-	"region/internal/jobs":      {"graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
+	"region/internal/jobs":      {"internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
 	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
 	"internal/jobstate":         {"graph", "graph/plan", "graph/view"},
 	"internal/simyear":          {},
+	"internal/skipped":          {"graph"},
 	"internal/calendar":         {"graph/codec"},
 	"region/log":                {"graph", "graph/pebble/disk"},
 	"region/bus":                {"graph", "graph/plan"},

@@ -180,7 +180,7 @@ func (h *tagHistory) setJob(id int) {
 	h.jobs[id], h.steps = job, append(h.steps, fmt.Sprintf("job %d: %+v", id, job))
 	output := h.with(job.output, "facets", map[string]any{"columnLineage": map[string]any{"fields": fields}})
 	h.send(id, map[string]any{
-		"job": h.job(id), // without a run it is a definition, which replaces the last one and has no variants
+		"job":    h.job(id), // without a run it is a definition, which replaces the last one and has no variants
 		"inputs": slices.Collect(maps.Values(inputs)), "outputs": []any{output},
 	})
 }

@@ -15,6 +15,8 @@ import (
 
 // undoOptions are the flags that retract and retire share.
 type undoOptions struct {
+	// firstStep is what a preview lacks for --apply, as the beginning of a sentence.
+	firstStep              string
 	connect                func() client
 	namespace, region, why string
 	apply, asJSON          bool
@@ -67,7 +69,7 @@ func (o *undoOptions) show(a asker, count int, gaps []apiclient.Gap, print func(
 		print(w)
 		printMissing(w, apiclient.Truncation{}, gaps, nil)
 		if !o.apply && count > 0 {
-			w.line("This is a preview. To make the change, add --apply.")
+			w.line("This is a preview. To make the change, %sadd --apply.", o.firstStep)
 		}
 	}))
 	if o.apply && len(gaps) > 0 {
@@ -100,6 +102,9 @@ func retractCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 				return err
 			case since.IsZero():
 				return wrongFlags("--since is required: the time from which the reports arrived, such as 2h")
+			}
+			if source+token+o.namespace == "" {
+				o.firstStep = "select a --source, --token-name or --namespace, and "
 			}
 			a := o.asker(out)
 			r, err := apiclient.Retract(ctx, a, source, token, o.namespace, *since, until,

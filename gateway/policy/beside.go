@@ -85,6 +85,7 @@ func (v *View) history(h *runs.History, s *secrets) *runs.History {
 		return nil
 	}
 	shown := &runs.History{Runs: slices.Clone(h.Runs), Writes: slices.Clone(h.Writes), Checks: slices.Clone(h.Checks), Plan: h.Plan, Cut: h.Cut}
+	shown.Skips = h.Skips
 	// What a hidden process reports about a visible data store is hidden, too.
 	reportedBy := func(process graph.ID) *secrets {
 		if v.hides(process) {

@@ -3,8 +3,10 @@ package openlineage
 import (
 	"regexp"
 	"strings"
+	"time"
 
 	"headwater/graph"
+	"headwater/internal/skipped"
 )
 
 // An airflowTask holds facet airflow.
@@ -49,4 +51,40 @@ func (t *airflowTask) upstreamJobs(job graph.Name) (jobs []graph.Name) {
 		}
 	}
 	return jobs
+}
+
+// A skippedTask is one that has not run in a run of its DAG.
+type skippedTask struct {
+	id        string
+	onPurpose bool
+}
+
+// airflowStateMember reads facet airflowState, with which the run of a DAG ends.
+func airflowStateMember(r *reader, tasks *[]skippedTask) {
+	if string(r.name) != "tasksState" || r.kind() != '{' {
+		r.skip()
+		return
+	}
+	r.object()
+	for r.nextMember() {
+		id := string(r.name)
+		if r.kind() != '"' {
+			r.skip()
+		} else if state := r.str(); state == "skipped" || state == "upstream_failed" {
+			*tasks = append(*tasks, skippedTask{id, state == "skipped"})
+		}
+	}
+}
+
+// observeSkipped adds to the delta of a DAG's run that some of its tasks still exist, although they send no events.
+func observeSkipped(d *graph.Delta, tasks []skippedTask) {
+	for _, t := range tasks {
+		job := d.Subject
+		job.Name += "." + t.id
+		if job.Check() == nil {
+			// Airflow also skips the open tasks of a run that has timed out.
+			facet := skipped.Facet{Time: time.Unix(0, d.Time).UTC(), OnPurpose: t.onPurpose && d.State == graph.Completed}
+			d.Observed = append(d.Observed, facet.Observation(job))
+		}
+	}
 }

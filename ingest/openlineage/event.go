@@ -156,6 +156,9 @@ func (e *event) result(received time.Time) ingest.Decoded {
 			deltas[i].Origin = OriginForwarded
 		}
 	}
+	if e.present[partJob] {
+		observeSkipped(&deltas[0], e.run.skipped)
+	}
 	d := ingest.Decoded{Deltas: deltas}
 	d.Rejected, _ = e.faults.rejected(e.requires)
 	if clamped {

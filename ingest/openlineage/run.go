@@ -14,6 +14,7 @@ type run struct {
 	engine string
 	// airflow is set if the run is one of a task of Airflow.
 	airflow      airflowTask
+	skipped      []skippedTask
 	dependencies dependencies
 	deleted      []string
 	rawFacets    span
@@ -55,6 +56,8 @@ func (e *event) runFacet(name []byte) {
 		e.run.recordDeletion(graph.FactProcesses, status)
 	case "airflow":
 		_, raw = readFacet(e, &e.run.airflow, airflowMember)
+	case "airflowState":
+		_, raw = readFacet(e, &e.run.skipped, airflowStateMember)
 	case "processing_engine":
 		_, raw = readFacet(e, &e.run.engine, engineMember)
 	default:

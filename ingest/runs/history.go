@@ -26,6 +26,8 @@ import (
 type History struct {
 	// Runs are those of a process, sorted by their start.
 	Runs []Run `json:",omitempty"`
+	// Skips are the sorted times at which its scheduler has passed it over on purpose.
+	Skips []int64 `json:",omitempty"`
 	// Writes are those of a data store for which partitions or rows were reported, sorted by time.
 	Writes []Write `json:",omitempty"`
 	// Checks are sorted by time.
@@ -116,7 +118,7 @@ func Merge(a, b *History) *History {
 	}
 	m := &History{
 		Runs: slices.Concat(a.Runs, b.Runs), Writes: slices.Concat(a.Writes, b.Writes), Checks: slices.Concat(a.Checks, b.Checks),
-		Plan: cmp.Or(a.Plan, b.Plan), Cut: a.Cut || b.Cut,
+		Plan: cmp.Or(a.Plan, b.Plan), Cut: a.Cut || b.Cut, Skips: slices.Concat(a.Skips, b.Skips),
 	}
 	m.sort()
 	m.Runs = slices.CompactFunc(m.Runs, func(x, y Run) bool { return x.ID == y.ID })
@@ -124,6 +126,7 @@ func Merge(a, b *History) *History {
 }
 
 func (h *History) sort() {
+	slices.Sort(h.Skips)
 	slices.SortFunc(h.Runs, func(a, b Run) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID)) })
 	slices.SortStableFunc(h.Writes, func(a, b Write) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Run, b.Run)) })
 	slices.SortStableFunc(h.Checks, func(a, b Check) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Run, b.Run)) })
@@ -141,6 +144,7 @@ func (h *History) Between(from, through int64) *History {
 			part.Runs = append(part.Runs, r)
 		}
 	}
+	part.Skips = slices.DeleteFunc(slices.Clone(h.Skips), func(t int64) bool { return t < from || t > through })
 	part.Writes = slices.DeleteFunc(slices.Clone(h.Writes), func(w Write) bool { return w.Time < from || w.Time > through })
 	part.Checks = slices.DeleteFunc(slices.Clone(h.Checks), func(c Check) bool { return c.Time < from || c.Time > through })
 	return &part
@@ -201,6 +205,8 @@ func (h *History) addEvents(kind graph.Kind, events []event) {
 		}
 		at, known := index[key{e.by, e.run}]
 		switch {
+		case e.state == skipped && e.run == "":
+			h.Skips = append(h.Skips, e.time)
 		case kind == graph.ProcessKind:
 			if !known {
 				at, index[key{e.by, e.run}] = len(h.Runs), len(h.Runs)

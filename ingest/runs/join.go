@@ -84,7 +84,7 @@ func OfJob(names []*History) *History {
 			parts = append(parts, part{r, i})
 		}
 		job.Checks, job.Cut = append(job.Checks, h.Checks...), job.Cut || h.Cut
-		job.Plan = job.Plan.with(h.Plan)
+		job.Plan, job.Skips = job.Plan.with(h.Plan), append(job.Skips, h.Skips...)
 	}
 	slices.SortFunc(parts, func(a, b part) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID)) })
 

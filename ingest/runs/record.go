@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/codec"
 	"headwater/ingest"
+	skips "headwater/internal/skipped"
 )
 
 const (
@@ -79,6 +80,10 @@ func (r *Recorder) Record(d *graph.Delta) {
 					run.addRunFacet(name, facet)
 				}
 			})
+		default:
+			if f, ok := skips.In(seen); ok && f.OnPurpose {
+				r.add(seen.Name.ID(), &event{time: d.Time, state: skipped, rows: NoRows})
+			}
 		}
 	}
 	if run.skippedTests && run.state == graph.Failed && !slices.ContainsFunc(run.tests, func(t Test) bool { return !t.Passed }) {

@@ -30,9 +30,11 @@ const (
 type Report struct {
 	// Days are those on which the job has run, and Reporter those on which any job of its reporter has.
 	Days, Reporter calendar.Days
+	// Skipped is the last day on which its scheduler has passed it over, or 0.
+	Skipped calendar.Day
 	// Once is set if all its runs were within a day.
 	Once bool
-	// Interval is the longest one of the job's schedule, or 0 if it has none. It outranks the pauses between runs.
+	// Interval is the longest one of the job's schedule, or 0 if it has none. A task may run less often than its DAG.
 	Interval time.Duration
 	// Casual is set for a build of a pull request, a job in a sandbox, and a logged statement that creates a table.
 	Casual bool
@@ -42,14 +44,13 @@ type Report struct {
 // the day since which it has not been.
 func Judge(r Report) (graph.Activity, calendar.Day) {
 	// The job must have been absent for some days, and its reporter present on some of them.
-	state, last := graph.Dormant, r.Days.Last()
+	state, last := graph.Dormant, max(r.Days.Last(), r.Skipped)
 	days, reported := r.longestPause()
-	if r.Interval > 0 {
-		days = int((int64(r.Interval) + calendar.DayLength - 1) / calendar.DayLength)
-		reported = r.Reporter.Count(last-calendar.Day(days), last)
+	if scheduled := int((int64(r.Interval) + calendar.DayLength - 1) / calendar.DayLength); scheduled > days {
+		days, reported = scheduled, r.Reporter.Count(last-calendar.Day(scheduled), last)
 	}
 	wait, witnesses := max(missedTurns*days+1, minDormant), missedTurns*reported+1
-	if r.Once && r.Interval == 0 {
+	if r.Once && r.Interval == 0 && r.Skipped == 0 {
 		state, wait = graph.OneOff, oneOffAfter
 		if r.Casual {
 			wait = casualAfter

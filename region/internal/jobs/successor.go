@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/calendar"
+	"headwater/internal/skipped"
 )
 
 // A job that is renamed, or moved to another scheduler, reports neither. Its runs stop, and those of a new job begin
@@ -20,6 +21,9 @@ func (x *Examination) takenOver(p *process, old *report, q *process, next *repor
 		return 0
 	}
 	first, last := next.runs[0], next.runs[len(next.runs)-1]
+	if skipped.Last(x.graph.Facet(p.id, skipped.FacetName)) >= first {
+		return 0 // the two are branches of one DAG
+	}
 	sources := old.outputs[table].sources
 	doesTheSame := len(sources) > 0 && slices.Equal(sources, next.outputs[table].sources)
 

@@ -10,6 +10,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/calendar"
+	"headwater/internal/skipped"
 	"headwater/region/internal/activity"
 )
 
@@ -30,6 +31,7 @@ func addActivities(r *Reconciler) {
 // dirty implements stage.dirty.
 func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
 	due := func(job graph.ID) { mark(job, 0) }
+	eachSkipped(refreshes, due)
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil {
 			a.agenda.Add(r.Key.Subject, r.Record, due)
@@ -47,6 +49,18 @@ func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark
 			if e.From.Kind() == graph.ProcessKind {
 				due(e.From)
 				due(e.To)
+			}
+		}
+	}
+}
+
+// eachSkipped calls f with the jobs that some runs report to have passed over.
+func eachSkipped(refreshes []plan.Refresh, f func(job graph.ID)) {
+	for i := range refreshes {
+		for j := range refreshes[i].Observed {
+			o := &refreshes[i].Observed[j]
+			if _, ok := skipped.In(o); ok {
+				f(o.Name.ID())
 			}
 		}
 	}
@@ -139,6 +153,7 @@ func (a *activities) judge(g *jobGraph, job graph.ID, r *plan.Record) (graph.Act
 	report := activity.Report{Days: r.RunDays(), Reporter: a.agenda.Days(r)}
 	report.Once = report.Days.Last()-report.Days.First() <= 1 &&
 		r.Runs[len(r.Runs)-1].Start-r.Runs[0].Start < calendar.DayLength/2
+	report.Skipped = calendar.DayOf(skipped.Last(g.Facet(r.Subject.ID(), skipped.FacetName)))
 	if o.Interval != nil {
 		report.Interval = o.Interval(func(name string) []byte { return g.Facet(r.Subject.ID(), name) })
 	}

@@ -26,6 +26,7 @@ const (
 
 // dirtyJobs implements stage.dirty.
 func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+	eachSkipped(refreshes, func(job graph.ID) { mark(job, sameFlows) })
 	for i := range refreshes {
 		r := &refreshes[i]
 		switch {

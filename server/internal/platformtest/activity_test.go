@@ -23,6 +23,17 @@ func copies(job, from, to string, first, last int) (events []string) {
 	return events
 }
 
+// skips returns the events with which the nightly runs of an Airflow DAG end that have skipped a task.
+func skips(dag, task string, first, last int) (events []string) {
+	for day := first; day >= last; day-- {
+		at := time.Now().AddDate(0, 0, -day).Add(-time.Minute)
+		const format = `{"eventType":"COMPLETE","eventTime":%q,"job":{"namespace":"night","name":%q},"run":{` +
+			`"runId":"00000000-0000-4000-8000-%012d","facets":{"airflowState":{"tasksState":{%q:"skipped"}}}}}`
+		events = append(events, fmt.Sprintf(format, at.Format(time.RFC3339), dag, at.Unix(), task))
+	}
+	return events
+}
+
 func TestAnswersOverMonths(t *testing.T) {
 	s := newSpread(t, 1, "db")
 	for _, events := range [][]string{
@@ -31,6 +42,8 @@ func TestAnswersOverMonths(t *testing.T) {
 		copies("build", "ods.fines", "dbt_pr_7.fines", 9, 9),
 		copies("old", "raw.old", "dw.loans", 50, 21), copies("new", "raw.new", "dw.loans", 20, 2),
 		copies("new", "raw.newer", "dw.loans", 1, 0),
+		copies("dag.delta", "raw.delta", "dw.orders", 50, 11), copies("dag.full", "raw.full", "dw.orders", 10, 0),
+		skips("dag", "delta", 10, 0),
 	} {
 		batch := request{http.MethodPost, "/api/v1/lineage/batch", "[" + strings.Join(events, ",") + "]"}
 		s.send(batch, func(string) string { return "night" })
@@ -49,6 +62,7 @@ func TestAnswersOverMonths(t *testing.T) {
 		for query, want := range map[string]struct{ has, lacks string }{
 			impact("raw.fees"): {`{ods.fees},BREAKS,ACTIVE},{{ads.campaign},CHANGES,DORMANT},` +
 				`{{ads.mail},CHANGES,DORMANT}],[]`, "fines"},
+			impact("raw.delta"):                                {`{dw.orders},BREAKS,ACTIVE`, "errors"},
 			impact("raw.old"):                                  {`{[],[]}`, "errors"},
 			impact("raw.new"):                                  {`{[],[{LAPSED}]}`, "errors"},
 			lineage("raw.fees", ""):                            {"DORMANT", "fines"},
