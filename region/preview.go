@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -113,7 +114,7 @@ func (t *trial) add(ctx context.Context, d *graph.Delta) (err error) {
 	return err
 }
 
-// outline returns the inputs, outputs and columns of a content, which may be nil, in words. It adds the nodes that the
+// outline returns the inputs and outputs of a content, which may be nil, in words. It adds the nodes that the
 // content keeps in existence to a set.
 func (t *trial) outline(ctx context.Context, subject graph.Name, c *graph.Content, used map[graph.ID]bool) []string {
 	if c == nil {
@@ -136,17 +137,52 @@ func (t *trial) outline(ctx context.Context, subject graph.Name, c *graph.Conten
 			verb = "reads "
 		} else if d.Lifecycle == graph.LifecycleDrop {
 			verb = "drops "
+		} else if !d.RenamedFrom.IsZero() {
+			verb = "renames " + d.RenamedFrom.Name + " to "
 		}
 		if id != subject.ID() {
 			lines = append(lines, verb+d.Name.Name)
-			continue
-		}
-		for _, column := range d.Facts.Columns {
-			lines = append(lines, "column "+column.Path)
 		}
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)
+}
+
+// factsOf returns what a content, which may be nil, reports about the data stores that it writes or describes.
+func factsOf(c *graph.Content) map[graph.ID][]string {
+	facts := map[graph.ID][]string{}
+	for i := 0; c != nil && i < len(c.Writes); i++ {
+		var lines []string
+		f := &c.Writes[i].Facts
+		for _, column := range f.Columns {
+			lines = append(lines, "column "+column.Path)
+		}
+		for _, tag := range f.Tags {
+			lines = append(lines, strings.TrimSuffix("tag "+tag.Name+" on "+tag.Column, " on "))
+		}
+		for _, owner := range f.Owners {
+			lines = append(lines, "owner "+owner)
+		}
+		slices.Sort(lines)
+		facts[c.Writes[i].Name.ID()] = slices.Compact(lines)
+	}
+	return facts
+}
+
+// compareFacts adds the differences between two contents of a subject to the details of their data stores. A job that
+// stops describing a table takes nothing from it.
+func compareFacts(details map[graph.ID][]string, subject graph.ID, before, after *graph.Content) {
+	was, is := factsOf(before), factsOf(after)
+	for _, id := range graph.SortedSet(append(slices.Collect(maps.Keys(is)), subject)) {
+		if id != subject && len(is[id]) == 0 {
+			continue
+		}
+		for _, line := range slices.Concat(lacking("- ", was[id], is[id]), lacking("+ ", is[id], was[id])) {
+			if !slices.Contains(details[id], line) {
+				details[id] = append(details[id], line)
+			}
+		}
+	}
 }
 
 // lacking returns the lines of one sorted list that another lacks, each after a sign.
@@ -194,6 +230,7 @@ func (t *trial) describe(ctx context.Context, diff *undo.Difference, vanishes fu
 			diff.Warn("The runs of a job differ. What only some use is in its lineage if they are a variant.")
 		}
 		details[key.Subject], changed[key] = lines, true
+		compareFacts(details, key.Subject, before, after)
 	}
 
 	ids := slices.Concat(slices.Collect(maps.Keys(usedBefore)), slices.Collect(maps.Keys(used)))

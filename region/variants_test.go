@@ -175,6 +175,21 @@ func TestPreviewShowsWhatOlderRunsUse(t *testing.T) {
 	}
 }
 
+func TestPreviewShowsTheColumnsAndTagsOfOutputs(t *testing.T) {
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	runs := reportsOf("1 j: s1 > t", "2 j: s1 > t")
+	runs[0].Content.Writes[0].Facts.Columns = []graph.Field{{Path: "email", Ordinal: 1}}
+	runs[1].Content.Writes[0].Facts = graph.Facts{
+		Columns: []graph.Field{{Path: "id", Ordinal: 1}}, Tags: []graph.Tag{{Name: "pii", Column: "id"}},
+	}
+	r.append(runs[0])
+	asReported := func(_ context.Context, deltas []graph.Delta) []graph.Delta { return deltas }
+	diff, err := r.node.Preview(t.Context(), nil, [][]graph.Delta{runs[1:]}, asReported, false)
+	if err != nil || !strings.Contains(fmt.Sprint(diff.Changes), "[- column email + column id + tag pii on id]") {
+		t.Errorf("got %+v, %v", diff, err)
+	}
+}
+
 func TestRareVariantsOutlastTheRetention(t *testing.T) {
 	const period, retention = 20, 10
 	r := start(t, vfs.NewMem(), "data", reconciling())

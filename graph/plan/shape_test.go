@@ -37,3 +37,20 @@ func TestRunsOfEarlierReleasesGetShapesAndDays(t *testing.T) {
 		t.Errorf("got %d days", days)
 	}
 }
+
+func TestRunThatNamesOnlyTablesAddsOnlyUnexplainedInputs(t *testing.T) {
+	table := func(name string) graph.Dataset {
+		return graph.Dataset{Name: graph.Name{Kind: graph.DataStoreKind, Namespace: "db", Name: name}}
+	}
+	exact := &graph.Content{SQL: "…", Reads: []graph.Dataset{table("a")}, Writes: []graph.Dataset{table("t")}}
+	exact.Writes[0].Lineage = &graph.Lineage{Complete: true, BySQL: true}
+	plain := &graph.Content{Reads: []graph.Dataset{table("a"), table("b")}, Writes: []graph.Dataset{table("t")}}
+
+	got := graph.Sum(withoutBlur([]*graph.Content{exact, plain})...).Writes[0].Lineage
+	if !got.BySQL || len(got.Inputs) != 1 || got.Inputs[0].Name.Name != "b" {
+		t.Errorf("got %+v", got)
+	}
+	if plain.Writes[0].Lineage != nil {
+		t.Error("the content of the run was modified")
+	}
+}

@@ -210,7 +210,7 @@ func (c *Contribution) sumOfVariants(s *Segment) (*graph.Content, error) {
 		}
 		contents, texts[m.run] = append(contents, content.Without(m.without)), &graph.Content{SQL: content.SQL}
 	}
-	whole := graph.Sum(contents...)
+	whole := graph.Sum(withoutBlur(contents)...)
 
 	// The statements keep their order although each run has other dates in them.
 	slices.SortStableFunc(members, func(a, b member) int { return cmp.Compare(a.run.Shape, b.run.Shape) })
@@ -224,6 +224,38 @@ func (c *Contribution) sumOfVariants(s *Segment) (*graph.Content, error) {
 	}
 	c.foldCache[key] = whole
 	return whole, nil
+}
+
+// withoutBlur returns the contents of some runs. In one that names only tables, an output loses the inputs for which
+// another run has its exact lineage.
+func withoutBlur(contents []*graph.Content) []*graph.Content {
+	explained := map[graph.Name][]graph.Dataset{}
+	for _, c := range contents {
+		for i := range c.Writes {
+			if w := &c.Writes[i]; w.Lineage != nil && (w.Lineage.BySQL || len(w.Lineage.Columns) > 0) {
+				explained[w.Name] = append(explained[w.Name], c.Reads...)
+			}
+		}
+	}
+	contents = slices.Clone(contents)
+	for n, c := range contents {
+		for i := range c.Writes {
+			known := explained[c.Writes[i].Name]
+			if len(known) == 0 || c.Writes[i].Lineage != nil || c.SQL != "" {
+				continue
+			}
+			lineage := c.InputsOf(&c.Writes[i])
+			lineage.Inputs = slices.DeleteFunc(lineage.Inputs, func(s graph.Source) bool {
+				return slices.ContainsFunc(known, func(d graph.Dataset) bool { return d.Name == s.Name })
+			})
+			if contents[n] == c {
+				contents[n] = new(*c)
+				contents[n].Writes = slices.Clone(c.Writes)
+			}
+			contents[n].Writes[i].Lineage = lineage
+		}
+	}
+	return contents
 }
 
 // addVariants sets the runs of the period of a segment that varies.

@@ -35,7 +35,7 @@ func (x *Examination) takenOver(p *process, old *report, q *process, next *repor
 
 	// The old job must have missed a turn while the new one ran, and more if that is all the evidence. Across
 	// reporters it is not enough, since the old one may only be down.
-	isPrompt := next.days.First().Start() <= old.last+maxHandover*pause
+	isPrompt := min(first, next.days.First().Start()) <= old.last+maxHandover*pause
 	isRelated := p.name.Namespace == q.name.Namespace || p.short == q.short
 	switch {
 	case doesTheSame && last-first > pause/2 && last > old.last+pause*3/2:

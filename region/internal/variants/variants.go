@@ -96,6 +96,7 @@ func Conclude(job *Job) *graph.Variation {
 			continue
 		}
 
+		h.restoreSeries()
 		h.findFeatures()
 		for _, f := range h.sortedFeatures() {
 			h.judge(f)
@@ -140,6 +141,33 @@ func turnsOf(runs []plan.Run) (turns []turn) {
 		turns[i].at = max(turns[i].at, turns[i-1].at)
 	}
 	return turns
+}
+
+// restoreSeries adds the last turn to each series of equal ones that began before the job's calendar. Earlier releases
+// kept only the first, so months of runs would look like a single one, and a rollback like the return of a variant.
+func (h *history) restoreSeries() {
+	if h.turns[0].at >= h.Days.First().Start() {
+		return
+	}
+	const sampledDays = 8
+	days, interval := slices.Collect(h.Days.All()), int64(day)
+	for i := 1; i < min(len(days), sampledDays); i++ {
+		interval = max(interval, days[i].Start()-days[i-1].Start())
+	}
+	var turns []turn
+	for i, t := range h.turns {
+		turns = append(turns, t)
+		if i+1 == len(h.turns) || t.at >= days[0].Start() || h.hasExpired() && t.at <= h.Stored.Horizon {
+			continue
+		}
+		if last := (turn{at: h.turns[i+1].at - interval}); last.at-t.at >= interval {
+			for _, run := range t.runs {
+				last.runs = append(last.runs, &plan.Run{Start: last.at, Shape: run.Shape})
+			}
+			turns = append(turns, last)
+		}
+	}
+	h.turns = turns
 }
 
 // now returns the time of the newest turn.

@@ -104,3 +104,25 @@ func TestLimitsAreMarked(t *testing.T) {
 		}
 	}
 }
+
+// Earlier releases kept the first of equal runs, and the newest sixteen.
+func TestHistoryOfEarlierReleases(t *testing.T) {
+	times := strings.Repeat
+	for runs, want := range map[string]string{
+		times("a>t ", 60) + "b>t " + times("a>t ", 5) + times("b>t ", 15): "",
+		times("a,x>t "+times("a>t ", 29), 3):                              "a,x>t a>t",
+	} {
+		job := jobOf(day, runs)
+		n := len(job.Runs) - 16
+		newest := job.Runs[n:]
+		job.Days = calendar.Days{}
+		for _, run := range newest {
+			job.Days = job.Days.With(calendar.DayOf(run.Start))
+		}
+		firsts := slices.CompactFunc(job.Runs[:n], func(a, b plan.Run) bool { return a.Shape == b.Shape })
+		job.Runs = slices.Concat(firsts, newest)
+		if got := describe(job); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
