@@ -17,6 +17,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
+	"headwater/internal/jobstate"
 )
 
 // Options describe what has changed, and which part of the plan is wanted.
@@ -41,7 +42,8 @@ type Options struct {
 
 // A Plan is what must run again.
 type Plan struct {
-	// Steps are sorted by wave and name. Skipped are those that First, Last and Keep leave out, sorted by name.
+	// Steps are sorted by wave and name. Skipped are sorted by name: those that First, Last and Keep leave out,
+	// dormant and one-off jobs, and what only these lead to.
 	Steps, Skipped []*Step
 	// Cut and Gaps are those of affected.Result.
 	Cut  string
@@ -79,6 +81,11 @@ type planner struct {
 	result  *affected.Result
 	gaps    []view.Gap
 
+	jobs *jobstate.Index
+	// live has the data stores and tasks that active flows lead to, and inactive why other tasks are skipped.
+	live     map[graph.ID]bool
+	inactive map[graph.ID]string
+
 	changes   map[graph.ID]change // by data store
 	transfers map[affected.Flow]transfer
 	guessed   map[graph.ID]string // for a data store behind an unknown window: the one at which that is
@@ -100,13 +107,14 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	p := &planner{
 		Options: o, view: v, scripts: result.Scripts, result: result, changes: map[graph.ID]change{},
 		transfers: map[affected.Flow]transfer{}, guessed: map[graph.ID]string{}, steps: map[graph.ID]*Step{},
-		staged: map[graph.ID]Range{},
+		staged: map[graph.ID]Range{}, jobs: jobstate.NewIndex(v), live: map[graph.ID]bool{}, inactive: map[graph.ID]string{},
 	}
 	p.scripts.Gaps = nil // those so far are in the result
 	if err := p.spread(ctx); err != nil {
 		return nil, err
 	}
 	p.addSteps()
+	p.skipInactive()
 	if err := p.addWriters(ctx); err != nil {
 		return nil, err
 	}
@@ -120,7 +128,7 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	}
 	slices.SortFunc(plan.Steps, func(a, b *Step) int { return cmp.Or(cmp.Compare(a.Wave, b.Wave), a.Name.Compare(b.Name)) })
 	slices.SortFunc(plan.Skipped, func(a, b *Step) int { return a.Name.Compare(b.Name) })
-	plan.Gaps = slices.Concat(result.Gaps, p.scripts.Gaps, p.gaps)
+	plan.Gaps = slices.Concat(result.Gaps, p.scripts.Gaps, p.jobs.Gaps, p.gaps)
 	return plan, nil
 }
 
@@ -141,7 +149,7 @@ func (p *planner) spread(ctx context.Context) error {
 	for _, root := range p.Roots {
 		roots, p.changes[root.ID.Base()] = append(roots, root.ID.Base()), change{p.Column, p.Days}
 	}
-	if err := p.scripts.Load(ctx, tasks); err != nil {
+	if err := cmp.Or(p.scripts.Load(ctx, tasks), p.findLive(ctx, roots, tasks)); err != nil {
 		return err
 	}
 	order := g.sorted(roots)
@@ -153,6 +161,9 @@ func (p *planner) spread(ctx context.Context) error {
 				continue
 			}
 			for _, f := range leaving[from] {
+				if p.live[f.Task] && !p.isLive(f) {
+					continue // the task runs for its other flows
+				}
 				t := transfer{change: in, runs: in.days}
 				if from.Kind() != graph.ProcessKind {
 					code, err := p.scripts.Script(ctx, f.Task)
@@ -165,6 +176,9 @@ func (p *planner) spread(ctx context.Context) error {
 					t = p.throughStaging(code, f, in, t)
 				}
 				p.transfers[f] = t
+				if p.live[f.To] && !p.isLive(f) {
+					continue // a skipped task adds no days
+				}
 				if at := p.guessed[from]; p.guessed[f.To] == "" && t.unknown != "" {
 					p.guessed[f.To] = p.name(f.To)
 				} else if p.guessed[f.To] == "" && t.days != AllDays {

@@ -77,6 +77,9 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 	if err != nil {
 		return err
 	}
+	for task := range p.inactive {
+		delete(g, task) // it holds nothing up, and closes no cycle
+	}
 	// A task also waits for one that rewrites columns which it does not use: the table is incomplete meanwhile.
 	processes := slices.DeleteFunc(slices.Clone(tasks), func(id graph.ID) bool { return id.Kind() != graph.ProcessKind })
 	inputs, gaps, err := view.Uses(ctx, p.view, processes, graph.Upstream)
@@ -85,7 +88,9 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 	}
 	for _, task := range processes {
 		for _, store := range inputs[task] {
-			read(store, p.steps[task])
+			if step := p.steps[task]; p.inactive[task] == "" && p.jobs.Job(task).Needs(store, step.Outputs) {
+				read(store, step)
+			}
 		}
 	}
 	var roots []graph.ID
@@ -114,9 +119,9 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 	return nil
 }
 
-// skip names the steps, and returns the reasons for those that the options leave out.
+// skip names the steps, and returns the reasons for those that are inactive or that the options leave out.
 func (p *planner) skip(ctx context.Context, g digraph, tasks []graph.ID) (map[graph.ID]string, error) {
-	skipped := map[graph.ID]string{}
+	skipped := maps.Clone(p.inactive)
 	gaps, err := p.view.Nodes(ctx, tasks, 0, func(n view.Node) error {
 		if step := p.steps[n.ID]; step != nil {
 			if step.Name = n.Name; p.Keep != nil && !p.Keep(&n) {

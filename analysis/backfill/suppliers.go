@@ -13,7 +13,9 @@ import (
 // tables do. They run for the same days.
 func (p *planner) addSuppliers(ctx context.Context) error {
 	frontier := slices.SortedFunc(maps.Keys(p.steps), graph.ID.Compare)
-	frontier = slices.DeleteFunc(frontier, func(id graph.ID) bool { return id.Kind() != graph.ProcessKind })
+	frontier = slices.DeleteFunc(frontier, func(id graph.ID) bool {
+		return id.Kind() != graph.ProcessKind || p.inactive[id] != ""
+	})
 	for len(frontier) > 0 {
 		var pairs [][2]graph.ID
 		gaps, err := p.view.Flows(ctx, frontier, view.FlowQuery{Layer: graph.ControlLayer, Dir: graph.Upstream}, func(flows []view.Flow) error {

@@ -69,7 +69,7 @@ func (p *planner) addWriters(ctx context.Context) error {
 	type output struct{ task, store graph.ID }
 	written, stores := map[output]Range{}, map[graph.ID]bool{}
 	for f, t := range p.transfers {
-		if p.runs(f) {
+		if p.runs(f) && p.isLive(f) {
 			key := output{f.Task, f.To}
 			written[key], stores[f.To] = cmp.Or(written[key], t.written()).union(t.written()), true
 		}
@@ -87,7 +87,7 @@ func (p *planner) addWriters(ctx context.Context) error {
 	if p.gaps = append(p.gaps, gaps...); err != nil {
 		return err
 	}
-	if err := p.scripts.Load(ctx, tasks); err != nil {
+	if err := cmp.Or(p.scripts.Load(ctx, tasks), p.jobs.Load(ctx, tasks)); err != nil {
 		return err
 	}
 	for _, store := range sorted {
@@ -117,6 +117,9 @@ func (p *planner) planWriters(store graph.ID, writers []*writer) {
 				continue
 			}
 			if first.role == replaces && w.role > replaces || first.role < edits && w.role == edits {
+				if p.skipOverwritten(store, w, first) {
+					continue
+				}
 				p.repeat(store, w, first)
 				cleared = cmp.Or(cleared, first.days).union(first.days)
 			}
@@ -186,7 +189,7 @@ func (p *planner) repeat(store graph.ID, w, first *writer) {
 		t := repeatTransfer(w.code, write, in)
 		if step == nil {
 			step = &Step{Task: w.task, Partitions: t.days, Runs: t.runs, Once: true, Path: p.steps[first.task].Path}
-			step.Reason = "writes to " + p.name(store) + ", which " + first.name.Name + " overwrites"
+			step.Reason = p.overwrittenBy(store, first)
 			p.steps[w.task] = step
 		}
 		step.Partitions, step.Runs, step.Once = step.Partitions.union(t.days), step.Runs.union(t.runs), step.Once && t.once

@@ -109,6 +109,10 @@ func Predict(ctx context.Context, v view.View, source health.Source, cores []Cor
 	}
 	a.Cut, a.Gaps = g.Cut, slices.Concat(g.Gaps, gaps, more)
 	c := chains{Graph: g, histories: histories, now: now, gaps: a.Gaps, failedTests: map[graph.ID][]health.Problem{}, late: map[graph.ID]health.Problem{}}
+	if err := cmp.Or(c.dropInactiveWriters(ctx, v), c.findEnded(ctx, v, roots)); err != nil {
+		return a, err
+	}
+	a.Gaps = c.gaps
 	for _, p := range problems {
 		switch p.Kind {
 		case health.FailedTest:
@@ -147,6 +151,7 @@ type chains struct {
 	histories   map[graph.ID]*runs.History
 	failedTests map[graph.ID][]health.Problem
 	late        map[graph.ID]health.Problem
+	ended       map[graph.ID]bool
 	now         time.Time
 	gaps        []view.Gap
 }
@@ -172,6 +177,9 @@ func (c *chains) predict(core Core) *Prediction {
 	}
 	schedule, err := health.ParseSchedule(core.At, core.TimeZone)
 	switch {
+	case c.ended[core.Node]:
+		p.Reason = "has ended"
+		return p
 	case p.Root == nil && len(c.gaps) == 0:
 		p.Reason = "does not exist"
 		return p

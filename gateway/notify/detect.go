@@ -93,6 +93,9 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	if err := deadlines.find(ctx); err != nil {
 		return Findings{}, fmt.Errorf("predict deadlines: %w", err)
 	}
+	if err := e.findStops(ctx); err != nil {
+		return Findings{}, fmt.Errorf("activity of causes: %w", err)
+	}
 	if err := e.addDoubts(ctx); err != nil {
 		return Findings{}, fmt.Errorf("doubts: %w", err)
 	}

@@ -25,6 +25,8 @@ type Query struct {
 
 	// behind is where the windows of some rules begin instead of From, by their names; see cursor.Behind.
 	behind map[string]time.Time
+	// open are the nodes that have caused the open incidents.
+	open []graph.ID
 }
 
 // fromOf returns where the window of a rule begins.
@@ -41,6 +43,9 @@ type Findings struct {
 	Gaps []view.Gap
 	// Cut has the names of the rules that cover more nodes than were examined.
 	Cut []string
+
+	// stops has the causes that no longer run, by the IDs of their nodes.
+	stops map[string]stop
 }
 
 // A Finding is one cause, with what one rule asks for among it and its consequences.

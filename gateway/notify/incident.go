@@ -224,7 +224,11 @@ func (r *reconciler) closeIfOver(u *update) {
 		})
 		// A fact that is no longer found ends with the window.
 		vanished := u.Until == r.query.Through.UnixNano()
-		u.messages = append(u.messages, u.Message.resolved(time.Unix(0, u.Until), vanished && !watched))
+		unwatched := r.stopOf(u)
+		if vanished && !watched {
+			unwatched = "Its rule was changed or removed."
+		}
+		u.messages = append(u.messages, u.Message.resolved(time.Unix(0, u.Until), unwatched))
 	}
 	u.Message, u.changed = nil, true
 }

@@ -142,12 +142,13 @@ func link(cause Fact, reached graph.Name, hops int) string {
 	return "?" + v.Encode()
 }
 
-// resolved returns the message that ends the incident which m reported. unwatched is set if only its rules have ended.
-func (m Message) resolved(at time.Time, unwatched bool) Message {
+// resolved returns the message that ends the incident which m reported. Unless unwatched is empty, it is why the
+// incident ends without a recovery.
+func (m Message) resolved(at time.Time, unwatched string) Message {
 	m.Key, m.Status, m.Time = digest(m.Incident, "end"), Resolved, health.Later(at, m.Time).UTC()
 	prefix, line := "Over: ", fmt.Sprintf("It lasted %v.", m.Time.Sub(m.Since).Round(time.Second))
-	if unwatched {
-		prefix, line = "No longer watched: ", "Its rule was changed or removed."
+	if unwatched != "" {
+		prefix, line = "No longer watched: ", unwatched
 	}
 	m.Title, m.Lines = prefix+m.Title, []string{line}
 	return m

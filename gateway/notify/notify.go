@@ -170,6 +170,9 @@ func (n *Notifier) evaluate(ctx context.Context) (problem string, err error) {
 		q.behind[rule] = health.Later(from, q.Through.Add(-maxWindow))
 	}
 	q.Predicted = health.Later(health.Later(q.From, at.Evaluated), n.evaluated)
+	if q.open, err = n.openCauses(state.Ledger()); err != nil {
+		return "", err
+	}
 	var found Findings
 	if len(q.Rules) > 0 {
 		limited, cancel := context.WithTimeout(ctx, evaluationTimeout)

@@ -193,7 +193,7 @@ func TestRealAlertmanager(t *testing.T) {
 	}
 	want("firing")
 	// A repeat is not forwarded. The end is sent as if most of alertLinger had passed.
-	for _, again := range []Message{m, m.resolved(time.Now(), false)} {
+	for _, again := range []Message{m, m.resolved(time.Now(), "")} {
 		if err := r.send(t.Context(), []Message{again}, time.Now().Add(time.Second-alertLinger)); err != nil {
 			t.Fatal(err.reason)
 		}

@@ -226,3 +226,22 @@ func (j *Job) WrittenWith(outputs []graph.ID, input graph.ID, others []graph.ID)
 		return slices.Contains(apart, id) && !slices.Contains(together, id)
 	})
 }
+
+// Needs reports whether the runs that write some outputs may read an input.
+func (j *Job) Needs(input graph.ID, outputs []graph.ID) bool {
+	return len(outputs) == 0 || !slices.ContainsFunc(j.Variants, func(v Variant) bool {
+		return slices.Contains(v.Reads, input)
+	}) || len(j.WrittenWith(outputs, input, nil)) > 0
+}
+
+// Of returns the state of a job, or that of a data store with some writers. The jobs must have been loaded.
+func (x *Index) Of(node graph.ID, writers []graph.ID) State {
+	if len(writers) == 0 {
+		return x.Job(node).State
+	}
+	state := None
+	for _, job := range writers {
+		state = state.Or(x.Job(job).Flow(job, node))
+	}
+	return state
+}
