@@ -296,6 +296,29 @@ const messages = {
   runOutputs: ['Outputs', '出力', '输出'],
   runProducers: ['Runs that had written its inputs', '入力を書き込んだ実行', '写入其输入的运行'],
   runConsumers: ['Runs that have consumed its outputs', '出力を使用した実行', '使用其输出的运行'],
+  ACTIVE: ['active', '稼働中', '活跃'],
+  DORMANT: ['dormant', '休止中', '休眠'],
+  ONE_OFF: ['one-off', '単発', '一次性'],
+  ENDED: ['ended', '終了', '已结束'],
+  dormantHint: ['This job is dormant: it has missed several of its usual runs.', 'このジョブは休止中です。通常の実行が数回行われていません。', '此作业已休眠：它已错过多次例行运行。'],
+  oneOffHint: ['This job is a one-off: it has run on only one occasion.', 'このジョブは単発で、一度しか実行されていません。', '此作业是一次性的：它只运行过一次。'],
+  endedHint: ['This job has ended.', 'このジョブは終了しました。', '此作业已结束。'],
+  successor: ['Its successor:', '後継ジョブ:', '后继作业：'],
+  variants: ['Variants', 'バリアント', '变体'],
+  every: ['every {0}', '{0} ごと', '每 {0}'],
+  everyDays: ['every {0} days', '{0} 日ごと', '每 {0} 天'],
+  firstRunAt: ['first run {0}', '初回実行 {0}', '首次运行 {0}'],
+  lastRunAt: ['last run {0}', '最終実行 {0}', '最近运行 {0}'],
+  environment: ['Environment', '環境', '环境'],
+  fadedLine: ['Faded: dormant or one-off', '薄い表示: 休止中または単発', '淡色：休眠或一次性'],
+  fadedCard: ['In this picture, only flows that no longer run lead here ({0}).', 'この図では、実行されなくなったフローだけがここにつながります（{0}）。', '在此图中，只有不再运行的数据流通向这里（{0}）。'],
+  inactiveFolded: ['{0} data {store|stores} behind dormant or one-off flows. Show', '休止中・単発のフローの先にデータ {0} 件。表示する', '休眠或一次性数据流之后有 {0} 项数据。显示'],
+  inactiveShown: ['{0} data {store|stores} behind dormant or one-off flows. Fold', '休止中・単発のフローの先にデータ {0} 件。折りたたむ', '休眠或一次性数据流之后有 {0} 项数据。折叠'],
+  foreignShown: ['{0} data {store|stores} of other environments. Leave out', '他の環境のデータ {0} 件。除外する', '其他环境的数据 {0} 项。排除'],
+  foreignHidden: ['{0} data {store|stores} of other environments left out. Show', '他の環境のデータ {0} 件を除外中。表示する', '已排除其他环境的数据 {0} 项。显示'],
+  inactiveAffected: ['Only through dormant or one-off flows', '休止中・単発のフロー経由のみ', '仅经由休眠或一次性数据流'],
+  nothingActiveAffected: ['Nothing that still runs is affected.', '稼働中のものへの影響はありません。', '仍在运行的内容均不受影响。'],
+  skippedTask: ['Skipped: {0} {1}', 'スキップ: {0} {1}', '已跳过：{0} {1}'],
   runNone: ['None known', '確認できません', '未发现'],
   runReplaced: ['written again {0}', '{0} に再書き込み', '已于 {0} 重写'],
   runByPartition: ['same partition', '同じパーティション', '同一分区'],
@@ -505,6 +528,10 @@ export const formatShortTime = (time: string) => new Date(time).toLocaleString(l
 })
 
 export const formatTime = formatShortTime
+
+/** Returns the activity of a flow, with its last run if it has stopped. */
+export const formatActivity = ({activity, lastRunAt}: {activity: Message; lastRunAt: string | null}): string =>
+  t(activity) + (lastRunAt ? ` · ${t('lastRunAt', formatShortTime(lastRunAt))}` : '')
 
 export const formatClock = (time: number | string): string =>
   new Date(time).toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'})

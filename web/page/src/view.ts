@@ -43,6 +43,10 @@ export interface View {
   whole: boolean
   /** Whether the nodes that filters of the catalog hide are shown. */
   unimportant: boolean
+  /** Whether the nodes that only dormant and one-off flows lead to are shown. */
+  inactive: boolean
+  /** Whether other environments than production and that of the root are left out. */
+  production: boolean
   /** Which side is shown as a table instead of the picture. */
   table: '' | 'up' | 'down'
   /** The change whose impact the table shows: its kind, the conditions of its rows, and the new type of a column. */
@@ -82,7 +86,7 @@ export interface View {
 
 const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
-  unimportant: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
+  unimportant: false, inactive: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
 }
@@ -141,7 +145,7 @@ export const showChange = (of: string, at: string) => show({...initial, of, at, 
 
 /** Shows the lineage of a node, and selects one of its columns if there is a second ID. */
 export const showLineage = (of: string, column = '', replace = false) =>
-  show({...initial, of, selected: column, pinned: current.pinned, at: current.at, compare: current.compare, direct: current.direct, unimportant: current.unimportant}, replace)
+  show({...initial, of, selected: column, pinned: current.pinned, at: current.at, compare: current.compare, direct: current.direct, unimportant: current.unimportant, production: current.production}, replace)
 
 export const allDeadlines = '*'
 

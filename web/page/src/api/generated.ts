@@ -3,6 +3,17 @@ type Exact<T extends { [key: string]: unknown }> = { [K in keyof T]: T[K] };
 /** Internal type. DO NOT USE DIRECTLY. */
 export type Incremental<T> = T | { [P in keyof T]?: P extends ' $fragmentName' | '__typename' ? T[P] : never };
 import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
+/** Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any. */
+export type Activity =
+  /** It has a definition, or recurs at its own rhythm. */
+  | 'ACTIVE'
+  /** It has missed several of its turns while other jobs of its reporter ran. */
+  | 'DORMANT'
+  /** The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`. */
+  | 'ENDED'
+  /** It ran on one occasion, some time ago, and has no definition. */
+  | 'ONE_OFF';
+
 /** A kind of source. Where sources disagree, each fact is taken from the kind that knows it best. */
 export type Authority =
   /** A person. */
@@ -140,6 +151,8 @@ export type DoubtKind =
   | 'GAP'
   /** A scan has guessed the schema of a table, or the value of a variable in its name. */
   | 'GUESSED_NAME'
+  /** A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet. */
+  | 'LAPSED'
   /** The question needs a query log, and none covers the data store. */
   | 'NO_LOG'
   /** The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired. */
@@ -422,9 +435,9 @@ export type TagRuleInput = {
 
 type Listed_Column_Fragment = { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
-type Listed_DataStore_Fragment = { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type Listed_DataStore_Fragment = { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
-type Listed_Process_Fragment = { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type Listed_Process_Fragment = { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
 export type ListedFragment =
   | Listed_Column_Fragment
@@ -454,8 +467,8 @@ export type FolderQueryVariables = Exact<{
 
 export type FolderQuery = { browse: { totalCount: number, complete: boolean, nodes: Array<{ name: string, count: number, node:
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        | null }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ResultsQueryVariables = Exact<{
@@ -471,12 +484,12 @@ export type ResultsQueryVariables = Exact<{
 
 export type ResultsQuery = { search: { totalCount: number | null, indexing: boolean, nodes: Array<
       | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, similar: Array<
       | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type ResolveQueryVariables = Exact<{
@@ -519,8 +532,8 @@ export type NeighboursQueryVariables = Exact<{
 
 export type NeighboursQuery = { lineage: { complete: boolean, nodes: Array<{ upstream: number | null, downstream: number | null, node:
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type HistoryQueryVariables = Exact<{
@@ -589,9 +602,9 @@ export type ComputationQueryVariables = Exact<{
 
 
 export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
@@ -625,8 +638,8 @@ export type InputsQueryVariables = Exact<{
 
 export type InputsQuery = { lineage: { nodes: Array<{ node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string }> } };
 
 export type DeclareMutationVariables = Exact<{
@@ -906,6 +919,17 @@ export type RunLineageQueryVariables = Exact<{
 
 export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
+export type JobActivityQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type JobActivityQuery = { node:
+    | { __typename: 'Column' }
+    | { __typename: 'DataStore' }
+    | { __typename: 'Process', activity: Activity, successor: { id: string, name: string } | null, variants: Array<{ firstSeen: string | null, lastSeen: string | null, intervalSeconds: number | null, activity: Activity, reads: Array<{ id: string, name: string }>, writes: Array<{ id: string, name: string }> }> }
+   | null };
+
 export type AffectedQueryVariables = Exact<{
   of: NodeRef;
   change: ImpactChange;
@@ -918,12 +942,12 @@ export type AffectedQueryVariables = Exact<{
 
 export type AffectedQuery = { impact: { complete: boolean, root:
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    , affected: Array<{ effect: ImpactEffect, reason: string, doubt: string | null, distance: number, priority: string | null, node:
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    , affected: Array<{ effect: ImpactEffect, activity: Activity, lastRunAt: string | null, reason: string, doubt: string | null, distance: number, priority: string | null, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       , process: { name: string, owners: Array<string> } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
@@ -942,7 +966,11 @@ export type BackfillQueryVariables = Exact<{
 }>;
 
 
-export type BackfillQuery = { backfill: { complete: boolean, steps: Array<{ wave: number, sequential: boolean, reason: string, unknownWindow: boolean, doubt: string | null, task:
+export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ reason: string, task:
+        | { id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+       }>, steps: Array<{ wave: number, sequential: boolean, reason: string, unknownWindow: boolean, doubt: string | null, task:
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
@@ -952,9 +980,9 @@ export type TagMarkFragment = { name: string, value: string | null, possible: bo
 
 type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
-type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
-type NodeSummary_Process_Fragment = { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_Process_Fragment = { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
 
 export type NodeSummaryFragment =
   | NodeSummary_Column_Fragment
@@ -973,12 +1001,12 @@ export type SearchQueryVariables = Exact<{
 
 export type SearchQuery = { search: { indexing: boolean, nodes: Array<
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, similar: Array<
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type SearchColumnsQueryVariables = Exact<{
@@ -992,8 +1020,8 @@ export type SearchColumnsQueryVariables = Exact<{
 
 export type SearchColumnsQuery = { search: { nodes: Array<
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type FindQueryVariables = Exact<{
@@ -1003,8 +1031,8 @@ export type FindQueryVariables = Exact<{
 
 export type FindQuery = { node:
     | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
    | null };
 
 export type LineageQueryVariables = Exact<{
@@ -1023,9 +1051,9 @@ export type LineageQuery = { lineage: { complete: boolean, root:
       | { id: string }
     , nodes: Array<{ upstream: number | null, downstream: number | null, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
@@ -1036,10 +1064,10 @@ export type ColumnLineageQueryVariables = Exact<{
 
 
 export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -1047,15 +1075,15 @@ export type OverviewQueryVariables = Exact<{
 }>;
 
 
-export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
+export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
 
 export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
 export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, others: number, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DetailsQueryVariables = Exact<{
@@ -1065,15 +1093,15 @@ export type DetailsQueryVariables = Exact<{
 
 export type DetailsQuery = { node:
     | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
-    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
+    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
    | null };
 
 type NodeDetails_Column_Fragment = { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
 
-type NodeDetails_DataStore_Fragment = { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> };
+type NodeDetails_DataStore_Fragment = { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> };
 
-type NodeDetails_Process_Fragment = { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
+type NodeDetails_Process_Fragment = { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
 
 export type NodeDetailsFragment =
   | NodeDetails_Column_Fragment
@@ -1100,12 +1128,12 @@ export type UpstreamQueryVariables = Exact<{
 
 export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, root:
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     , nodes: Array<{ distance: number, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
@@ -1117,8 +1145,8 @@ export type PathsQueryVariables = Exact<{
 
 export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boolean, nodes: Array<
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
     >, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
@@ -1153,8 +1181,8 @@ export type SiteFolderQueryVariables = Exact<{
 
 export type SiteFolderQuery = { browse: { nodes: Array<{ name: string, count: number, node:
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
        | null }>, pageInfo: { hasNextPage: boolean, endCursor: string | null }, doubts: Array<{ kind: DoubtKind }> } };
 
 export type SiteNodeQueryVariables = Exact<{
@@ -1167,17 +1195,17 @@ export type SiteNodeQuery = { columns:
     | Record<PropertyKey, never>
    | null, node:
     | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
-    | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
-   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+    | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
+    | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
+   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } } };
+       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } } };
 
 export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
@@ -1185,7 +1213,7 @@ export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
      }> };
 
-export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } };
+export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } };
 
 export type SourcesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -1248,12 +1276,14 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -1305,12 +1335,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -1561,12 +1593,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -1599,6 +1633,8 @@ export const HopFragmentDoc = new TypedDocumentString(`
     to
     kinds
     coarse
+    activity
+    lastRunAt
     sources {
       kinds
       origin
@@ -1710,12 +1746,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -1784,12 +1822,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -1922,12 +1962,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -2145,12 +2187,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -2259,12 +2303,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -2870,6 +2916,34 @@ fragment LinkedRun on LineageRun {
   state
   startedAt
 }`) as unknown as TypedDocumentString<RunLineageQuery, RunLineageQueryVariables>;
+export const JobActivityDocument = new TypedDocumentString(`
+    query JobActivity($of: NodeRef!) {
+  node(of: $of) {
+    __typename
+    ... on Process {
+      activity
+      successor {
+        id
+        name
+      }
+      variants {
+        reads {
+          id
+          name
+        }
+        writes {
+          id
+          name
+        }
+        firstSeen
+        lastSeen
+        intervalSeconds
+        activity
+      }
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<JobActivityQuery, JobActivityQueryVariables>;
 export const AffectedDocument = new TypedDocumentString(`
     query Affected($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $asOf: DateTime) {
   impact(
@@ -2889,6 +2963,8 @@ export const AffectedDocument = new TypedDocumentString(`
         ...NodeSummary
       }
       effect
+      activity
+      lastRunAt
       reason
       doubt
       distance
@@ -2958,12 +3034,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -2973,6 +3051,13 @@ fragment NodeSummary on Node {
 export const BackfillDocument = new TypedDocumentString(`
     query Backfill($of: NodeRef!, $from: String, $to: String, $dependencies: [DependencyKind!]) {
   backfill(of: [$of], from: $from, to: $to, dependencies: $dependencies) {
+    skipped {
+      task {
+        id
+        name
+      }
+      reason
+    }
     steps {
       wave
       task {
@@ -3050,12 +3135,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3113,12 +3200,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3160,12 +3249,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3211,6 +3302,8 @@ export const LineageDocument = new TypedDocumentString(`
       to
       kinds
       coarse
+      activity
+      lastRunAt
       crossRegion
       viaGlobal
       sources {
@@ -3271,12 +3364,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3314,6 +3409,8 @@ export const ColumnLineageDocument = new TypedDocumentString(`
       to
       kinds
       coarse
+      activity
+      lastRunAt
       sources {
         origin
         provisional
@@ -3366,12 +3463,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3436,12 +3535,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3496,12 +3597,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3559,12 +3662,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3757,12 +3862,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3826,12 +3933,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -3970,12 +4079,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -4104,12 +4215,14 @@ fragment NodeSummary on Node {
   ... on DataStore {
     storeKind: kind
     platform
+    environment
     columnTags {
       ...TagMark
     }
   }
   ... on Process {
     processKind: kind
+    environment
   }
   ... on Column {
     path
@@ -4220,6 +4333,8 @@ fragment Hop on Lineage {
     to
     kinds
     coarse
+    activity
+    lastRunAt
     sources {
       kinds
       origin

@@ -6,11 +6,12 @@ import {useApi} from '../api/client'
 import {RunsDocument, type RunsQuery} from '../api/generated'
 import {Runs} from '../health/runs'
 import {Why} from '../health/why'
+import {JobActivity} from '../lineage/activity'
 import {KindIcon} from '../lineage/card'
 import {Curation} from '../lineage/curation'
 import {Declarations} from '../lineage/declarations'
 import {OpenFlags} from '../lineage/flags'
-import {iconOf, kindOf, splitName} from '../lineage/graph'
+import {environmentOf, iconOf, kindOf, splitName} from '../lineage/graph'
 import {Plan} from '../lineage/plan'
 import {ReportedBy} from '../lineage/reportedby'
 import {platformOf, productOf} from '../lineage/systems'
@@ -75,6 +76,7 @@ export function About({node}: {node: Details}): ReactNode {
       <Curation node={node} />
       {!node.restricted && <Facts node={node} runs={runs} />}
       <Description text={node.description} />
+      {node.__typename === 'Process' && <JobActivity id={node.id} />}
       {!node.deletedAt && !isSite && <Why id={node.id} />}
       {problem && (
         <p className="notice" role="note">
@@ -99,6 +101,7 @@ function Facts({node, runs}: {node: Details; runs: RunsQuery['runs'] | undefined
   ))
   const facts: [Message, ReactNode][] = [
     ['owner', owners.length > 0 ? owners : t('noOwner')],
+    ['environment', environmentOf(node)],
     ['lastRun', run && `${term(run.state)} · ${formatShortTime(run.endedAt ?? run.startedAt)}`],
     ['lastWritten', write && formatShortTime(write.time)],
     ['due', runs?.due && <span title={runs.due.why}>{formatShortTime(runs.due.time)}</span>],

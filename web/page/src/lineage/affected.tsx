@@ -3,15 +3,16 @@ import {Download} from 'lucide-react'
 import {useMemo} from 'react'
 import {useApi} from '../api/client'
 import {AffectedDocument, type AffectedQuery} from '../api/generated'
-import {language, t, term} from '../messages'
+import {formatActivity, language, t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged, type Note} from '../state'
 import {show, showLineage, useView} from '../view'
+import {isActive} from './aside'
 import {Backfill} from './backfill'
 import {KindIcon} from './card'
 import {NoticeMark} from './curation'
 import {save} from './export'
-import {briefName, iconOf, isColumn, kindOf, nameOf, valueKinds} from './graph'
+import {briefName, environmentOf, iconOf, isColumn, kindOf, nameOf, valueKinds} from './graph'
 import {parseScope} from './scope'
 import {toCsv} from './text'
 import {Toolbar} from './toolbar'
@@ -38,7 +39,9 @@ export function Affected() {
   )
   const impact = result.data?.impact
   const groups = useMemo(() => groupsOf(impact), [impact])
-  const breaks = impact?.affected.filter(e => e.effect === 'BREAKS').length ?? 0
+  const active = impact?.affected.filter(isActive) ?? []
+  const inactive = impact?.affected.filter(e => !isActive(e)) ?? []
+  const breaks = active.filter(e => e.effect === 'BREAKS').length
   const notes = result.error ? [] : missingFrom(result)
   return (
     <main className="list affected">
@@ -56,18 +59,25 @@ export function Affected() {
       )}
       {result.error && <Failure error={result.error} retry={() => void result.refetch()} />}
       {scope && !impact && !result.error && <Loading />}
-      {impact && groups.length === 0 && <p className="empty">{t('nothingAffected')}</p>}
-      {impact && groups.length > 0 && (
-        <p>{t('affectedTotal', impact.affected.length, breaks, impact.affected.length - breaks)}</p>
-      )}
-      {groups.length > 0 && (
-        <button className="action" onClick={() => download(groups, notes)}>
+      {impact?.affected.length === 0 && <p className="empty">{t('nothingAffected')}</p>}
+      {active.length === 0 && inactive.length > 0 && <p>{t('nothingActiveAffected')}</p>}
+      {impact && groups.length > 0 && <p>{t('affectedTotal', active.length, breaks, active.length - breaks)}</p>}
+      {groups.length + inactive.length > 0 && (
+        <button className="action" onClick={() => download(groups, inactive, notes)}>
           <Download size={14} aria-hidden="true" /> {t('download')}
         </button>
       )}
       {groups.map(group => (
-        <OwnerTable key={group.owner} group={group} />
+        <Entries
+          key={group.owner}
+          title={group.owner ?? t('noOwner')}
+          count={t('effects', group.breaks, group.changes)}
+          list={group.entries}
+        />
       ))}
+      {inactive.length > 0 && (
+        <Entries title={t('inactiveAffected')} count={inactive.length.toLocaleString(language)} list={inactive} />
+      )}
       {impact && impact.excluded.length > 0 && <Excluded flows={impact.excluded} />}
     </main>
   )
@@ -75,12 +85,17 @@ export function Affected() {
 
 const shortNameOf = (node: Parameters<typeof nameOf>[0]) => nameOf({...node, name: briefName(node.name)})
 
+/** Returns what is active, by owner. */
 function groupsOf(impact: Impact | undefined): Group[] {
-  const entries = new Map(impact?.affected.map(e => [e.node.id, e]))
-  return impact?.owners.map(owner => ({...owner, entries: owner.nodes.flatMap(id => entries.get(id) ?? [])})) ?? []
+  const entries = new Map(impact?.affected.filter(isActive).map(e => [e.node.id, e]))
+  return (
+    impact?.owners
+      .map(owner => ({...owner, entries: owner.nodes.flatMap(id => entries.get(id) ?? [])}))
+      .filter(group => group.entries.length > 0) ?? []
+  )
 }
 
-function download(groups: Group[], notes: Note[]) {
+function download(groups: Group[], inactive: Entry[], notes: Note[]) {
   const header = [
     'owner',
     'kind',
@@ -96,6 +111,9 @@ function download(groups: Group[], notes: Note[]) {
     'reads',
     'task',
     'task owners',
+    'activity',
+    'last run',
+    'environment',
   ]
   const missing = notes.map(note => header.map(field => ({kind: 'INCOMPLETE', name: note.text})[field] ?? ''))
   const line = (owner: string, e: Entry) => {
@@ -110,9 +128,13 @@ function download(groups: Group[], notes: Note[]) {
       String(e.usage?.reads ?? ''),
       e.process?.name ?? '',
       e.process?.owners.join(', ') ?? '',
+      e.activity,
+      e.lastRunAt ?? '',
+      environmentOf(e.node),
     ]
   }
   const lines = groups.flatMap(g => g.entries.map(e => line(g.owner ?? '', e)))
+  lines.push(...inactive.map(e => line(e.node.owners.join(', '), e)))
   save('lineage.csv', new Blob([toCsv([header, ...missing, ...lines])], {type: 'text/csv'}))
 }
 
@@ -158,13 +180,13 @@ function ChangeForm({change, offered}: {change: Change; offered: Change[]}) {
   )
 }
 
-function OwnerTable({group}: {group: Group}) {
+function Entries({title, count, list}: {title: string; count: string; list: Entry[]}) {
   return (
-    <Paged list={group.entries}>
+    <Paged list={list}>
       {shown => (
         <table>
           <caption>
-            {group.owner ?? t('noOwner')} <small>{t('effects', group.breaks, group.changes)}</small>
+            {title} <small>{count}</small>
           </caption>
           <thead>
             <tr>
@@ -194,15 +216,24 @@ function Row({entry: e}: {entry: Entry}) {
           <KindIcon kind={iconOf(e.node)} size={13} /> {shortNameOf(e.node)} <NoticeMark notices={e.node.notices} />
         </button>
         <div className="quiet">
-          {[term(kindOf(e.node)), e.node.name.slice(0, -briefName(e.node.name).length - 1), e.node.namespace]
+          {[
+            term(kindOf(e.node)),
+            e.node.name.slice(0, -briefName(e.node.name).length - 1),
+            e.node.namespace,
+            environmentOf(e.node),
+          ]
             .filter(Boolean)
             .join(' · ')}
         </div>
       </td>
       <td>
-        <span className={e.effect === 'BREAKS' ? 'breaks' : ''}>
-          {t(e.effect === 'BREAKS' ? 'breaks' : 'merelyChanges')}
-        </span>
+        {isActive(e) ? (
+          <span className={e.effect === 'BREAKS' ? 'breaks' : ''}>
+            {t(e.effect === 'BREAKS' ? 'breaks' : 'merelyChanges')}
+          </span>
+        ) : (
+          <span className="quiet">{formatActivity(e)}</span>
+        )}
         {e.priority && <b> · {e.priority}</b>}
       </td>
       <td>

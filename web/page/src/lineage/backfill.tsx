@@ -40,6 +40,15 @@ export function Backfill({
       {open && !steps && !result.error && <Loading />}
       {steps?.length === 0 && <p className="quiet">{t('nothingToRun')}</p>}
       {steps && steps.length > 0 && <Paged list={steps}>{shown => <Steps steps={shown} />}</Paged>}
+      <Paged list={result.data?.backfill.skipped ?? []}>
+        {shown =>
+          shown.map(({task, reason}) => (
+            <p key={task.id} className="quiet">
+              {t('skippedTask', task.name, reason)}
+            </p>
+          ))
+        }
+      </Paged>
     </details>
   )
 }

@@ -203,7 +203,7 @@ function Lines({drawn}: {drawn: Drawn}) {
       g.fillStyle = g.strokeStyle = line.status === 'added' ? colour('added') : line.status === 'gone' ? colour('gone') : line.status === 'changed' ? colour('changed')
         : colour(`line-${line.tone}`)
       g.lineWidth = (line.via.length > 0 ? 4.2 : lineWidth(line)) / Math.max(0.7, Math.min(1, zoom * 1.4))
-      g.globalAlpha = crowded && line.tone === 'plain' ? 0.3 : 1
+      g.globalAlpha = line.faded || crowded && line.tone === 'plain' ? 0.3 : 1
       g.setLineDash(dashes(line))
       g.stroke(shape)
       if (line.via.length > 0) { // a double line

@@ -73,7 +73,7 @@ function RowView({row: r, width, select}: {row: Row; width: number; select: () =
 export const CardView = memo(function CardView({card: c, width, actions}: {card: Card; width: number; actions: CardActions}) {
   const sensitivity = sensitivityOf(c.tags, useLevels())
   return (
-    <div className={`card ${c.tone} ${c.status} ${c.restricted ? 'restricted' : ''}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
+    <div className={`card ${c.tone} ${c.status} ${c.restricted ? 'restricted' : ''} ${c.faded ? 'faded' : ''}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
         <button
           className="gear" onClick={() => actions.showProcess(c.producers[0]!.id)}

@@ -43,7 +43,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
     added: '#1d6fd1', gone: '#8d6bb8', changed: '#b0509a', gap: '#925400', cut: '#925400', info: '#64748b'}
   const lines = arranged.routes.map(({line, path, arrow}) => {
     const colour = colours[line.status || line.tone], double = line.via.length > 0
-    return `<path d="${path}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
+    return `<path d="${path}" opacity="${line.faded ? 0.3 : 1}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
       `${double ? `<path d="${path}" stroke="#fff"/>` : ''}<path d="${arrow}" fill="${colour}"/>`
   })
   const boxes = picture.cards.map(c => {
@@ -52,7 +52,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
     const small = [...qualifier.slice(0, -1), fitText([qualifier.at(-1), c.summary].filter(Boolean).join(' · '), width - 24, 11)]
     const rows = [...c.rows.map(r => r.name), ...c.moreRows > 0 ? [t('moreColumns', c.moreRows)] : [], ...c.copies.length > 0 ? [t('copies', c.copies.length)] : []]
     return [
-      `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || c.tone]}"/>`,
+      `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || (c.faded ? 'dim' : c.tone)]}"/>`,
       ...lines.map((line, i) => text(19 + i * lineHeight, 'font-size="13" font-weight="600"', prefix + line)),
       ...small.map((line, i) => text(19 + (lines.length + i) * lineHeight, 'font-size="11" fill="#64748b"', line)),
       ...rows.map((row, i) => text(headHeight(c) + 6 + (i + 0.5) * rowHeight, 'font-size="11"', fitText(row, width - 24, 11))),

@@ -55,7 +55,7 @@ export function mergeAnswers(answers: LineageQuery['lineage'][], root: string): 
 /** Returns the graph of the paths between two nodes. */
 export function graphOfPaths(answers: PathsQuery['paths'][], root: string): Graph {
   const edge = (from: string, to: string): LineageEdge =>
-    ({from, to, kinds: [], coarse: false, crossRegion: false, viaGlobal: null, sources: []})
+    ({from, to, kinds: [], coarse: false, activity: 'ACTIVE', lastRunAt: null, crossRegion: false, viaGlobal: null, sources: []})
   return mergeAnswers(answers.map(a => ({
     root: {__typename: 'DataStore', id: root}, nodes: a.nodes.map(node => ({node, upstream: node.id === root ? 0 : null, downstream: null})),
     edges: a.paths.flatMap(path => path.slice(1).map((to, i) => edge(path[i]!, to))),
@@ -69,10 +69,10 @@ export const isColumn = (id: string) => id.length > 22
 export const shortNamespace = (name: string) => name.replace(/^[a-z0-9+-]+:\/\//i, '')
 
 /** Returns the nodes within a number of hops of some nodes, in one direction, nearest first. */
-export function reach(next: Map<string, Set<string>>, from: Iterable<string>, hops = Infinity): Map<string, number> {
+export function reach(next: Map<string, Set<string>>, from: Iterable<string>, hops = Infinity, passes?: (id: string) => boolean): Map<string, number> {
   const distance = new Map(Array.from(from, id => [id, 0]))
   for (const [id, d] of distance) { // the map grows meanwhile
-    if (d < hops) for (const other of next.get(id) ?? []) if (!distance.has(other)) distance.set(other, d + 1)
+    if (d < hops) for (const other of next.get(id) ?? []) if (!distance.has(other) && (!passes || passes(other))) distance.set(other, d + 1)
   }
   return distance
 }
@@ -102,6 +102,9 @@ export const nameOf = (n: Named) => n.__typename === 'Column' && !(n.restricted 
 
 export const kindOf = (n: Named) =>
   n.__typename === 'DataStore' ? n.storeKind : n.__typename === 'Process' ? n.processKind : 'COLUMN'
+
+/** Returns the environment of a data store or a job, which is empty for production. */
+export const environmentOf = (n: NodeSummaryFragment | undefined) => n && n.__typename !== 'Column' && n.environment || ''
 
 /** Returns the kind for KindIcon, which is a lock for a placeholder. */
 export const iconOf = (n: Named) => n.restricted ? 'RESTRICTED' : kindOf(n)

@@ -11,9 +11,10 @@ import {Canvas} from './canvas'
 import type {CardActions} from './card'
 import {useColumnLineage} from './columnlineage'
 import {unimportantNotes} from './curation'
-import {graphOfPaths, isColumn, mergeAnswers, reach, type Graph} from './graph'
+import {graphOfPaths, isColumn, mergeAnswers} from './graph'
 import {Pane} from './pane'
 import {isGroup} from './picture'
+import {asideNotes, shownColumns, shownStores} from './shown'
 import {showDepth, Toolbar} from './toolbar'
 import {omissionNotes, unfold, usePicture, useRoom} from './usepicture'
 
@@ -44,18 +45,6 @@ function useGraph(view: View, at: string, enabled: boolean) {
   }
 }
 
-/** Returns the nodes that are shown: those of the trail or else near the root, and the neighbours of those that were grown. */
-function shownNodes(view: View, graph: Graph): Set<string> {
-  const shown = new Set(view.trail.length > 0 ? view.trail
-    : [...reach(graph.before, graph.starts, view.up).keys(), ...reach(graph.after, graph.starts, view.down).keys()])
-  for (const g of view.grown) {
-    for (const id of (g.endsWith('<') ? graph.before : graph.after).get(g.slice(0, -1)) ?? []) shown.add(id)
-  }
-  for (const id of view.pinned) shown.add(id)
-  for (const id of view.hidden) shown.delete(id)
-  return shown
-}
-
 export function Lineage() {
   const view = useView()
   const found = useApi(FindDocument, {of: {id: view.of}})
@@ -84,13 +73,15 @@ export function Lineage() {
   const graph = useMemo(() => paths ? graphOfPaths([...paths], view.of) : mergeAnswers(now.answers, view.of), [now.answers, view.of, paths?.[0], paths?.[1]])
   const earlier = useMemo(() => view.compare && !view.path && then.answers.length > 0 ? mergeAnswers(then.answers, view.of) : undefined, [then.answers, view.compare, view.path, view.of])
   const onTrail = view.trail.length > 0
-  const shown = useMemo(() => {
-    const shown = view.path ? new Set(graph.nodes.keys()) : shownNodes(view, graph)
-    if (earlier) for (const id of shownNodes(view, earlier)) shown.add(id)
-    return shown
+  const stores = useMemo(() => {
+    const stores = shownStores(view, graph)
+    if (earlier) for (const id of shownStores(view, earlier).shown) stores.shown.add(id)
+    return stores
   }, [graph, earlier, view])
+  const columns = useMemo(() => column && path.data ? shownColumns(view, path.data.lineage) : undefined, [column, path.data, view])
+  const aside = columns ?? stores
   const [room, drawing] = useRoom()
-  const {picture, depth, health} = usePicture({graph, earlier, shown, view}, column ? path.data?.lineage : undefined, earlierPath.data?.lineage, room)
+  const {picture, depth, health} = usePicture({graph, earlier, ...stores, faded: aside.faded, view}, columns?.lineage, earlierPath.data?.lineage, room)
 
   // The card at which the path of a column was last extended stays in sight.
   const [extended, setExtended] = useState({column: '', card: ''})
@@ -125,6 +116,8 @@ export function Lineage() {
     ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
     ...omissionNotes(picture, view, depth),
     ...(view.path || onTrail ? [] : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant)),
+    ...asideNotes(view, aside),
+    ...(picture.lines.some(l => l.faded) ? [{kind: 'info' as const, text: t('fadedLine')}] : []),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
     ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
     ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
@@ -151,12 +144,12 @@ export function Lineage() {
             picture={picture} actions={actions} label={t('picture')}
             lean={column ? 0 : Math.sign(view.down - view.up)}
             anchor={anchor?.id ?? graph.starts.values().next().value ?? ''}
-            fitKey={[view.of, view.path, view.up, view.down, room.width, onTrail, view.allLines, !!paths, now.loading, column && path.data && [column, picture.cards.length]].join()}
+            fitKey={[view.of, view.path, view.up, view.down, room.width, onTrail, view.allLines, view.inactive, view.production, !!paths, now.loading, column && path.data && [column, picture.cards.length]].join()}
           />
         )}
         <Notes notes={notes} busy={now.answers.length > 0 && results.some(r => r.isLoading)} />
       </div>
-      <Pane id={selected} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
+      <Pane id={selected} faded={aside.faded} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
     </main>
   )
 }

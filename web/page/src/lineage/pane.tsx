@@ -7,20 +7,22 @@ import {Description} from '../catalog/description'
 import {Runs} from '../health/runs'
 import {Why} from '../health/why'
 import {Link} from '../link'
-import {formatTime, t, term} from '../messages'
+import {formatActivity, formatTime, t, term} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
 import {useHasRegions} from '../regions'
 import {isSite} from '../site/mode'
 import {Failure, Loading, Notes, Paged} from '../state'
 import {useTagSettings} from '../tagsettings'
 import {show, showLineage, useView, type View} from '../view'
+import {JobActivity} from './activity'
+import type {Recurrence} from './aside'
 import {KindIcon, ShortName} from './card'
 import {useColumnLineage} from './columnlineage'
 import {Curation} from './curation'
 import {Dashboards} from './dashboards'
 import {Declarations} from './declarations'
 import {OpenFlags} from './flags'
-import {briefName, iconOf, kindOf, nameOf, splitName} from './graph'
+import {briefName, environmentOf, iconOf, kindOf, nameOf, splitName} from './graph'
 import {LockMark, SensitiveDot} from './marks'
 import {expressionOf} from './picture'
 import {Plan} from './plan'
@@ -39,6 +41,8 @@ type Details = NonNullable<DetailsQuery['node']>
 
 interface Props {
   id: string
+  /** The nodes that only dormant and one-off flows lead to. */
+  faded: Map<string, Recurrence>
   back: (() => void) | undefined
   showProcess: (id: string) => void
 }
@@ -47,7 +51,7 @@ interface Props {
 const nodeAt = (id: string, view: View) => ({id: view.at && !view.compare ? `${id}@${view.at}` : id})
 
 /** Shows the details of what is selected. */
-export function Pane({id, back, showProcess}: Props) {
+export function Pane({id, faded, back, showProcess}: Props) {
   const view = useView()
   const details = useApi(DetailsDocument, {of: nodeAt(id, view)}, {keep: true})
   const {data, error, refetch} = details
@@ -57,12 +61,12 @@ export function Pane({id, back, showProcess}: Props) {
       {back && <button className="link" onClick={back}><ArrowLeft size={14} aria-hidden="true" /> {t('back')}</button>}
       {!error && <Notes notes={missingFrom(details)} />}
       {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <p className="empty">{t('notFound')}</p>
-        : !node ? <Loading /> : <Node key={node.id} node={node} showProcess={showProcess} />}
+        : !node ? <Loading /> : <Node key={node.id} node={node} flow={faded.get(node.id)} showProcess={showProcess} />}
     </ResizablePane>
   )
 }
 
-function Node({node, showProcess}: {node: Details; showProcess: (id: string) => void}) {
+function Node({node, flow, showProcess}: {node: Details; flow: Recurrence | undefined; showProcess: (id: string) => void}) {
   const view = useView()
   const [path, last] = splitName(node.name)
   const column = node.__typename === 'Column' ? node : undefined
@@ -88,6 +92,8 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
       <Link className="link" to={column ? {about: column.dataStore.id, filter: column.path} : {about: node.id}}><BookOpen size={14} aria-hidden="true" /> {t('openPage')}</Link>
       <Curation node={node} />
       {node.restricted && <p>{t('restrictedHint')}</p>}
+      {flow && <p className="notice" role="note">{t('fadedCard', formatActivity(flow))}</p>}
+      {node.__typename === 'Process' && <JobActivity id={nodeAt(node.id, view).id} />}
       <Description text={node.description} />
       {problem && <div className="notice" role="note"><b>{t('incomplete')}</b> {problem.value}</div>}
       <Tags id={node.id} tags={tags} />
@@ -111,6 +117,7 @@ function Node({node, showProcess}: {node: Details; showProcess: (id: string) => 
           <Fact name="owner">{node.owners.join(', ') || t('noOwner')}</Fact>
           <Fact name="namespace">{node.namespace}</Fact>
         </>}
+        {environmentOf(node) && <Fact name="environment">{environmentOf(node)}</Fact>}
         {node.updatedAt && !isSite && <Fact name="changed">{formatTime(node.updatedAt)}</Fact>}
         {run && <Fact name="lastRun">{term(run.state)}{runTime && ` · ${formatTime(runTime)}`}</Fact>}
         {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map((p, i) => <div key={i}>{p.name}</div>)}</Fact>}

@@ -1,9 +1,10 @@
 import type {ColumnLineageQuery, NodeSummaryFragment, TagMarkFragment} from '../api/generated'
-import {language, t, term} from '../messages'
+import {formatActivity, language, t, term} from '../messages'
 import type {View} from '../view'
+import {isActive, type Recurrence} from './aside'
 import type {Depth} from './fit'
 import {textWidth} from './fittext'
-import {edgeKey, iconOf, isCopy, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
+import {edgeKey, environmentOf, iconOf, isCopy, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import {labelCards, type Label} from './label'
 import {platformOf, productOf} from './systems'
 
@@ -41,6 +42,8 @@ export interface Card {
   notices?: readonly {text: string}[]
   /** What is wrong with the node, or with a process that writes it. */
   problems?: readonly string[]
+  /** Whether only dormant and one-off flows lead to the card. */
+  faded?: boolean
   global: boolean
   pinned: boolean
   /** How many members a group has. */
@@ -66,6 +69,8 @@ export interface Line {
   provisional: boolean
   /** Whether only a person has declared the flow. */
   declared: boolean
+  /** Whether all of its flows are dormant or one-offs. */
+  faded?: boolean
   /** Whether values arrive unchanged. */
   copy: boolean
   /** The IDs of the folded copies that the line passes. */
@@ -106,7 +111,7 @@ export function cardOf(n: NodeSummaryFragment): Card {
   return {
     ...blankCard, id: n.id, kind: kindOf(n), icon: iconOf(n), path, name, fullName: n.restricted ? t('restrictedHint') : `${n.namespace} ${n.name}`,
     region: n.region ?? '', system, server: n.restricted ? '' : shortNamespace(n.namespace), detail: n.name.slice(path.length + name.length).trim(),
-    summary: n.deletedAt ? t('deleted') : [system, n.owners[0]].filter(Boolean).join(' · '), notices: n.notices,
+    summary: n.deletedAt ? t('deleted') : [environmentOf(n), system, n.owners[0]].filter(Boolean).join(' · '), notices: n.notices,
     tags: [...n.tags, ...store?.columnTags ?? []], restricted: n.restricted, producers: [],
   }
 }
@@ -137,13 +142,16 @@ export interface LineageInput {
   earlier: Graph | undefined
   /** The IDs of the nodes that are shown, before groups are folded. */
   shown: Set<string>
+  /** The nodes that are left out for their environment, and those that are faded. */
+  out: Set<string>
+  faded: Map<string, Recurrence>
   view: View
   /** The lineage of the selected column: what is shown of it now and at the earlier time, and the edges that lead on. */
   columns?: {now: ColumnLineage; then: ColumnLineage | undefined; beyond: ColumnEdge[]}
 }
 
 /** Draws the lineage of a node. */
-export function drawLineage({graph, earlier, shown, view, columns}: LineageInput): Picture {
+export function drawLineage({graph, earlier, shown, out, faded, view, columns}: LineageInput): Picture {
   const path = columns && columnPath(columns.now, view.selected, columns.then)
   const cards = new Map<string, Card>()
   const place = new Map<string, string>() // the card that shows each node
@@ -157,11 +165,17 @@ export function drawLineage({graph, earlier, shown, view, columns}: LineageInput
       const count = (cards.get(group.id)?.count ?? 0) + 1, [path, name] = splitName(group.name), member = cardOf(n)
       cards.set(group.id, {
         ...member, id: group.id, kind: 'GROUP', icon: 'GROUP', path, name, fullName: `${n.namespace} ${group.name}`, count, tags: [], restricted: false, notices: [],
+        faded: faded.has(id) && (cards.get(group.id)?.faded ?? true),
         detail: `${t(group.side < 0 ? 'up' : 'down')} ${Math.abs(group.side)}`, summary: `${member.system} · ${count.toLocaleString(language)}`,
       })
       continue
     }
     const card = cardOf(n)
+    const flow = faded.get(id)
+    if (flow) {
+      card.faded = true
+      card.fullName += `\n${formatActivity(flow)}`
+    }
     card.pinned = view.pinned.includes(id)
     if (earlier) card.status = !earlier.nodes.has(id) ? 'added' : !graph.nodes.has(id) ? 'gone' : ''
     place.set(id, id)
@@ -178,7 +192,7 @@ export function drawLineage({graph, earlier, shown, view, columns}: LineageInput
       // columnTags has one tag of each name, which may be a denial such as pii=false.
       card.tags = [...card.tags, ...rows.flatMap(r => r.tags)]
     }
-    const hidden = (of: Map<string, Set<string>>) => [...of.get(id) ?? []].filter(other => !shown.has(other) && !view.hidden.includes(other)).length
+    const hidden = (of: Map<string, Set<string>>) => [...of.get(id) ?? []].filter(other => !shown.has(other) && !out.has(other) && !view.hidden.includes(other)).length
     card.before = hidden(graph.before)
     card.after = hidden(graph.after)
   }
@@ -196,11 +210,12 @@ export function drawLineage({graph, earlier, shown, view, columns}: LineageInput
       const line = lines.get(edgeKey(from, to))
       if (line) {
         if (g === graph || !graph.edges.has(key)) line.weight++
+        if (g === graph && isActive(e)) line.faded = false
         continue
       }
       const then = earlier?.edges.get(key), now = graph.edges.get(key)
       lines.set(edgeKey(from, to), {
-        ...blankLine, from, to, ...originOf(e),
+        ...blankLine, from, to, faded: !isActive(e), ...originOf(e),
         status: !earlier ? '' : !then ? 'added' : !now ? 'gone' : String(then.kinds) !== String(now.kinds) ? 'changed' : '',
       })
     }
@@ -326,7 +341,7 @@ function drawColumns(path: ReturnType<typeof columnPath>, beyond: ColumnEdge[], 
       if (s.process && !target.producers.some(p => p.id === s.process!.id)) target.producers.push(s.process)
     }
     lines.set(edgeKey(e.from, e.to), {
-      ...blankLine, from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, copy: isCopy(e), ...originOf(e),
+      ...blankLine, from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, copy: isCopy(e), faded: !isActive(e), ...originOf(e),
     })
   }
 }

@@ -52,13 +52,13 @@ function askedDepth(view: View, lineage: ColumnLineage): Depth | undefined {
 
 /** Draws a lineage, or the path of the selected column if there is one, now and at an earlier time. */
 export function usePicture(
-  {graph, earlier, shown, view}: LineageInput,
+  {graph, earlier, shown, out, faded, view}: LineageInput,
   now: ColumnLineage | undefined,
   then: ColumnLineage | undefined,
   room: Size,
 ): {picture: Picture; depth: PathDepth | undefined; health: Result} {
   const [drawn, depth] = useMemo((): [Picture, PathDepth?] => {
-    const input = {graph, earlier, shown, view}
+    const input = {graph, earlier, shown, out, faded, view}
     if (!now) return [drawLineage(input)]
     const [a, b] = [depthOf(now), depthOf(then ?? now)]
     const whole = {up: Math.max(a.up, b.up), down: Math.max(a.down, b.down)}
@@ -66,7 +66,7 @@ export function usePicture(
       askedDepth(view, now) ?? fittingDepth(whole, room, d => compact(drawPath(input, now, then, d), room, []))
     const chosen = {up: Math.min(up, whole.up), down: Math.min(down, whole.down)}
     return [drawPath(input, now, then, chosen), {shown: chosen, whole}]
-  }, [graph, earlier, shown, view, now, then, room])
+  }, [graph, earlier, shown, out, faded, view, now, then, room])
   // Problems are looked up before copies are folded, since a copy that has one is not folded.
   const [marked, health] = useProblems(drawn, view)
   const picture = useMemo(() => {
