@@ -88,6 +88,18 @@ func hiddenEvents() map[string][]string {
 			run(15, "FAIL", "zqxjobs", "zqxload", ofLoad, "zqxfailure", plain("mart.ids"), vault),
 			run(50, "COMPLETE", "jobs", "count", ofCount, "", vault, totals),
 			run(10, "FAIL", "jobs", "count", ofCount, "no access to zqxhost", vault, totals),
+
+			// A hidden job takes the place of a visible one.
+			run(80, "COMPLETE", "jobs", "moved", "", "", plain("crm.shops"), plain("mart.sites")),
+			run(70, "COMPLETE", "jobs", "moved", "", "", plain("crm.shops"), plain("mart.sites")),
+			run(60, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("crm.shops"), plain("mart.sites")),
+			run(50, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("crm.shops"), plain("mart.sites")),
+
+			// The job sync has two variants, of which one reads the hidden table.
+			run(58, "COMPLETE", "jobs", "sync", "", "", vault, plain("mart.keys")),
+			run(48, "COMPLETE", "jobs", "sync", "", "", plain("crm.shops"), plain("mart.shops")),
+			run(38, "COMPLETE", "jobs", "sync", "", "", vault, plain("mart.keys")),
+			run(28, "COMPLETE", "jobs", "sync", "", "", plain("crm.shops"), plain("mart.shops")),
 		},
 	}
 }
@@ -95,6 +107,7 @@ func hiddenEvents() map[string][]string {
 // The nodes of the platform.
 const (
 	vaultRef = `{namespace: "postgres://zqxhost:5432", name: "zqxdb.zqxschema.zqxvault"}`
+	syncRef  = `{namespace: "jobs", name: "sync"}`
 	loadRef  = `{namespace: "zqxjobs", name: "zqxload"}`
 )
 
@@ -184,6 +197,17 @@ func TestNothingLeaks(t *testing.T) {
 		}
 		g := c.generator(hidden)
 
+		variants := `{ node(of: ` + syncRef + `) { ... on Process { variants { reads { id name } writes { id name } } } } }`
+		c.as("admin").await(variants, "zqxvault")
+		s.check(variants, c.ask("reader", variants))
+
+		// Only an ended job has a successor, so that is asked for here and not in each query.
+		g.Without["Process.successor"] = true
+		successor := `{ node(of: {namespace: "jobs", name: "moved"}) { ... on Process {
+			successor { id namespace name description owners sql restricted } } } }`
+		c.as("admin").await(successor, "zqxheir")
+		s.check(successor, c.ask("reader", successor))
+
 		// All fields of incidents are too many for one query. Those of a deadline are searched with the query deadlines.
 		g.Without["Incident.deadlines"] = true
 		endangered := `{ incidents { nodes { deadlines { name reason node { id name } blame { error process { id name } } } } } }`
@@ -205,7 +229,7 @@ func TestNothingLeaks(t *testing.T) {
 func (c *policyCluster) generator(placeholders []string) *querygen.Generator {
 	refs := []string{
 		dbRef("crm.users"), dbRef("crm.former"), dbRef("mart.contacts"), dbRef("mart.totals"), dbRef("mart.totals#n"),
-		`{namespace: "jobs", name: "copy"}`, `{namespace: "jobs", name: "count"}`,
+		`{namespace: "jobs", name: "copy"}`, `{namespace: "jobs", name: "count"}`, syncRef,
 	}
 	ids := submatches(idIs, c.ask("reader", `{ search(query: "") { nodes { id } } }`))
 	for _, id := range placeholders {

@@ -67,7 +67,12 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 				name = verb
 			}
 			r, err := apiclient.Deadlines(ctx, a, name, needed, *at, *first, *limit, len(args) == 1)
-			return a.show(err, &deadlinesReport{r.Answer, len(args) == 1})
+			if err := a.show(err, &deadlinesReport{r.Answer, len(args) == 1}); err != nil || *asJSON {
+				return err
+			}
+			list, err := handovers(ctx, a.Client, "", r.Answer.Deadlines, nil)
+			printHandovers(out, list, err)
+			return nil
 		}
 	}
 }

@@ -20,9 +20,10 @@ import (
 type diagnosis struct {
 	Regions     []apiclient.SourceStatesRegionsRegion `json:"regions"`
 	Connections *reportAnswer                         `json:"connections"`
-	// Gateways and SignIn have warnings, which do not change the exit code.
-	Gateways []string `json:"gateways,omitempty"`
-	SignIn   []string `json:"signIn,omitempty"`
+	// Gateways, SignIn and Handovers have warnings, which do not change the exit code.
+	Gateways  []string   `json:"gateways,omitempty"`
+	SignIn    []string   `json:"signIn,omitempty"`
+	Handovers []handover `json:"handovers,omitempty"`
 }
 
 func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
@@ -54,6 +55,8 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			if d.SignIn, err = signInWarnings(ctx, c); err != nil {
 				fmt.Fprintln(log, "sign-in was not checked:", err)
 			}
+			d.Handovers, err = allHandovers(ctx, api, "")
+			printHandovers(log, nil, err)
 			if cluster, err := clusterStatus(ctx, api); err != nil {
 				fmt.Fprintln(log, "the gateways were not checked:", err)
 			} else if cluster != nil {
@@ -169,9 +172,10 @@ func (d diagnosis) print(out io.Writer) error {
 	}
 	printWarnings(out, "Gateways", d.Gateways)
 	printWarnings(out, "Sign-in", d.SignIn)
+	printHandovers(out, d.Handovers, nil)
 	fmt.Fprintln(out)
 	d.Connections.printCaveats(out)
-	if n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn); n > 0 {
+	if n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn) + len(d.Handovers); n > 0 {
 		fmt.Fprintln(out, plural(n, "thing"), "to mend")
 	} else if d.Connections.Complete && len(d.Connections.Doubts) > 0 {
 		fmt.Fprintln(out, "nothing to mend in the connections; see the doubts above")

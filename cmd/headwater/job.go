@@ -44,7 +44,12 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 				if err == nil && r.Answer.ID == "" {
 					return fmt.Errorf("%w: no process is called %s", errNotFound, strings.Join(names, " "))
 				}
-				return a.show(err, jobSources(r.Answer))
+				if err := a.show(err, jobSources(r.Answer)); err != nil || a.asJSON || r.Answer.Activity != "ENDED" {
+					return err
+				}
+				list, err := allHandovers(ctx, a.Client, r.Answer.ID)
+				printHandovers(out, list, err)
+				return nil
 			}
 
 			var action, done string
@@ -88,6 +93,9 @@ func (job jobSources) print(out io.Writer) error {
 		rows = append(rows, []any{strings.ToLower(s.Authority), s.Origin, s.Name.Namespace, s.Name.Name, cmp.Or(facts, "-"), when, cmp.Or(s.Evidence, "-")})
 	}
 	err := printTable(out, "KIND\tORIGIN\tNAMESPACE\tNAME\tCOUNTS FOR\tSINCE\tEVIDENCE", rows)
+	if job.Successor != nil {
+		fmt.Fprintln(out, "\nsuccessor:", escapeControls(fullName(*job.Successor)))
+	}
 	if len(job.Variants) > 0 {
 		fmt.Fprintln(out, "\nvariants")
 	}

@@ -102,14 +102,14 @@ var layout = map[string][]string{
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
-	"analysis/deadline": {"analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
+	"analysis/deadline": {"internal/jobstate", "analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
 	// What a change affects, and what must run again.
 	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/affected": {"internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
-	"analysis/backfill": {"internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/backfill": {"internal/jobstate", "internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
 	"analysis/quality":       {"analysis/report", "graph/snapshot"},
@@ -203,7 +203,7 @@ var layout = map[string][]string{
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
-	"gateway/notify":       {"internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},

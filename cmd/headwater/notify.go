@@ -175,7 +175,8 @@ func (c *notifyCall) rules(ctx context.Context, args []string) error {
 		for _, r := range rules {
 			var selects []string
 			if r.Of.Name != "" {
-				selects = append(selects, catalog.Name(r.Of).Graph().String())
+				name := catalog.Name{Region: r.Of.Region, Namespace: r.Of.Namespace, Name: r.Of.Name}
+				selects = append(selects, name.Graph().String())
 			}
 			for _, part := range [][2]string{{"namespace", r.Match.Namespace}, {"name", r.Match.Name}, {"tag", r.Match.Tag}, {"owner", r.Owner}} {
 				if part[1] != "" {
@@ -191,6 +192,8 @@ func (c *notifyCall) rules(ctx context.Context, args []string) error {
 			}
 			c.line("%s: %s of %s → %s", r.Name, events, strings.Join(selects, ", "), r.Receiver)
 		}
+		list, err := handovers(ctx, c.Client, "", nil, rules)
+		printHandovers(c.out, list, err)
 	}))
 }
 

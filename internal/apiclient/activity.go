@@ -10,7 +10,8 @@ import (
 )
 
 // activityFields matches the fields of an operation that servers of 361c64db do not know.
-var activityFields = regexp.MustCompile(`\bactivity(\s+lastRunAt|\s+variants\s*\{([^{}]|\{[^{}]*\})*\})`)
+var activityFields = regexp.MustCompile(
+	`\bsuccessor\s*\{[^{}]*\}|\bactivity(\s+lastRunAt|\s+variants\s*\{([^{}]|\{[^{}]*\})*\})`)
 
 // Inactivity describes an activity with the time of the last run, which may be zero. It returns "" for what is active.
 func Inactivity(activity string, lastRun time.Time) string {

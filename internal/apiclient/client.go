@@ -104,7 +104,7 @@ func (c *Client) send(ctx context.Context, query string, variables map[string]js
 	if lacks("certain") {
 		older = doubtFields.ReplaceAllString(older, "complete")
 	}
-	if lacks("activity") {
+	if lacks("activity") || lacks("successor") {
 		older = activityFields.ReplaceAllString(older, "")
 	}
 	if older == query {

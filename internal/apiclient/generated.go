@@ -212,7 +212,7 @@ func (v *AuditResponse) GetCatalog() AuditCatalog { return v.Catalog }
 type BackfillAnswer struct {
 	// The tasks, by wave.
 	Steps []BackfillAnswerStepsBackfillStep `json:"steps"`
-	// The tasks that `first`, `last` and `filter` leave out.
+	// The tasks that `first`, `last` and `filter` leave out, dormant and one-off jobs, and the tasks that only these lead to.
 	Skipped []BackfillAnswerSkippedBackfillStep `json:"skipped"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
@@ -2383,6 +2383,15 @@ type JobSourcesResponse struct {
 // GetAnswer returns JobSourcesResponse.Answer, and is useful for accessing the field via an interface.
 func (v *JobSourcesResponse) GetAnswer() Node { return v.Answer }
 
+// JobSuccessorResponse is returned by JobSuccessor on success.
+type JobSuccessorResponse struct {
+	// Returns one node, or null if there is no node with that name or ID.
+	Answer Node `json:"answer"`
+}
+
+// GetAnswer returns JobSuccessorResponse.Answer, and is useful for accessing the field via an interface.
+func (v *JobSuccessorResponse) GetAnswer() Node { return v.Answer }
+
 // JobsAroundResponse is returned by JobsAround on success.
 type JobsAroundResponse struct {
 	// Returns one node, or null if there is no node with that name or ID.
@@ -3762,7 +3771,7 @@ type NotificationRule struct {
 	// The name of the rule.
 	Name string `json:"name"`
 	// The node, or null if the rule selects nodes by `match` and `owner`.
-	Of ReportedName `json:"of"`
+	Of Node `json:"of"`
 	// The pattern, or null if there is none.
 	Match NotificationRuleMatchCatalogPattern `json:"match"`
 	// The owner of the nodes, or null for any.
@@ -3783,7 +3792,7 @@ type NotificationRule struct {
 func (v *NotificationRule) GetName() string { return v.Name }
 
 // GetOf returns NotificationRule.Of, and is useful for accessing the field via an interface.
-func (v *NotificationRule) GetOf() ReportedName { return v.Of }
+func (v *NotificationRule) GetOf() Node { return v.Of }
 
 // GetMatch returns NotificationRule.Match, and is useful for accessing the field via an interface.
 func (v *NotificationRule) GetMatch() NotificationRuleMatchCatalogPattern { return v.Match }
@@ -7856,6 +7865,14 @@ type __JobSourcesInput struct {
 // GetOf returns __JobSourcesInput.Of, and is useful for accessing the field via an interface.
 func (v *__JobSourcesInput) GetOf() NodeRef { return v.Of }
 
+// __JobSuccessorInput is used internally by genqlient
+type __JobSuccessorInput struct {
+	Of NodeRef `json:"of"`
+}
+
+// GetOf returns __JobSuccessorInput.Of, and is useful for accessing the field via an interface.
+func (v *__JobSuccessorInput) GetOf() NodeRef { return v.Of }
+
 // __JobsAroundInput is used internally by genqlient
 type __JobsAroundInput struct {
 	Of NodeRef `json:"of"`
@@ -11331,6 +11348,12 @@ query JobSources ($of: NodeRef!) {
 				intervalSeconds
 				activity
 			}
+			successor {
+				id
+				region
+				namespace
+				name
+			}
 		}
 	}
 }
@@ -11350,6 +11373,53 @@ func JobSources(
 	}
 
 	data_ = &JobSourcesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by JobSuccessor.
+const JobSuccessor_Operation = `
+query JobSuccessor ($of: NodeRef!) {
+	answer: node(of: $of) {
+		__typename
+		deletedAt
+		... on Process {
+			id
+			region
+			namespace
+			name
+			successor {
+				id
+				region
+				namespace
+				name
+			}
+		}
+	}
+}
+`
+
+func JobSuccessor(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+) (data_ *JobSuccessorResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "JobSuccessor",
+		Query:  JobSuccessor_Operation,
+		Variables: &__JobSuccessorInput{
+			Of: of,
+		},
+	}
+
+	data_ = &JobSuccessorResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -47,6 +47,7 @@ type Node struct {
 	ReportedBy  []NodeSource
 	Activity    string
 	Variants    []Variant
+	Successor   *Node `json:",omitempty"`
 }
 
 // A NodeSource is what one source reports about a node.

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"headwater/graph"
@@ -116,3 +117,57 @@ func (n *affectedNode) LastRunAt() Time { return Time(n.Entry.LastRun) }
 
 // Environment implements the GraphQL fields DataStore.environment and Process.environment.
 func (n listedNode) Environment() *string { return optional(n.Node.Environment) }
+
+// Successor implements the GraphQL field Process.successor.
+func (p process) Successor(ctx context.Context) (*process, error) {
+	successors, err := nodesIn[process](ctx, p.listedNode, p.successor)
+	if err != nil || len(successors) == 0 {
+		return nil, err
+	}
+	return successors[0], nil
+}
+
+func (p process) successor(ctx context.Context) (*relatedNodes, error) {
+	l := p.list
+	r, err := l.loadRelated(ctx, "successor", func(readCtx context.Context, idsOf relatedIDs) (gaps []view.Gap, _ error) {
+		for _, id := range l.ids {
+			job := l.get(id, nil).Node
+			if id.Kind() != graph.ProcessKind || job.Deleted == 0 {
+				continue
+			}
+			then, err := l.session.view(ctx, jobstate.LastMoment(job))
+			if err != nil {
+				return nil, err
+			}
+			next, more, err := jobstate.Successor(readCtx, then, l.view, id)
+			if gaps = append(gaps, more...); err != nil {
+				return nil, err
+			}
+			if !next.IsZero() {
+				idsOf[id] = []graph.ID{next}
+			}
+		}
+		return gaps, nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("successor of %s: %w", p.Node.Name, err)
+	}
+	return r, nil
+}
+
+// dropOutlivedColumns takes the columns that only history refers to out of the data stores among some nodes.
+func (l *nodeList) dropOutlivedColumns(ctx context.Context, nodes []view.Node) ([]view.Gap, error) {
+	outlived, gaps, err := view.OutlivedColumns(ctx, l.view, nodes)
+	if len(outlived) == 0 {
+		return gaps, err
+	}
+	l.session.preventCaching() // a run brings them back without a new revision
+	for i := range nodes {
+		n := &nodes[i]
+		isOutlived := func(f graph.Field) bool { return f.Type == "" && outlived[n.ID.Column(f.Path)] }
+		if slices.ContainsFunc(n.Facts.Columns, isOutlived) {
+			n.Facts.Columns = slices.DeleteFunc(slices.Clone(n.Facts.Columns), isOutlived)
+		}
+	}
+	return gaps, nil
+}

@@ -1008,6 +1008,7 @@ var objectBindings = []executor.Object{
 		{Name: "provisional", Go: (*process).Provisional},
 		{Name: "reportedBy", Go: (*process).ReportedBy},
 		{Name: "activity", Go: (*process).Activity},
+		{Name: "successor", Go: (*process).Successor},
 		{Name: "variants", Go: (*process).Variants},
 		{Name: "environment", Go: (*process).Environment},
 	}},
@@ -2281,7 +2282,10 @@ type DataStore implements Node {
   aliases: [String!]! @filtered
   "The tags that any of its columns has, one for each name, sorted."
   columnTags: [Tag!]! @filtered
-  "The columns of the schema, and columns that only flows mention. They are sorted by position, then by path."
+  """
+  The columns of the schema, and columns that only flows mention, unless these flows all come from runs that are older than a
+  catalog without the column. They are sorted by position, then by path.
+  """
   columns(
     "The length of the page, 1 to 10000."
     first: Int = 100
@@ -2417,6 +2421,11 @@ type Process implements Node {
   reportedBy: [NodeSource!]! @filtered @cost(times: "10")
   "Whether the job still runs."
   activity: Activity! @filtered
+  """
+  The job that now writes all that this one wrote just before it ended, and did not then. It is null unless this one has ended
+  and exactly one job fits.
+  """
+  successor: Process @filtered
   """
   The different things that its runs do, the oldest first. The job's lineage is that of all of them. The list is empty if its
   runs are alike, and with ` + "`" + `asOf` + "`" + `.
@@ -2978,7 +2987,7 @@ input BackfillFilter {
 type Backfill {
   "The tasks, by wave."
   steps: [BackfillStep!]! @filtered
-  "The tasks that ` + "`" + `first` + "`" + `, ` + "`" + `last` + "`" + ` and ` + "`" + `filter` + "`" + ` leave out."
+  "The tasks that ` + "`" + `first` + "`" + `, ` + "`" + `last` + "`" + ` and ` + "`" + `filter` + "`" + ` leave out, dormant and one-off jobs, and the tasks that only these lead to."
   skipped: [BackfillStep!]! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered

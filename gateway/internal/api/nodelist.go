@@ -89,7 +89,12 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 		if err != nil {
 			return nil, nil, err
 		}
-		if gaps = g; len(nodes) < len(needed) && s.options.Tags.Governs() {
+		if sel.has("columns") {
+			if gaps, err = l.dropOutlivedColumns(ctx, nodes); err != nil {
+				return nil, nil, err
+			}
+		}
+		if gaps = append(gaps, g...); len(nodes) < len(needed) && s.options.Tags.Governs() {
 			if err := l.loadDroppedColumns(ctx, needed); err != nil {
 				return nil, nil, err
 			}

@@ -101,7 +101,7 @@ fragment all on Node {
 		id region namespace name description owners tags { name } updatedAt deletedAt facets notices { name } hiddenBy { name } declarations { who } restricted kind parent { id } sql dialect
 		reportedBy { origin authority name { name } evidence facts overruled since until }
 		plan { number operator inputs snippet } unresolved overruled { from to kinds } reads { id } writes { id } lastRun { id runId state startedAt endedAt } provisional
-		environment activity variants { reads { id } writes { id } firstSeen lastSeen intervalSeconds activity }
+		environment activity successor { id } variants { reads { id } writes { id } firstSeen lastSeen intervalSeconds activity }
 	}
 }
 subscription s { changes(of: {id: "x"}) { revision } }

@@ -1638,6 +1638,8 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 		return writeField(f, (*process).ReportedBy, each(newNodeSourceWriter(ctx, f.Selections).write))
 	case "activity":
 		return func(w *jsonWriter, v *process) { w.activity(v.Activity()) }
+	case "successor":
+		return orNull(writeRelatedOne(ctx, f, (*process).successor, newProcessWriter(ctx, f.Selections)))
 	case "variants":
 		return writeLoaded(ctx, f, (*process).Variants, each(newVariantWriter(ctx, f.Selections).write))
 	case "environment":

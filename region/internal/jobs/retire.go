@@ -123,7 +123,15 @@ const missedTurns = 2
 
 // succession returns when another statement has taken the place of an old one, or 0.
 func (x *Examination) succession(old, next statement, table graph.ID) int64 {
+	// A statement that has replaced another in the job's text is not the next of the same script, however soon it runs.
+	job := x.jobOf(old.process)
+	sameJob := job == x.jobOf(next.process)
 	later := next.report.runs
+	first := slices.IndexFunc(later, func(run int64) bool { return run > old.report.last })
+	if first >= 0 && sameJob && x.wasInText(old, job, table) && !x.isInText(old, job, table) &&
+		x.isInText(next, job, table) && !x.wasInText(next, job, table) {
+		return later[first]
+	}
 	for len(later) > 0 && later[0] <= old.report.last+minPause {
 		later = later[1:]
 	}
@@ -142,8 +150,6 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 	}
 
 	// The job's text decides, if it is known.
-	job := x.jobOf(old.process)
-	sameJob := job == x.jobOf(next.process)
 	if sameJob {
 		if x.isInText(old, job, table) {
 			return 0

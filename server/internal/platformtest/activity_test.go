@@ -76,6 +76,8 @@ func TestAnswersOverMonths(t *testing.T) {
 			`{ report(name: "unused") { rows { node { name } } } }`: {"ods.fees", "ads.campaign"},
 			`{ node(of: {namespace: "night", name: "old"}) {
 				... on Process { activity } } }`: {"ENDED", "errors"},
+			`{ node(of: {namespace: "night", name: "old"}) { ... on Process {
+				successor { name successor { name } } } } }`: {"{new,null}", "errors"},
 			`{ node(of: {namespace: "night", name: "sync"}) { ... on Process { variants {
 				reads { name } writes { name }
 				intervalSeconds } } } }`: {"{[{raw.fees}],[{ods.fees}],86400}", "errors"},
