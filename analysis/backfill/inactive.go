@@ -83,7 +83,8 @@ func (p *planner) skipOverwritten(store graph.ID, w, first *writer) bool {
 	if p.steps[w.task] == nil {
 		p.inactive[w.task] = describeInactive(state)
 		p.steps[w.task] = &Step{
-			Task: w.task, Outputs: []graph.ID{store}, Partitions: first.days, Runs: first.days, Once: true, Path: step.Path,
+			Task: w.task, Outputs: []graph.ID{store}, Path: step.Path,
+			Partitions: first.days, Runs: first.days, Once: true,
 		}
 	}
 	return true

@@ -50,7 +50,8 @@ func (e *detection) findStops(ctx context.Context) error {
 	}
 
 	// A data store has stopped if all its writers have.
-	stores := slices.DeleteFunc(slices.Clone(causes), func(id graph.ID) bool { return id.Kind() != graph.DataStoreKind })
+	isJob := func(id graph.ID) bool { return id.Kind() == graph.ProcessKind }
+	stores := slices.DeleteFunc(slices.Clone(causes), isJob)
 	writers, gaps, err := view.Uses(ctx, v, stores, graph.Upstream)
 	if err != nil {
 		return err

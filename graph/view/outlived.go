@@ -34,7 +34,8 @@ func OutlivedColumns(ctx context.Context, v View, stores []Node) (map[graph.ID]b
 			}
 			return nil
 		})
-		if gaps = append(gaps, more...); err != nil {
+		gaps = append(gaps, more...)
+		if err != nil {
 			return nil, nil, err
 		}
 	}
@@ -83,7 +84,8 @@ func missingFromCatalogs(ctx context.Context, v View, stores []Node) (map[graph.
 		store, listed := nodeOf[c.Record.Subject.ID()], c.Content.Writes[0].Facts.Columns
 		for _, path := range untyped[store] {
 			isIt := func(f graph.Field) bool { return strings.EqualFold(f.Path, path) }
-			if column := store.Column(path); len(listed) > 0 && !slices.ContainsFunc(listed, isIt) {
+			if len(listed) > 0 && !slices.ContainsFunc(listed, isIt) {
+				column := store.Column(path)
 				since[column] = max(since[column], c.From)
 			}
 		}

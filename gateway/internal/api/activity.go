@@ -129,7 +129,8 @@ func (p process) Successor(ctx context.Context) (*process, error) {
 
 func (p process) successor(ctx context.Context) (*relatedNodes, error) {
 	l := p.list
-	r, err := l.loadRelated(ctx, "successor", func(readCtx context.Context, idsOf relatedIDs) (gaps []view.Gap, _ error) {
+	r, err := l.loadRelated(ctx, "successor", func(readCtx context.Context, idsOf relatedIDs) ([]view.Gap, error) {
+		var gaps []view.Gap
 		for _, id := range l.ids {
 			job := l.get(id, nil).Node
 			if id.Kind() != graph.ProcessKind || job.Deleted == 0 {
@@ -140,7 +141,8 @@ func (p process) successor(ctx context.Context) (*relatedNodes, error) {
 				return nil, err
 			}
 			next, more, err := jobstate.Successor(readCtx, then, l.view, id)
-			if gaps = append(gaps, more...); err != nil {
+			gaps = append(gaps, more...)
+			if err != nil {
 				return nil, err
 			}
 			if !next.IsZero() {

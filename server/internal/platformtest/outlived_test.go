@@ -11,7 +11,8 @@ func TestChangedStatementReplacesTheOldOneHoweverSoonItRuns(t *testing.T) {
 	const (
 		plain  = "insert into crm.people (contact) select phone from app.riders"
 		hashed = "insert into crm.people (contact) select md5(phone) from app.riders"
-		query  = `{ lineage(of: {name: "ferry.crm.people", column: "contact"}, granularity: COLUMN) { edges { kinds } } }`
+		query  = `{ lineage(of: {name: "ferry.crm.people", column: "contact"}, granularity: COLUMN) {
+			edges { kinds } } }`
 	)
 	s, p, at := newSite(t), newPlatform("db"), time.Now().Add(-time.Hour)
 	s.send(batch(p.sqlTask("export", plain), p.query(at, "cron", plain)), batch(p.sqlTask("export", hashed)))
