@@ -7,6 +7,7 @@ import {Link} from '../link'
 import {formatShortTime, t} from '../messages'
 import {missingFrom} from '../missing'
 import {Notes, Paged} from '../state'
+import './activity.css'
 import {isActive} from './aside'
 import {briefName} from './graph'
 
