@@ -90,16 +90,16 @@ func hiddenEvents() map[string][]string {
 			run(10, "FAIL", "jobs", "count", ofCount, "no access to zqxhost", vault, totals),
 
 			// A hidden job takes the place of a visible one.
-			run(80, "COMPLETE", "jobs", "moved", "", "", plain("pos.shops"), plain("mart.sites")),
-			run(70, "COMPLETE", "jobs", "moved", "", "", plain("pos.shops"), plain("mart.sites")),
-			run(60, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("pos.shops"), plain("mart.sites")),
-			run(50, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("pos.shops"), plain("mart.sites")),
+			run(80, "COMPLETE", "jobs", "moved", "", "", plain("pos.shops"), plain("pos.sites")),
+			run(70, "COMPLETE", "jobs", "moved", "", "", plain("pos.shops"), plain("pos.sites")),
+			run(60, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("pos.shops"), plain("pos.sites")),
+			run(50, "COMPLETE", "zqxjobs", "zqxheir", ofLoad, "", plain("pos.shops"), plain("pos.sites")),
 
 			// The job sync has two variants, of which one reads the hidden table.
-			run(58, "COMPLETE", "jobs", "sync", "", "", vault, plain("mart.keys")),
-			run(48, "COMPLETE", "jobs", "sync", "", "", plain("pos.shops"), plain("mart.shops")),
-			run(38, "COMPLETE", "jobs", "sync", "", "", vault, plain("mart.keys")),
-			run(28, "COMPLETE", "jobs", "sync", "", "", plain("pos.shops"), plain("mart.shops")),
+			run(58, "COMPLETE", "jobs", "sync", "", "", vault, plain("pos.keys")),
+			run(48, "COMPLETE", "jobs", "sync", "", "", plain("pos.shops"), plain("pos.copy")),
+			run(38, "COMPLETE", "jobs", "sync", "", "", vault, plain("pos.keys")),
+			run(28, "COMPLETE", "jobs", "sync", "", "", plain("pos.shops"), plain("pos.copy")),
 		},
 	}
 }
