@@ -31,27 +31,25 @@ func (c *Coder) UUID(s *string) {
 // ParseUUID parses a UUID in its canonical lower-case form, the only one that decoding can restore, and reports whether s
 // is one.
 func ParseUUID(id *[16]byte, s string) bool {
-	if len(s) != 36 {
+	if len(s) != 36 || s[8] != '-' || s[13] != '-' || s[18] != '-' || s[23] != '-' {
 		return false
 	}
-	var digits [32]byte
-	n := 0
-	for i := range len(s) {
-		switch c := s[i]; {
-		case i == 8 || i == 13 || i == 18 || i == 23:
-			if c != '-' {
-				return false
-			}
-		case c >= '0' && c <= '9' || c >= 'a' && c <= 'f':
-			digits[n] = c
-			n++
-		default:
-			return false
-		}
+	var all byte
+	for i, at := range [16]uint8{0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34} {
+		high, low := hexValues[s[at]], hexValues[s[at+1]]
+		id[i], all = high<<4|low, all|high|low
 	}
-	_, err := hex.Decode(id[:], digits[:])
-	return err == nil
+	return all < 16
 }
+
+// hexValues has the value of each lower-case hex digit, and 255 for other bytes. Each event encodes the IDs of all runs
+// of its job again, and branches on random digits are slow.
+var hexValues = func() (values [256]byte) {
+	for c := range values {
+		values[c] = byte(strings.IndexByte("0123456789abcdef", byte(c)))
+	}
+	return values
+}()
 
 func formatUUID(id *[16]byte) (b [36]byte) {
 	at := 0

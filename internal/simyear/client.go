@@ -3,6 +3,7 @@ package simyear
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -15,6 +16,11 @@ type Server struct {
 	URL    string
 	Client *http.Client
 }
+
+var errBusy = errors.New("the server is still at work")
+
+// maxWaits is how often a query waits for a server that has got many days at once.
+const maxWaits = 10
 
 func (s Server) post(ctx context.Context, path, body string, into any) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.URL+path, strings.NewReader(body))
@@ -30,6 +36,9 @@ func (s Server) post(ctx context.Context, path, body string, into any) error {
 	text, err := io.ReadAll(res.Body)
 	if err != nil {
 		return err
+	}
+	if res.StatusCode == http.StatusGatewayTimeout {
+		return fmt.Errorf("%s: %w: %.300s", path, errBusy, text)
 	}
 	if res.StatusCode/100 != 2 {
 		return fmt.Errorf("%s: %s: %.300s", path, res.Status, text)
@@ -62,7 +71,11 @@ func (s Server) ask(ctx context.Context, query string, into any) error {
 			Extensions struct{ Code string }
 		}
 	}{Data: into}
-	if err := s.post(ctx, "/graphql?wait=settled", string(body), &answer); err != nil {
+	err := errBusy
+	for i := 0; i < maxWaits && errors.Is(err, errBusy); i++ {
+		err = s.post(ctx, "/graphql?wait=settled", string(body), &answer)
+	}
+	if err != nil {
 		return err
 	}
 	for _, e := range answer.Errors {
