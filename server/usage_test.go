@@ -147,7 +147,9 @@ func TestUsage(t *testing.T) {
 		}
 		_ = s.region.Node.ReadState(func(state ingest.StateReader) {
 			state.Scan("", "\xff", func(key string, _ []byte) bool {
-				t.Errorf("%q is left", key)
+				if key != "sent/began" && key != "sent/expired" { // the bounds of the journal
+					t.Errorf("%q is left", key)
+				}
 				return true
 			})
 		})
