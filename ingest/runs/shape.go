@@ -78,7 +78,7 @@ func (r *Recorder) recordLineage(d *graph.Delta, process graph.ID, partitions []
 	hash := xxhash.Sum64(content) ^ xxhash.Sum64String(d.Origin)
 
 	// Concurrent events may both find the shape missing. They then store the same.
-	if key := lineageKey(d.Time, shapeKeys, process) + hashKey(hash); r.State.Get(key) == nil {
+	if key := lineageKey(d.Time, shapeKeys, process) + hashKey(hash); r.mustSet(key) {
 		r.State.Set(key, graph.Encode(nil, &shape{d.Subject, d.Origin, content}, codeShape))
 		r.indexUsers(d, process)
 	}
@@ -86,6 +86,15 @@ func (r *Recorder) recordLineage(d *graph.Delta, process graph.ID, partitions []
 	value := graph.Encode(nil, &report{hash, dates, partitions}, codeReport)
 	key := lineageKey(d.Time, reportKeys, process) + hashKey(xxhash.Sum64String(d.Run))
 	r.State.Set(string(binary.BigEndian.AppendUint32([]byte(key), crc32.ChecksumIEEE(value))), value)
+}
+
+// mustSet reports whether the key of a shape may be missing. Reading it would cost more than the rest of the event's
+// history, so a state that remembers what it has written is asked instead.
+func (r *Recorder) mustSet(key string) bool {
+	if s, ok := r.State.(interface{ MustSet(string) bool }); ok {
+		return s.MustSet(key)
+	}
+	return r.State.Get(key) == nil
 }
 
 func namesOnly(datasets []graph.Dataset) []graph.Dataset {

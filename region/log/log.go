@@ -76,6 +76,7 @@ type Log struct {
 	pendingEdits []pendingEdit
 
 	stateCache stateCache
+	written    writtenKeys
 
 	buffers sync.Pool // of *[]byte, for the binary form of requests
 }
@@ -110,6 +111,8 @@ func Open(dir string, o Options) (*Log, error) {
 	}
 	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
 	options := &pebble.Options{FS: o.FS, MemTableSize: uint64(o.CacheBytes / 4), CacheSize: o.CacheBytes}
+	// Each flush spans the whole state, so each compaction rewrites the next level. Take more flushes at a time.
+	options.L0CompactionThreshold, options.L0StopWritesThreshold = 16, 32
 	for i := range options.Levels {
 		options.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}

@@ -27,6 +27,8 @@ type Txn struct {
 	set     map[string][]byte
 	cache   *stateCache // may be nil
 	err     error
+	// promised has the hashes of the keys for which MustSet has returned true.
+	promised []uint64
 	// acquired is set while the database is.
 	acquired bool
 }
@@ -44,6 +46,7 @@ func (l *Log) BeginBeside() *Txn { return &Txn{log: l, set: map[string][]byte{}}
 // Include adds what a transaction of [Log.BeginBeside] has set, and its error.
 func (t *Txn) Include(o *Txn) {
 	maps.Copy(t.set, o.set)
+	t.promised = append(t.promised, o.promised...)
 	if t.err == nil {
 		t.err = o.err
 	}
@@ -178,8 +181,8 @@ func (t *Txn) appendChanges(b []byte) []byte {
 	for _, r := range t.deleted {
 		b = appendChange(b, opDeleteRange, r[0], r[1])
 	}
-	for key, value := range t.set {
-		b = appendChange(b, opSet, key, value)
+	for _, key := range slices.Sorted(maps.Keys(t.set)) { // the writer inserts neighbouring keys faster
+		b = appendChange(b, opSet, key, t.set[key])
 	}
 	return b
 }
@@ -265,6 +268,7 @@ func (l *Log) CopyState(send func(chunk []byte) error) error {
 
 // ApplyState durably applies a chunk of [Log.CopyState].
 func (l *Log) ApplyState(chunk []byte) error {
+	defer l.written.forget()
 	release, err := l.acquireDB()
 	if err != nil {
 		return err

@@ -83,6 +83,9 @@ func (l *Log) AppendDelivery(ctx context.Context, d Delivery) (uint64, error) {
 	if d.State.Changed() && d.State.cache != nil {
 		l.stateCache.update(d.State, r.err)
 	}
+	if d.State.Changed() && r.err == nil {
+		l.written.update(d.State)
+	}
 	return r.last, r.err
 }
 
