@@ -11,6 +11,8 @@ import (
 const (
 	// housekeepingRest is for work whose end nobody notices.
 	housekeepingRest = 19
+	// catchUpRest is for examining stored reports again, while answers are marked as pending.
+	catchUpRest = 9
 	// scanRest is for the scans behind indexes, reports and exports, for which somebody may wait.
 	scanRest = 1
 )
@@ -31,6 +33,8 @@ type pacer struct {
 	// rest is 0 if the machine has enough cores.
 	rest    time.Duration
 	resumed time.Time
+	// canWait, unless nil, reports whether catchUpRest applies instead.
+	canWait func() bool
 }
 
 func (n *Node) newPacer(rest time.Duration) *pacer {
@@ -40,6 +44,13 @@ func (n *Node) newPacer(rest time.Duration) *pacer {
 	return &pacer{node: n, rest: rest, resumed: time.Now()}
 }
 
+// paceReconciler implements reconcile.Options.Pace.
+func (n *Node) paceReconciler(canWait func() bool) func(context.Context) {
+	p := n.newPacer(scanRest)
+	p.canWait = canWait
+	return p.yield
+}
+
 // yield is called between the steps of the task. It returns early if ctx ends.
 func (p *pacer) yield(ctx context.Context) {
 	worked := time.Since(p.resumed)
@@ -47,7 +58,11 @@ func (p *pacer) yield(ctx context.Context) {
 		return
 	}
 	if p.node.lastQuery.Load() >= p.resumed.UnixNano() {
-		retry.Sleep(ctx, p.rest*min(worked, maxCountedWork))
+		rest := p.rest
+		if p.canWait != nil && p.canWait() {
+			rest = catchUpRest
+		}
+		retry.Sleep(ctx, rest*min(worked, maxCountedWork))
 	}
 	p.resumed = time.Now()
 }

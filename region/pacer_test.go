@@ -35,3 +35,18 @@ func TestPacer(t *testing.T) {
 		})
 	}
 }
+
+func TestPacerHurriesOnceSomebodyWaits(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for canWait, rest := range map[bool]time.Duration{true: catchUpRest, false: scanRest} {
+			began := time.Now()
+			p := &pacer{node: &Node{}, rest: scanRest, resumed: began, canWait: func() bool { return canWait }}
+			time.Sleep(workSlice)
+			p.node.lastQuery.Store(time.Now().UnixNano())
+			p.yield(t.Context())
+			if rested := time.Since(began) - workSlice; rested != rest*workSlice {
+				t.Errorf("can wait: %t; rested for %v", canWait, rested)
+			}
+		}
+	})
+}

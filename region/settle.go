@@ -18,7 +18,7 @@ func (n *Node) openReconciler() (err error) {
 			receipt, err := n.append(ctx, events)
 			return receipt.Offset, err
 		},
-		Pace:       func() func(context.Context) { return n.newPacer(scanRest).yield },
+		Pace:       n.paceReconciler,
 		ApplyRules: n.applyRules,
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,

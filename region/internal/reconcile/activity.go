@@ -19,7 +19,8 @@ import (
 type activities struct {
 	reconciler *Reconciler
 	agenda     activity.Agenda
-	filled     atomic.Bool
+	// requested is set once a job has been made pending in order to have the agenda filled.
+	filled, requested atomic.Bool
 }
 
 func addActivities(r *Reconciler) {
@@ -35,7 +36,7 @@ func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil {
 			a.agenda.Add(r.Key.Subject, r.Record, due)
-			if !a.filled.Load() && !r.Record.Days.IsZero() {
+			if !a.filled.Load() && !r.Record.Days.IsZero() && !a.requested.Swap(true) {
 				due(r.Key.Subject)
 			}
 		}
@@ -69,7 +70,7 @@ func eachSkipped(refreshes []plan.Refresh, f func(job graph.ID)) {
 // examine implements stage.examine.
 func (a *activities) examine(ctx context.Context, b *batch) error {
 	r := a.reconciler
-	yield := r.options.Pace()
+	yield := r.pace()
 	if !a.filled.Load() {
 		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
 			if err != nil && !IsDamaged(err) {

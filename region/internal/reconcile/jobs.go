@@ -66,7 +66,7 @@ func (r *Reconciler) examineJobs(ctx context.Context, b *batch) error {
 	var deltas []graph.Delta
 	err := r.read(ctx, func(v view.View) error {
 		g := r.newJobGraph(ctx, v)
-		x, yield := jobs.NewExamination(g), r.options.Pace()
+		x, yield := jobs.NewExamination(g), r.pace()
 
 		// A damaged report would be read again and again, so the conclusions that need it are left out. The
 		// examination caches what it has read, and is replaced so that it notices the next one that does.

@@ -52,8 +52,9 @@ type Options struct {
 	Applied uint64
 	// Report appends events with what they add to the history of runs, and returns the offset of the last.
 	Report func(ctx context.Context, events [][]graph.Delta) (uint64, error)
-	// Pace returns a function that long work calls between its steps, to leave the cores to queries.
-	Pace func() func(context.Context)
+	// Pace returns a function that long work calls between its steps, to leave the cores to queries. It leaves
+	// them more while canWait returns true.
+	Pace func(canWait func() bool) func(context.Context)
 
 	// ApplyRules passes the events that the current naming rules need to report.
 	ApplyRules func(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error

@@ -23,7 +23,7 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 		return err
 	}
 
-	yield := r.options.Pace()
+	yield := r.pace()
 	for chunk := range slices.Chunk(subjects, batchSize) {
 		var marks []mark
 		err := r.read(ctx, func(v view.View) error {
@@ -61,7 +61,7 @@ func (r *Reconciler) unsettledSubjects(ctx context.Context) (subjects []graph.ID
 	found := map[graph.ID]bool{}
 	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 {
 		r.options.Logger.Info("examining all stored jobs and tables once; until then, answers have the doubt PENDING")
-		yield := r.options.Pace()
+		yield := r.pace()
 		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
 			if err != nil {
 				return nil, nil, err

@@ -255,7 +255,7 @@ func (t *renamer) update(b *batch, x *renaming, id, successor graph.ID) {
 
 // processesOf returns all processes that an origin has reported.
 func (r *Reconciler) processesOf(ctx context.Context, origin string) (ids []graph.ID, err error) {
-	yield := r.options.Pace()
+	yield := r.pace()
 	for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
 		if err != nil {
 			return nil, err
@@ -291,7 +291,7 @@ func (r *Reconciler) readProcesses(
 		cached.SkipCache()
 	}
 	found = map[graph.ID]storedProcess{}
-	yield := r.options.Pace()
+	yield := r.pace()
 	for batch := range slices.Chunk(ids, renamedBatch) {
 		facets := map[graph.ID]map[string][]byte{}
 		if _, err := v.Nodes(ctx, batch, view.WantObserved|view.WantUncached, func(node view.Node) error {

@@ -140,6 +140,12 @@ func (r *Reconciler) pause(ctx context.Context, d time.Duration) {
 	}
 }
 
+// pace returns the function that long work calls between its steps. What is left from before the start can wait, unless
+// somebody has asked for it: after an upgrade that is every stored job, and few of them change.
+func (r *Reconciler) pace() func(context.Context) {
+	return r.options.Pace(func() bool { return r.replayEnd > 0 && r.waiters.Load() == 0 && r.Settled() == 0 })
+}
+
 // take begins the examination of pending nodes.
 func (r *Reconciler) take(s *stage, ids []graph.ID) *batch {
 	r.mu.Lock()

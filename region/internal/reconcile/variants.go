@@ -54,7 +54,7 @@ func isDefinition(origin string) bool {
 func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
 	var deltas []graph.Delta
 	err := r.read(ctx, func(v view.View) error {
-		g, yield := r.newJobGraph(ctx, v), r.options.Pace()
+		g, yield := r.newJobGraph(ctx, v), r.pace()
 		for _, job := range g.varyingJobs(b.items...) {
 			concluded, err := r.concludeVariants(g, job)
 			if IsDamaged(err) {
