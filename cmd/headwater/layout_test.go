@@ -163,9 +163,9 @@ var layout = map[string][]string{
 
 	// A region.
 	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
-	"region/internal/reconcile": {"internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "region/internal/jobs", "region/lifetime", "region/log", "internal/dated"},
+	"region/internal/reconcile": {"internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
-	"region/internal/jobs":      {"internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
+	"internal/jobs":             {"internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
 	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
 	"internal/jobstate":         {"graph", "graph/plan", "graph/view"},

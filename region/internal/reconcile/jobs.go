@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/region/internal/jobs"
+	"headwater/internal/jobs"
 )
 
 // The reasons to examine whether processes are one job; see package jobs.
