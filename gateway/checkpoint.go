@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/region/bus"
 )
@@ -22,6 +23,8 @@ type checkpoint struct {
 	Cursor bus.Cursor `json:"cursor"`
 	// Names has the namespace and name of each.
 	Names [][2]string `json:"names"`
+	// Foreign has the names of other regions.
+	Foreign []graph.Name `json:"foreign,omitempty"`
 }
 
 const (
@@ -65,6 +68,10 @@ func (f *follower) restore() error {
 	for i, n := range c.Names {
 		f.names[i] = graph.Name{Kind: graph.DataStoreKind, Region: f.region.Name, Namespace: n[0], Name: n[1]}
 	}
+	f.names = append(f.names, c.Foreign...)
+	if c.Filter.Outside == "" { // an earlier release has left those out; any unchecked name has checkNames ask for them
+		c.Filter.Outside, lacking = f.region.Name, append(lacking, bus.QualifiedName{Namespace: border.GlobalNamespace})
+	}
 	c.Filter.Names, f.unchecked = append(c.Filter.Names, lacking...), lacking
 	f.filter, f.cursor, f.savedCursor, f.complete = c.Filter, c.Cursor, c.Cursor, true
 	f.addNames(f.names)
@@ -79,9 +86,13 @@ func (f *follower) save() error {
 		f.mu.Unlock()
 		return nil
 	}
-	c := checkpoint{checkpointFormat, f.filter, f.cursor, make([][2]string, len(f.names))}
-	for i, n := range f.names {
-		c.Names[i] = [2]string{n.Namespace, n.Name}
+	c := checkpoint{checkpointFormat, f.filter, f.cursor, make([][2]string, 0, len(f.names)), nil}
+	for _, n := range f.names {
+		if n.Region == f.region.Name {
+			c.Names = append(c.Names, [2]string{n.Namespace, n.Name})
+		} else {
+			c.Foreign = append(c.Foreign, n)
+		}
 	}
 	f.mu.Unlock()
 	b, err := json.Marshal(c)

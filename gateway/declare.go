@@ -39,12 +39,20 @@ func (g *Gateway) Declare(ctx context.Context, who string, changes []declared.Ch
 		}
 		all = append(all, receipt)
 	}
+	if slices.ContainsFunc(changes, func(c declared.Change) bool { return c.Kind == graph.JobDeclaration }) {
+		ctx, cancel := context.WithTimeout(ctx, g.o.Lease)
+		defer cancel()
+		g.WaitSettled(ctx) // the declarations hold even if their consequences come later
+	}
 	return strings.Join(all, ","), nil
 }
 
 // localize returns a declaration in the names of each region that has a name for one of its nodes and can name the other. The
 // region of the node that it is about comes first.
 func localize(index *border.Index, c declared.Change) (local []graph.Declaration) {
+	if c.Kind == graph.JobDeclaration { // it is about the names themselves
+		return []graph.Declaration{c.Declaration}
+	}
 	of := append([]graph.Name{c.Of.DataStore()}, c.OfAliases...)
 	from := append([]graph.Name{c.From.DataStore()}, c.FromAliases...)
 	tried := map[string]bool{"": true} // a global table has no region

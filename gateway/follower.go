@@ -128,6 +128,7 @@ func (f *follower) useIndex(filter bus.Filter, index *border.Index) {
 	if f.replaced { // the new data may have been accepted
 		f.retryNow()
 	}
+	filter.Outside = f.region.Name
 	if lacking, ok := lackingNames(f.filter, filter); !ok || len(lacking) > 0 {
 		f.filter, f.complete, f.unchecked = filter, f.complete && ok, append(f.unchecked, lacking...)
 		if f.restart != nil {
@@ -305,7 +306,7 @@ func (f *follower) addNames(names []graph.Name) {
 	f.indexes = slices.DeleteFunc(f.indexes, func(p weak.Pointer[border.Index]) bool {
 		index := p.Value()
 		if index != nil {
-			index.Add(names...)
+			index.AddFrom(f.region.Name, names...)
 		}
 		return index == nil
 	})

@@ -275,7 +275,7 @@ func (g *Gateway) indexFor(state *catalog.State) *border.Index {
 	index := border.New(state)
 	for r := range state.Regions() {
 		if f := g.follower(r.Name); f != nil {
-			index.Add(f.register(index)...)
+			index.AddFrom(r.Name, f.register(index)...)
 		}
 	}
 	return index

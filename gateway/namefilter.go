@@ -56,7 +56,8 @@ func lackingNames(f, other bus.Filter) (lacking []bus.QualifiedName, ok bool) {
 	return lacking, true
 }
 
-// checkNames asks the region how it spells the names that are unchecked. If that fails, they stay so until the next connection.
+// checkNames asks the region how it spells the names that are unchecked, and for those of other regions. If that fails,
+// they stay so until the next connection.
 func (f *follower) checkNames(ctx context.Context) {
 	f.mu.Lock()
 	asked := slices.Clip(f.unchecked)
@@ -65,7 +66,7 @@ func (f *follower) checkNames(ctx context.Context) {
 		return
 	}
 	var names []graph.Name
-	if _, err := f.link.Stream.Snapshot(ctx, bus.Filter{Names: asked}, func(batch []graph.Name) error {
+	if _, err := f.link.Stream.Snapshot(ctx, bus.Filter{Names: asked, Outside: f.region.Name}, func(batch []graph.Name) error {
 		names = append(names, batch...)
 		return nil
 	}); err != nil {

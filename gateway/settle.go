@@ -50,11 +50,9 @@ func (g *Gateway) WaitSettled(ctx context.Context) []view.Gap {
 	}
 }
 
-// settleRegion waits until a region has settled, and its follower has seen that.
-func settleRegion(ctx context.Context, f *follower) (p shared.Progress, err error) {
-	// A region that freezes leaves the request open, but its heartbeats stop.
+// whileAlive returns a context for a long request. A region that freezes leaves that open, but its heartbeats stop.
+func (f *follower) whileAlive(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
 	go func() {
 		for retry.Sleep(ctx, f.g.o.Lease) {
 			if silence := f.Silence(); silence > f.g.o.RegionTimeout {
@@ -62,6 +60,13 @@ func settleRegion(ctx context.Context, f *follower) (p shared.Progress, err erro
 			}
 		}
 	}()
+	return ctx, func() { cancel(nil) }
+}
+
+// settleRegion waits until a region has settled, and its follower has seen that.
+func settleRegion(ctx context.Context, f *follower) (p shared.Progress, err error) {
+	ctx, cancel := f.whileAlive(ctx)
+	defer cancel()
 
 	p, err = shared.GetProgress.Call(ctx, f.link.Calls, true)
 	for err == nil && f.Wait(ctx, p.Revision) != nil { // that gives up after a lease

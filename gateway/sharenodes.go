@@ -71,7 +71,7 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 			dropped = append(dropped, index.Node(name))
 		}
 	}
-	err = errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)))
+	err = errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)), s.joinWriters(ctx, index, nodes))
 	return again, errors.Join(err, s.noteLessons(ctx, index, nodes))
 }
 

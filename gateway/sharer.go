@@ -36,6 +36,7 @@ type sharer struct {
 	g *Gateway
 	// series has the dated names on the border and their regions, by pattern, until that is a series. Only run uses it.
 	series map[graph.ID]map[graph.ID]string
+	jobs   jobSharing
 
 	mu sync.Mutex // guards the fields below
 	// nodes has the node on the border that a name belongs to, by its bus.ShortID. It is nil while the gateway does not lead.
@@ -58,6 +59,8 @@ type pass struct {
 	done chan struct{}
 	// complete is set if it has shared all that was pending when it began, except what needs a missing region.
 	complete bool
+	// isAwaited is set, before it begins, if somebody waits for it.
+	isAwaited bool
 }
 
 // note takes the names that an entry of a region's stream adds or changes.
@@ -120,11 +123,13 @@ func (s *sharer) run(ctx context.Context) {
 		}
 		var err, failed error
 		unchecked, err = s.forget(ctx, now.index, unchecked)
+		unjoined := s.shareJobs(ctx, now.index, p.isAwaited)
 		p.complete, failed = s.sharePending(ctx, now.index)
+		p.complete = p.complete && unjoined == nil
 		close(p.done)
-		if err = errors.Join(err, failed); err != nil {
+		if err = errors.Join(err, unjoined, failed); err != nil {
 			if !failing && ctx.Err() == nil {
-				s.g.o.Log.Info("regions can't learn all schemas from each other for now; trying again", "why", err)
+				s.g.o.Log.Info("regions can't learn everything from each other for now; trying again", "why", err)
 			}
 			retry.Sleep(ctx, shareRetry)
 		}
@@ -134,7 +139,7 @@ func (s *sharer) run(ctx context.Context) {
 
 // reset makes all names of a basis pending, or ends the work if it is zero.
 func (s *sharer) reset(b basis) {
-	s.series = map[graph.ID]map[graph.ID]string{}
+	s.series, s.jobs = map[graph.ID]map[graph.ID]string{}, jobSharing{}
 	s.mu.Lock()
 	s.nodes, s.pending, s.lessons, s.basis = nil, nil, nil, basis{}
 	if b.index != nil {

@@ -41,6 +41,7 @@ type sharingState struct {
 func (g *Gateway) CallHandler() http.Handler {
 	s := &call.Server{}
 	askSharer.Handle(s, g.sharer.answer)
+	askJoinsJobs.Handle(s, func(context.Context, bool) (bool, error) { return true, nil })
 	return s
 }
 
@@ -57,15 +58,20 @@ func (g *Gateway) askLeader(ctx context.Context, q sharingQuery) (sharingState, 
 	if i < 0 {
 		return sharingState{}, errNoLeader
 	}
-	url, err := (&forwarder{secure: g.o.TLS != nil}).url(members[i], "")
-	if err != nil {
-		return sharingState{}, err
-	}
-	state, err := askSharer.Call(ctx, &call.Client{HTTP: g.o.HTTP, URLs: []string{url}}, q)
+	state, err := askGateway(ctx, g, members[i], askSharer, q)
 	if errors.Is(err, call.ErrUnknown) {
 		return sharingState{Idle: true}, nil
 	}
 	return state, err
+}
+
+// askGateway calls a method of another gateway.
+func askGateway[Q, A any](ctx context.Context, g *Gateway, p catalog.Peer, m call.Method[Q, A], q Q) (a A, _ error) {
+	url, err := (&forwarder{secure: g.o.TLS != nil}).url(p, "")
+	if err != nil {
+		return a, err
+	}
+	return m.Call(ctx, &call.Client{HTTP: g.o.HTTP, URLs: []string{url}}, q)
 }
 
 // hasBorder reports whether regions have anything to learn from each other.
@@ -113,11 +119,12 @@ func (s *sharer) answer(ctx context.Context, q sharingQuery) (sharingState, erro
 	}
 	for s.g.Catalog.Leads() {
 		state := s.lookUp(q)
-		if state.Idle || !q.Wait {
+		if !q.Wait { // otherwise the regions must be asked for their changed jobs
 			return state, nil
 		}
 		s.mu.Lock()
 		p := s.next
+		p.isAwaited = true
 		s.mu.Unlock()
 		select {
 		case <-p.done:

@@ -48,7 +48,7 @@ func (g *Gateway) Namespaces() map[string][]string {
 		f.mu.Lock()
 		seen := map[string]bool{}
 		for _, n := range f.names {
-			if n.Namespace != border.GlobalNamespace {
+			if n.Namespace != border.GlobalNamespace && n.Region == name {
 				seen[redact.Address(n.Namespace)] = true
 			}
 		}

@@ -12,22 +12,33 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/declared"
+	"headwater/internal/shared"
 )
 
 // Declare makes declarations, in order and atomically. It returns once they are applied, and the flows that they remove are hidden.
 // Repeating a call changes nothing.
 func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Receipt, error) {
 	var targets []graph.ID // of flows
+	delegated := map[graph.ID]bool{}
 	for i := range list {
 		d := &list[i]
 		if err := declared.Check(d); err != nil {
 			return ingest.Receipt{}, &graph.BadInputError{What: err.Error()}
 		}
-		if d.Of.Region != n.options.Region || !d.From.IsZero() && d.From.Region != n.options.Region {
+		crosses := !d.From.IsZero() && d.From.Region != n.options.Region
+		if crosses && d.Kind == graph.JobDeclaration && n.reconciler.Delegation != nil {
+			crosses, delegated[d.Of.ID()] = false, true
+		}
+		if d.Of.Region != n.options.Region || crosses {
 			return ingest.Receipt{}, &graph.BadInputError{What: fmt.Sprintf("region: must be %q", n.options.Region)}
 		}
 		if d.Kind == graph.FlowDeclaration {
 			targets = append(targets, d.Of.ID().Base())
+		}
+	}
+	if len(delegated) > 0 {
+		if _, err := n.concludeJobs(ctx, shared.JobConclusions{Delegated: delegated}); err != nil {
+			return ingest.Receipt{}, err
 		}
 	}
 	receipt, err := n.declare(ctx, list, targets)

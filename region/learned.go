@@ -83,6 +83,11 @@ func (n *Node) Share(s *call.Server) {
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)
+	if d := n.reconciler.Delegation; d != nil {
+		shared.ChangedJobs.Handle(s, d.Changed)
+		shared.ReadJobs.Handle(s, d.Read)
+		shared.ConcludeJobs.Handle(s, n.concludeJobs)
+	}
 	shared.GetProgress.Handle(s, func(ctx context.Context, wait bool) (p shared.Progress, err error) {
 		p.Learned = n.learning.offset.Load()
 		if wait {
@@ -91,6 +96,18 @@ func (n *Node) Share(s *call.Server) {
 		p.Revision = n.mark().Revision
 		return p, err
 	})
+}
+
+// concludeJobs implements shared.ConcludeJobs.
+func (n *Node) concludeJobs(ctx context.Context, c shared.JobConclusions) (bool, error) {
+	if err := n.CanAppend(); err != nil {
+		return false, err
+	}
+	offset, err := n.reconciler.Delegation.Conclude(ctx, c)
+	if offset != 0 {
+		n.learning.offset.Store(offset)
+	}
+	return true, err
 }
 
 // columnsAt returns the columns that a data store had at a time in all regions, as far as they are known, and until when. If none

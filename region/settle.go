@@ -22,7 +22,7 @@ func (n *Node) openReconciler() (err error) {
 		ApplyRules: n.applyRules,
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,
-		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs,
+		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs, Region: n.options.Region,
 	}
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))

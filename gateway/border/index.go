@@ -16,6 +16,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"headwater/gateway/catalog"
 	"headwater/graph"
@@ -61,6 +62,9 @@ type content struct {
 	sources map[graph.ID][]graph.ID // the reverse of targets, sorted
 	regions map[graph.ID]string     // of all ids here, but of global tables
 	names   map[graph.ID]graph.Name // of the ids in sources and members
+	// holders has the results of Holders. hasHolders spares readers the lock while there are none.
+	holders    map[graph.ID][]string
+	hasHolders atomic.Bool
 	// position counts additions. changedAt has the position at which the names of a node last changed, by the first 8
 	// bytes of its id.
 	position  uint64
@@ -87,6 +91,7 @@ func New(state *catalog.State) *Index {
 		rules: state.Resolver(), tables: map[graph.ID]*Table{}, members: map[graph.ID]*Table{},
 		targets: map[graph.ID]graph.ID{}, sources: map[graph.ID][]graph.ID{}, regions: map[graph.ID]string{},
 		names: map[graph.ID]graph.Name{}, changedAt: map[uint64]uint64{}, tableNames: map[graph.ID][]graph.Name{},
+		holders: map[graph.ID][]string{},
 	}}
 	for t := range state.Tables() {
 		table := &Table{ID: TableName(t.Name).ID(), Name: t.Name, Kind: t.Kind}

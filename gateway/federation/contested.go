@@ -22,6 +22,9 @@ func (v *federatedView) versionsOf(base *nodeEntry, parts []*regionNode) (versio
 
 // areContested reports whether regions disagree about a data store.
 func areContested(versions []*view.Node) bool {
+	if len(versions) > 1 && versions[0].ID.Kind() == graph.ProcessKind {
+		return true // which of a job's facts count depends on their sources
+	}
 	for i, a := range versions {
 		if slices.ContainsFunc(versions[:i], func(b *view.Node) bool { return view.Disagree(a, b) }) {
 			return true

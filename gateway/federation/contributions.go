@@ -16,7 +16,7 @@ import (
 func (v *federatedView) Contributions(
 	ctx context.Context, subjects []graph.ID, emit func(plan.Version) error,
 ) ([]view.Gap, error) {
-	subjectsOf := map[*region][]graph.ID{}
+	asked, subjectsOf := subjects, map[*region][]graph.ID{}
 	v.mu.Lock()
 	namesakes := v.namesakes(subjects)
 	subjects = slices.AppendSeq(slices.Clip(subjects), maps.Keys(namesakes))
@@ -24,6 +24,12 @@ func (v *federatedView) Contributions(
 		v.reads.add(subjects...)
 	}
 	for _, s := range subjects {
+		if holders := v.index.Holders(s); holders != nil {
+			for _, name := range holders {
+				subjectsOf[v.region(name)] = append(subjectsOf[v.region(name)], s)
+			}
+			continue
+		}
 		home := v.entry(s).base.home
 		if name, ok := v.index.Region(s); ok && home == nil {
 			home = v.region(name)
@@ -37,11 +43,14 @@ func (v *federatedView) Contributions(
 		}
 	}
 	v.mu.Unlock()
+	for r, ids := range subjectsOf {
+		subjectsOf[r] = graph.SortedSet(ids)
+	}
 	regions := slices.SortedFunc(maps.Keys(subjectsOf), compareRegions)
 	versions := make(map[*region][]plan.Version, len(regions))
 	ask := func(ctx context.Context, r *region, opened walk.PartialWalker) error {
 		var own []plan.Version
-		more, err := opened.Contributions(ctx, graph.SortedSet(subjectsOf[r]), func(version plan.Version) error {
+		more, err := opened.Contributions(ctx, subjectsOf[r], func(version plan.Version) error {
 			own = append(own, version)
 			return nil
 		})
@@ -55,6 +64,11 @@ func (v *federatedView) Contributions(
 	if err != nil {
 		return gaps, err
 	}
+
+	// A subject may have turned out to be a name of a job that other regions have parts of.
+	if jobs := v.spreadJobs(versions, subjectsOf); len(jobs) > 0 {
+		return v.Contributions(ctx, append(slices.Clip(asked), jobs...), emit)
+	}
 	for _, r := range regions {
 		for _, version := range versions[r] {
 			if name, ok := namesakes[version.Record.Subject.ID()]; ok {
@@ -66,6 +80,23 @@ func (v *federatedView) Contributions(
 		}
 	}
 	return gaps, nil
+}
+
+// spreadJobs returns the jobs of some versions that have a part in a region which was not asked for them.
+func (v *federatedView) spreadJobs(versions map[*region][]plan.Version, asked map[*region][]graph.ID) (jobs []graph.ID) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for _, list := range versions {
+		for i := range list {
+			job := list[i].Record.Subject.ID()
+			for _, name := range v.index.Holders(job) {
+				if _, ok := slices.BinarySearchFunc(asked[v.region(name)], job, graph.ID.Compare); !ok {
+					jobs = append(jobs, job)
+				}
+			}
+		}
+	}
+	return jobs
 }
 
 // namesakes returns the names of other regions that differ from one of some subjects only in the region, resolve to it, and are

@@ -87,7 +87,12 @@ func (v *federatedView) mergeNames(r *region, requested []graph.ID, source *fetc
 		names := &partial.Names[i]
 		node := v.entry(names.Node)
 		v.setHome(node, r)
-		if old := node.names; old == nil || old.Deleted != names.Deleted || !slices.Equal(old.Names, names.Names) {
+		if old := node.names; old != nil && names.Node.Kind() == graph.ProcessKind { // each region has a part of a job
+			node.names = &view.NodeNames{Node: names.Node, Names: graph.SortedSet(slices.Concat(old.Names, names.Names))}
+			if len(node.names.Names) > len(old.Names) {
+				v.markChanged(node)
+			}
+		} else if old == nil || old.Deleted != names.Deleted || !slices.Equal(old.Names, names.Names) {
 			node.names = names
 			v.markChanged(node)
 		}
@@ -131,6 +136,9 @@ func (v *federatedView) addFlowEnd(r *region, e *nodeEntry) {
 
 // setHome sets the region of a data store or process.
 func (v *federatedView) setHome(e *nodeEntry, r *region) {
+	if holders := v.index.Holders(e.id); holders != nil {
+		r = v.region(holders[0])
+	}
 	if e.home == r {
 		return
 	}

@@ -143,7 +143,8 @@ func (v *federatedView) describe(
 			parts = slices.Clone(parts)
 			slices.SortStableFunc(parts, func(a, b *regionNode) int {
 				return cmp.Or(
-					graph.CompareBools(a.entry != node.base, b.entry != node.base), compareRegions(a.region, b.region))
+					graph.CompareBools(a.entry != node.base, b.entry != node.base),
+					graph.CompareBools(a.region != node.base.home, b.region != node.base.home), compareRegions(a.region, b.region))
 			})
 		}
 		found := buf[:0]
@@ -229,6 +230,9 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 		}
 	}
 	mergeFacts(&n, found[1:])
+	if id.Kind() == graph.ProcessKind {
+		view.JoinJobParts(&n, found)
+	}
 	n.Aliases = nil
 	for _, o := range found {
 		if v.nodeID(o.ID) != id { // of a member of the global table, or of the table

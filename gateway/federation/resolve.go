@@ -151,6 +151,12 @@ func (v *federatedView) findRegionNodes(base *nodeEntry, res *resolution) []*reg
 	for _, name := range names {
 		e := v.readEntry(name)
 		r := e.home
+		if holders := v.index.Holders(name); holders != nil {
+			r = v.region(holders[0])
+			for _, other := range holders[1:] {
+				nodes = append(nodes, v.regionNode(v.region(other), e))
+			}
+		}
 		if r == nil {
 			if name, ok := v.index.Region(name); ok {
 				r = v.region(name)

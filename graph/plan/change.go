@@ -44,6 +44,8 @@ type Change struct {
 	// names with the same ID (columns that differ in case) stores keep the one that sorts first.
 	Names   []graph.Name
 	NameIDs []graph.ID
+	// ForeignJobs are the processes of other regions among Names.
+	ForeignJobs []graph.Name
 }
 
 // The edits of a change. An edit without Targets, Facts or Put removes the row.

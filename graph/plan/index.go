@@ -48,6 +48,9 @@ func (m *nameSet) add(con *Contribution, version []uint64, c *Change) error {
 			m.seen[id] = true
 			if c != nil {
 				c.Names, c.NameIDs = append(c.Names, n.Normalized()), append(c.NameIDs, id)
+				if n.Kind == graph.ProcessKind && n.Region != con.Record.Subject.Region {
+					c.ForeignJobs = append(c.ForeignJobs, n)
+				}
 			}
 		}
 		base := id.Base()

@@ -119,3 +119,19 @@ func (v *rowView) joinedContributions(ctx context.Context, jobs []graph.ID, emit
 	}
 	return nil
 }
+
+// JoinJobParts gives a job the facets and the time of deletion that follow from its parts in several stores. The first
+// part has the job's own name. job.Observed must have all their facets, and is changed.
+func JoinJobParts(job *Node, parts []*Node) {
+	for _, part := range parts[1:] {
+		for name, facet := range part.Observed {
+			job.Observed[name] = withMissingMembers(job.Observed[name], facet)
+		}
+		switch isReported := part.Updated != 0; {
+		case part.Deleted == 0 && isReported:
+			job.Deleted = 0
+		case job.Deleted != 0:
+			job.Deleted = max(job.Deleted, part.Deleted)
+		}
+	}
+}

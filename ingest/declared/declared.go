@@ -90,8 +90,6 @@ func checkJob(d *graph.Declaration) error {
 		return errors.New("value: a job has none; give the reason as why")
 	case d.From == d.Of:
 		return errors.New("from: is the same name")
-	case !d.From.IsZero() && d.From.Region != d.Of.Region:
-		return errors.New("from: the names of one job must be in one region")
 	}
 	return nil
 }

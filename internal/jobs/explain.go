@@ -35,7 +35,7 @@ func (x *Examination) explanations(p *process, r *report) (list []graph.Explanat
 	slices.SortFunc(r.plainInputs, graph.Name.Compare)
 	r.plain, r.plainInputs = slices.Compact(r.plain), slices.Compact(r.plainInputs)
 	for _, name := range r.plain {
-		table, e := x.graph.Resolve(name), graph.Explanation{Output: name.ID()}
+		table, e := x.graph.Output(name), graph.Explanation{Output: name.ID()}
 
 		// Collect what the exact reports read at all, and what of it flows into the table.
 		known, sources := map[graph.ID]graph.Kinds{}, map[graph.ID]graph.Kinds{}

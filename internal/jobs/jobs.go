@@ -10,6 +10,7 @@
 //  4. If two jobs fit equally well, neither is chosen.
 //
 // process.go reads reports, evidence.go compares two processes, and retire.go and successor.go decide what has become history.
+// A region examines its own reports, and the gateway that leads those of several regions (namesakes.go).
 package jobs
 
 import (
@@ -18,6 +19,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/ingest/querylog"
+	"headwater/internal/skipped"
 )
 
 // A Graph has the stored reports. After an error its methods return zero values; the caller must then discard all conclusions.
@@ -26,14 +29,20 @@ type Graph interface {
 	Contributions(subject graph.ID) []*plan.Contribution
 	// Facet returns the latest facet of one name, or nil.
 	Facet(subject graph.ID, name string) []byte
-	// Resolve returns the node of a data store.
+	// Namesakes returns the processes of all regions that are called like one, or none if it is the only one.
+	Namesakes(process graph.ID) []graph.Name
+	// Resolve returns the node of a data store, and Output the one that is written under its name.
 	Resolve(store graph.Name) graph.ID
+	Output(store graph.Name) graph.ID
 	// Writers returns the names of the processes that have ever written a data store, under any of its names.
 	Writers(store graph.ID) []graph.ID
 	// Dropped returns since when a data store has been deleted, or 0. IsRead reports whether a process reads it.
 	Dropped(store graph.ID) int64
 	IsRead(store graph.ID) bool
 }
+
+// Facets are those that an examination reads.
+var Facets = []string{querylog.FacetName, skipped.FacetName}
 
 // MaxWriters is how many processes may have written a table for them to be compared. A table with more, such as one to which all jobs
 // log, tells nothing.
@@ -84,6 +93,7 @@ func (x *Examination) writersOf(table graph.ID) []*process {
 		}
 	}
 	slices.SortFunc(writers, compareNames)
+	writers = slices.Compact(writers)
 	x.writers[table] = writers
 	return writers
 }
@@ -91,23 +101,23 @@ func (x *Examination) writersOf(table graph.ID) []*process {
 // Deltas returns what brings the graph in line with the conclusions about a process.
 func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 	p := x.process(id)
-	if p.name.IsZero() {
+	m := p.memberOf(id)
+	if m.name.IsZero() {
 		return nil
 	}
-	var alias graph.JobAlias
-	if l := x.linkOf(p); l.to != nil {
-		alias = graph.JobAlias{Job: l.to.name, Evidence: l.evidence}
-	}
-	if alias != p.alias {
-		d := graph.Delta{Subject: p.name, Origin: graph.JoinOrigin, Time: max(p.last, p.aliasTime+1), State: graph.Deleting}
+	if alias := x.aliasOf(p, m); alias != m.alias {
+		d := graph.Delta{Subject: m.name, Origin: graph.JoinOrigin, Time: max(p.last, m.aliasTime+1), State: graph.Deleting}
 		if !alias.Job.IsZero() {
 			d.State, d.Content.JobAlias = graph.Declared, &alias
 		}
 		deltas = append(deltas, d)
 	}
 	for _, r := range p.reports {
+		if r.records[0].Subject.Region != m.name.Region {
+			continue
+		}
 		if list := x.explanations(p, r); !slices.EqualFunc(list, r.records[0].Explanations, graph.Explanation.Equal) {
-			deltas = append(deltas, graph.Delta{Task: graph.Explain, Subject: p.name, Origin: r.records[0].Origin, Explanations: list})
+			deltas = append(deltas, graph.Delta{Task: graph.Explain, Subject: m.name, Origin: r.records[0].Origin, Explanations: list})
 		}
 		at := x.stableRetirement(p, r)
 		for _, record := range r.records {
@@ -116,11 +126,27 @@ func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 				at = max(at, lastEvent(record)+1)
 			}
 			if record.RetiredAt() != at {
-				deltas = append(deltas, graph.Delta{Task: graph.Retire, Subject: p.name, Origin: record.Origin, Time: at})
+				deltas = append(deltas, graph.Delta{Task: graph.Retire, Subject: m.name, Origin: record.Origin, Time: at})
 			}
 		}
 	}
 	return deltas
+}
+
+// aliasOf returns the alias that one name of a process needs, if any. A region can't follow the aliases of another, so
+// one that leaves the region leads straight to the job.
+func (x *Examination) aliasOf(p *process, m *member) graph.JobAlias {
+	l := x.linkOf(p)
+	if m.id != p.id {
+		l = link{p, cmp.Or(l.evidence, namesakeEvidence)}
+	}
+	if l.to == nil {
+		return graph.JobAlias{}
+	}
+	if l.to.name.Region != m.name.Region {
+		l.to = x.jobOf(l.to)
+	}
+	return graph.JobAlias{Job: l.to.name, Evidence: l.evidence}
 }
 
 // A link leads from a process to another name of its job.
@@ -155,7 +181,7 @@ func (x *Examination) linkOf(p *process) link {
 
 // choose finds the link of a process: all of its outputs that point to a job must point to the same one.
 func (x *Examination) choose(p *process) link {
-	if other := p.confirmed; !other.IsZero() && len(x.process(other.ID()).reports) > 0 {
+	if other := p.confirmed; !other.IsZero() && p.memberOf(other.ID()) == nil && len(x.process(other.ID()).reports) > 0 {
 		return link{x.process(other.ID()), confirmedEvidence}
 	}
 	if p.apart {
@@ -163,7 +189,7 @@ func (x *Examination) choose(p *process) link {
 	}
 	if !p.task.IsZero() {
 		task := x.process(p.task.ID())
-		task.name = p.task // its own events may come later
+		task.name = cmp.Or(task.name, p.task) // its own events may come later
 		if x.mayJoin(p, task) {
 			return link{task, queryEvidence}
 		}
@@ -207,7 +233,7 @@ func (x *Examination) bestOn(p *process, table graph.ID) (best candidate) {
 			break
 		}
 		e := compare(p, q, table, writers)
-		if e == 0 || !x.mayJoin(p, q) || hasRival(p, q, table, writers, e) {
+		if e == 0 || areDeployments(p, q) || !x.mayJoin(p, q) || hasRival(p, q, table, writers, e) {
 			continue
 		}
 		// A view that outlives its model is no longer that model.
@@ -236,7 +262,7 @@ func (x *Examination) bestOn(p *process, table graph.ID) (best candidate) {
 // hasRival reports whether another process of p's source fits q as well as p does.
 func hasRival(p, q *process, table graph.ID, writers []*process, e evidence) bool {
 	return p.class != statementClass && slices.ContainsFunc(writers, func(rival *process) bool {
-		if rival == p || rival == q || !sameSource(p, rival) || p.succeeds(rival) {
+		if rival == p || rival == q || !sameSource(p, rival) || p.succeeds(rival) || areDeployments(rival, q) {
 			return false
 		}
 		theirs := compare(rival, q, table, writers)
@@ -247,7 +273,7 @@ func hasRival(p, q *process, table graph.ID, writers []*process, e evidence) boo
 // mayJoin reports whether editors allow p to become a name of q's job.
 func (x *Examination) mayJoin(p, q *process) bool {
 	for range maxLinks {
-		if q == p || q.apart || slices.Contains(p.dismissed, q.id) || slices.Contains(q.dismissed, p.id) {
+		if q == p || q.apart || p.dismisses(q) || q.dismisses(p) {
 			return false
 		}
 		if q = x.linkOf(q).to; q == nil {

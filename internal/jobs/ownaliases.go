@@ -27,8 +27,10 @@ func (x *Examination) stableRetirement(p *process, r *report) int64 {
 
 	with := NewExamination(g)
 	same := with.process(p.id)
-	if again := same.report(func(origin string) bool { return origin == r.records[0].Origin }); again != nil {
-		at = with.retirement(same, again)
+	for _, again := range same.reports {
+		if again.records[0].Key() == r.records[0].Key() {
+			at = with.retirement(same, again)
+		}
 	}
 	x.Err = cmp.Or(x.Err, with.Err)
 	return at
@@ -60,6 +62,8 @@ func (g aliasedGraph) parts(store graph.ID) []graph.ID {
 }
 
 func (g aliasedGraph) Resolve(store graph.Name) graph.ID { return g.follow(g.Graph.Resolve(store)) }
+
+func (g aliasedGraph) Output(store graph.Name) graph.ID { return g.follow(g.Graph.Output(store)) }
 
 func (g aliasedGraph) Writers(store graph.ID) (writers []graph.ID) {
 	for _, part := range g.parts(store) {

@@ -29,10 +29,19 @@ const (
 	statementClass
 )
 
+// A member is the name of a process in one region. alias is the one that is stored, since aliasTime.
+type member struct {
+	id        graph.ID
+	name      graph.Name
+	alias     graph.JobAlias
+	aliasTime int64
+}
+
 // A process is all that is reported under one name. Once it is deleted or retired, it has what was reported last.
 type process struct {
-	id           graph.ID
-	name         graph.Name
+	// member is the first of members, which has more than one if regions report it under the same name.
+	member
+	members      []member
 	class        class
 	system, kind string
 	// short is the name of its model, file or task, without what leads there.
@@ -47,6 +56,8 @@ type process struct {
 	// outputs are those of all reports, and tables their sorted keys. everWritten adds those of earlier versions.
 	outputs             map[graph.ID]*output
 	tables, everWritten []graph.ID
+	// used has the last part of the name of each table that it reads or writes.
+	used map[graph.ID]string
 	// runs are the ones that are still known. Some before forgetsBefore are not.
 	runs          []period
 	forgetsBefore int64
@@ -59,10 +70,8 @@ type process struct {
 	apart     bool
 	decided   int64
 
-	// alias is the one that is stored, since aliasTime. link is the one that has been concluded, or nil.
-	alias     graph.JobAlias
-	aliasTime int64
-	link      *link
+	// link is the one that has been concluded, or nil.
+	link *link
 }
 
 // A period is that of a run.
@@ -108,7 +117,8 @@ type output struct {
 }
 
 func compareNames(a, b *process) int {
-	return cmp.Or(cmp.Compare(a.class, b.class), a.name.Compare(b.name))
+	return cmp.Or(cmp.Compare(a.class, b.class), cmp.Compare(a.name.Namespace, b.name.Namespace),
+		cmp.Compare(a.name.Name, b.name.Name), cmp.Compare(a.name.Region, b.name.Region))
 }
 
 // sameSource reports whether two processes come from one source, or from two of one kind, such as the Airflow of two teams.
@@ -128,23 +138,42 @@ func (p *process) succeeds(other *process) bool {
 	return other.deleted != 0 || len(p.runs) > 1 && len(other.runs) > 0 && p.first > other.last
 }
 
-// process reads a process. Its name is zero if nothing is stored.
-func (x *Examination) process(id graph.ID) *process {
-	if p := x.processes[id]; p != nil {
-		return p
+// read reads the reports under some names as those of one process.
+func (x *Examination) read(members ...member) *process {
+	p := &process{members: members, class: statementClass, outputs: map[graph.ID]*output{}, used: map[graph.ID]string{}}
+	for i := range members {
+		others := p.reports
+		p.reports = nil
+		x.readMember(p, &members[i])
+		p.reports = append(others, p.reports...)
 	}
-	p := &process{id: id, class: statementClass, outputs: map[graph.ID]*output{}}
-	x.processes[id] = p
+	p.member = members[0]
+	p.sum()
 
+	if p.class == statementClass && len(p.reports) > 0 {
+		var facet querylog.Facet
+		_ = json.Unmarshal(x.graph.Facet(p.id, querylog.FacetName), &facet) // earlier releases have stored none
+		if parts := strings.Split(facet.DbtNode, "."); len(parts) > 2 {
+			p.isDbt, p.short = true, strings.ToLower(parts[2])
+		}
+		p.user = facet.User
+	} else {
+		p.isDbt, p.short = p.kind == "DBT", shortName(p.name.Name)
+	}
+	return p
+}
+
+// readMember adds the contributions of one name.
+func (x *Examination) readMember(p *process, m *member) {
 	// Lineage that was derived from a report, or carried over to a renamed table, belongs to that report.
-	contributions := x.graph.Contributions(id)
+	contributions := x.graph.Contributions(m.id)
 	slices.SortFunc(contributions, func(a, b *plan.Contribution) int { return cmp.Compare(a.Record.Origin, b.Record.Origin) })
 	for _, c := range contributions {
 		origin := c.Record.Origin
-		p.name = c.Record.Subject
+		m.name = c.Record.Subject
 		switch _, isDerived := graph.SourceOrigin(origin); {
 		case origin == graph.JoinOrigin || graph.IsDeclaration(origin):
-			x.readDecision(p, c)
+			x.readDecision(p, m, c)
 		case isDerived:
 			if r := p.report(func(own string) bool { return graph.DerivedOrigin(own) == origin }); r != nil {
 				// It ends with its report. If it has ended alone, the report no longer has SQL.
@@ -160,19 +189,19 @@ func (x *Examination) process(id graph.ID) *process {
 			x.readReport(p, c)
 		}
 	}
-	p.sum()
+}
 
-	if p.class == statementClass && len(p.reports) > 0 {
-		var facet querylog.Facet
-		_ = json.Unmarshal(x.graph.Facet(id, querylog.FacetName), &facet) // earlier releases have stored none
-		if parts := strings.Split(facet.DbtNode, "."); len(parts) > 2 {
-			p.isDbt, p.short = true, strings.ToLower(parts[2])
-		}
-		p.user = facet.User
-	} else {
-		p.isDbt, p.short = p.kind == "DBT", shortName(p.name.Name)
+// memberOf returns the member with an ID, or nil.
+func (p *process) memberOf(id graph.ID) *member {
+	if i := slices.IndexFunc(p.members, func(m member) bool { return m.id == id }); i >= 0 {
+		return &p.members[i]
 	}
-	return p
+	return nil
+}
+
+// dismisses reports whether an editor has declared that p is not the job of another process.
+func (p *process) dismisses(q *process) bool {
+	return slices.ContainsFunc(p.dismissed, func(id graph.ID) bool { return q.memberOf(id) != nil })
 }
 
 // report returns the first report whose origin matches, or nil.
@@ -227,18 +256,18 @@ func shortName(name string) string {
 }
 
 // readDecision reads a stored alias, or what an editor has declared.
-func (x *Examination) readDecision(p *process, c *plan.Contribution) {
+func (x *Examination) readDecision(p *process, m *member, c *plan.Contribution) {
 	v, err := c.At(plan.Forever)
 	x.Err = cmp.Or(x.Err, err)
 	if c.Record.Origin == graph.JoinOrigin {
-		p.aliasTime, _ = c.Record.LastEvents()
+		m.aliasTime, _ = c.Record.LastEvents()
 	}
 	if v.Content == nil {
 		return
 	}
 	switch d := v.Content.Declaration; {
 	case v.Content.JobAlias != nil:
-		p.alias = *v.Content.JobAlias
+		m.alias = *v.Content.JobAlias
 	case d == nil || d.Kind != graph.JobDeclaration:
 	case d.Action == graph.Remove && !d.From.IsZero():
 		p.dismissed = append(p.dismissed, d.From.ID())
@@ -256,10 +285,10 @@ func (x *Examination) readReport(p *process, c *plan.Contribution) {
 	current := versions[len(versions)-1]
 	kind := current.contents[0].Facts.Kind
 	r := &report{authority: graph.AuthorityOf(c.Record.Origin, kind), records: []*plan.Record{&c.Record}, outputs: map[graph.ID]*output{}}
-	if own := classOf(r.authority, c.Record.Origin, kind); len(p.reports) == 0 || own < p.class {
+	if own := classOf(r.authority, c.Record.Origin, kind); p.system == "" || own < p.class {
 		p.class, p.system, p.kind = own, graph.System(c.Record.Origin), kind
 	}
-	if parent := current.contents[0].Parent; kind == "AIRFLOW" && isQueryOf(p.name, parent) {
+	if parent := current.contents[0].Parent; kind == "AIRFLOW" && isQueryOf(c.Record.Subject, parent) {
 		p.task = parent
 	}
 	p.reports = append(p.reports, r)
@@ -341,6 +370,9 @@ func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, c
 func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, current bool) {
 	if current {
 		r.noteDetail(c)
+		for i := 0; i < len(c.Reads) && len(c.Writes) == 0; i++ {
+			p.used[x.graph.Resolve(c.Reads[i].Name)] = shortName(c.Reads[i].Name.Name)
+		}
 		for _, datasets := range [][]graph.Dataset{c.Reads, c.Writes} {
 			for i := range datasets {
 				r.aliases = append(r.aliases, datasets[i].Aliases...)
@@ -349,10 +381,11 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 	}
 	for i := range c.Writes {
 		w := &c.Writes[i]
-		table := x.graph.Resolve(w.Name)
+		table := x.graph.Output(w.Name)
 		if p.everWritten = append(p.everWritten, table); !current || w.Lifecycle == graph.LifecycleDrop {
 			continue
 		}
+		p.used[table] = shortName(w.Name.Name)
 		o := r.outputs[table]
 		if o == nil {
 			o = &output{kinds: map[graph.ID]graph.Kinds{}}
@@ -366,6 +399,9 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 		add := func(column string, inputs []graph.Source) {
 			for _, in := range inputs {
 				source := x.graph.Resolve(in.Name.DataStore())
+				if p.used[source] == "" {
+					p.used[source] = shortName(in.Name.Name)
+				}
 				if in.Name.Column != "" {
 					o.kinds[source] |= in.Kinds
 				}

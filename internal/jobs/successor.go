@@ -29,7 +29,7 @@ func (x *Examination) takenOver(p *process, old *report, q *process, next *repor
 
 	// A job that has run once has no turns to miss. It may be a monthly one beside a nightly one.
 	pause := old.longestPause()
-	if pause == 0 || x.isDefined(x.jobOf(p), table) {
+	if pause == 0 || p != q && x.isDefined(x.jobOf(p), table) {
 		return 0
 	}
 

@@ -24,7 +24,7 @@ type Entry struct {
 	// mark.
 	Heartbeat bool
 	// Names are data stores that are reported for the first time by a contribution, folded and sorted. Names that do
-	// not match the follower's filter are left out.
+	// not match the follower's filter are left out. Jobs of other regions are among them once the region has a part of them.
 	Names []graph.Name
 	// Touched lists the nodes that may have changed, by ShortID, sorted.
 	Touched []uint64
@@ -52,6 +52,7 @@ func NewEntry(c Cursor, mark graph.Mark, at int64, changes []plan.Change) (Entry
 		for _, id := range change.Nodes() {
 			e.Touched = append(e.Touched, ShortID(id))
 		}
+		e.Names = append(e.Names, change.ForeignJobs...)
 		for j := range change.Names {
 			// Data stores are listed in addition to their columns.
 			if n := &change.Names[j]; n.Kind == graph.DataStoreKind && n.Column == "" {

@@ -20,6 +20,8 @@ type Filter struct {
 	// OnePerNamespace additionally selects one arbitrary name of each namespace, so that the follower knows all
 	// namespaces. It may be another one after reconnecting.
 	OnePerNamespace bool `json:"each,omitempty"`
+	// Outside, unless empty, selects the names that are not in this region. Only these include processes.
+	Outside string `json:"outside,omitempty"`
 }
 
 // A QualifiedName is a name, or a prefix of names, in a namespace.
@@ -42,6 +44,7 @@ func (p QualifiedName) folded() QualifiedName {
 // A Matcher applies a Filter. It belongs to one follower and is not safe for concurrent use.
 type Matcher struct {
 	all        bool
+	outside    string
 	namespaces map[string]bool
 	// prefixes has the sorted prefixes of each namespace; none is a prefix of another.
 	prefixes map[string][]string
@@ -53,7 +56,8 @@ type Matcher struct {
 // Matcher returns a new Matcher for the filter.
 func (f *Filter) Matcher() *Matcher {
 	m := &Matcher{
-		all: f.All, namespaces: map[string]bool{}, prefixes: map[string][]string{}, names: map[QualifiedName]bool{},
+		all: f.All, outside: f.Outside,
+		namespaces: map[string]bool{}, prefixes: map[string][]string{}, names: map[QualifiedName]bool{},
 	}
 	if f.OnePerNamespace {
 		m.seen = map[string]bool{}
@@ -83,8 +87,11 @@ func (f *Filter) Matcher() *Matcher {
 
 // Match reports whether a name is selected.
 func (m *Matcher) Match(n graph.Name) bool {
-	if m.all {
+	if m.outside != "" && n.Region != m.outside {
 		return true
+	}
+	if m.all || n.Kind == graph.ProcessKind {
+		return n.Kind != graph.ProcessKind
 	}
 	p := foldedName(n)
 	if m.seen != nil && !m.seen[p.Namespace] {
@@ -109,5 +116,5 @@ func (m *Matcher) FilterNames(e *Entry) {
 
 // IsEmpty reports whether the filter selects no names.
 func (f *Filter) IsEmpty() bool {
-	return !f.All && !f.OnePerNamespace && len(f.Namespaces)+len(f.Prefixes)+len(f.Names) == 0
+	return !f.All && f.Outside == "" && !f.OnePerNamespace && len(f.Namespaces)+len(f.Prefixes)+len(f.Names) == 0
 }

@@ -111,7 +111,8 @@ func (s *session) parseJobChange(ctx context.Context, v view.View, prefix string
 		}
 		own, aliases, err := s.findEnd(ctx, v, prefix+arg, ref, false, false)
 		for _, alias := range aliases {
-			if deref(ref.ID) == alias.ID().String() || deref(ref.Namespace) == alias.Namespace && deref(ref.Name) == alias.Name {
+			isNamed := deref(ref.Namespace) == alias.Namespace && deref(ref.Name) == alias.Name
+			if deref(ref.ID) == alias.ID().String() || isNamed && (ref.Region == nil || *ref.Region == alias.Region) {
 				return alias, err
 			}
 		}

@@ -161,7 +161,7 @@ func (s *Stream) Snapshot(ctx context.Context, f bus.Filter, emit func([]graph.N
 				return bus.Cursor{}, err
 			}
 		}
-		if n.Kind != graph.DataStoreKind || !matcher.Match(n) {
+		if !matcher.Match(n) {
 			continue
 		}
 		n.Namespace, n.Name = n.Folded()

@@ -91,6 +91,12 @@ func (r *Reconciler) examineJobs(ctx context.Context, b *batch) error {
 					continue
 				}
 				done[id] = true
+				if r.Delegation.has(id) {
+					if !r.Delegation.has(it.id) { // otherwise the gateway gets here from that one
+						r.Delegation.note(id, it.reason)
+					}
+					continue
+				}
 				concluded := x.Deltas(id)
 				if isIntact() {
 					deltas = append(deltas, concluded...)
@@ -229,6 +235,10 @@ func (g *jobGraph) Resolve(store graph.Name) graph.ID {
 	}
 	return node
 }
+
+func (g *jobGraph) Output(store graph.Name) graph.ID { return g.Resolve(store) }
+
+func (g *jobGraph) Namesakes(graph.ID) []graph.Name { return nil }
 
 func (g *jobGraph) Contributions(subject graph.ID) []*plan.Contribution {
 	all, err := view.StoredContributions(g.ctx, g.view, subject)

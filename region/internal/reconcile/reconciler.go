@@ -45,6 +45,7 @@ import (
 
 // Options configure a Reconciler. The stages of nil functions and false flags have nothing to do.
 type Options struct {
+	Region string
 	Store  view.Store
 	Log    *log.Log
 	Logger *slog.Logger
@@ -119,11 +120,13 @@ type Reconciler struct {
 	options Options
 	// Removals lets editors' changes take effect without waiting for a round.
 	Removals *Removals
-	renamer  *renamer
+	// Delegation is nil unless Options.Jobs is set.
+	Delegation *Delegation
+	renamer    *renamer
 
 	// stages has all that are enabled, in their order.
-	stages                    []*stage
-	recovery, rules, variants *stage
+	stages                          []*stage
+	recovery, rules, variants, jobs *stage
 
 	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
 	replayEnd uint64
@@ -160,7 +163,13 @@ func New(o Options) (*Reconciler, error) {
 		r.variants = r.addStage(&stage{
 			doing: "finding variants", dirty: dirtyVariants, examine: r.examineVariants, matters: r.variantsMatter,
 		})
-		r.addStage(&stage{doing: "joining jobs", dirty: dirtyJobs, examine: r.examineJobs, matters: r.jobMatters})
+		var err error
+		if r.Delegation, err = openDelegation(r); err != nil {
+			return nil, fmt.Errorf("read the jobs that span regions: %w", err)
+		}
+		r.jobs = r.addStage(&stage{
+			doing: "joining jobs", dirty: r.Delegation.dirty, examine: r.examineJobs, matters: r.jobMatters,
+		})
 	}
 	if o.Replaces != nil {
 		if err := addLifetimes(r); err != nil {

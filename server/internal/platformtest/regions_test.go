@@ -46,7 +46,7 @@ type spread struct {
 	*cluster
 	alone  *site
 	random *rand.Rand
-	// places has the region of each job and table. The sources of one job report to one region.
+	// places has the region of each table, and of each source of a job.
 	places map[string]*site
 }
 
@@ -233,7 +233,7 @@ func compareFerry(t *testing.T, seed uint64) {
 	ref := func(name string) string { return refTo(p.namespace, "ferry."+name) }
 	for night := range nights {
 		for _, source := range allSources {
-			s.send(p.report(source, night), toolOf)
+			s.send(p.report(source, night), func(message string) string { return fmt.Sprint(source, toolOf(message)) })
 		}
 	}
 	s.send(batch(
@@ -283,7 +283,7 @@ func compareShop(t *testing.T, seed uint64) {
 	}
 	slices.Sort(namespaces)
 	s := newSpread(t, seed, slices.Compact(namespaces)...)
-	s.send(batch(messages...), familiesOf(messages))
+	s.send(batch(messages...), jobOf)
 	for _, r := range append(applications, queries) {
 		for _, at := range []*site{s.alone, s.place("applications")} {
 			res, err := http.Post(at.url+r.Path, r.ContentType, bytes.NewReader(r.Body))
@@ -319,43 +319,13 @@ func compareShop(t *testing.T, seed uint64) {
 	})
 }
 
-// familiesOf returns a function that names the family of the job in one of some events: the jobs that name each other as parents
-// or predecessors.
-func familiesOf(events []any) func(event string) string {
-	jobsIn := func(event string) (names []string) {
-		var visit func(key string, v any)
-		visit = func(key string, v any) {
-			list, _ := v.([]any)
-			for _, e := range list {
-				visit("", e)
-			}
-			o, _ := v.(object)
-			if key == "job" {
-				names = append(names, fmt.Sprint(o["namespace"], o["name"]))
-			}
-			for key, e := range o {
-				visit(key, e)
-			}
-		}
-		var decoded any
-		_ = json.Unmarshal([]byte(event), &decoded)
-		visit("", decoded)
-		return slices.Sorted(slices.Values(names))
+// jobOf returns the job of an event, or else the event. Its parent and its predecessors may report to other regions.
+func jobOf(event string) string {
+	var e struct {
+		Job struct{ Namespace, Name string }
 	}
-	parents := map[string]string{}
-	root := func(job string) string {
-		for parents[job] != "" {
-			job = parents[job]
-		}
-		return job
+	if json.Unmarshal([]byte(event), &e) != nil || e.Job.Name == "" {
+		return event
 	}
-	for _, event := range events {
-		names := jobsIn(encode(event))
-		for _, name := range names {
-			if root(name) != root(names[0]) {
-				parents[root(name)] = root(names[0])
-			}
-		}
-	}
-	return func(event string) string { return root(append(jobsIn(event), event)[0]) }
+	return fmt.Sprint(e.Job)
 }

@@ -1,0 +1,163 @@
+package gateway
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"slices"
+	"time"
+
+	"headwater/gateway/border"
+	"headwater/gateway/internal/crossjobs"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/call"
+	"headwater/internal/shared"
+)
+
+const (
+	// jobInterval is how often regions are asked for their changed jobs while nobody waits. Most runs are not in the
+	// change stream, although their times are evidence.
+	jobInterval = 500 * time.Millisecond
+	// jobListTimeout limits the first answer of a region, for which it scans its names.
+	jobListTimeout = 2 * time.Minute
+	// jobChunk is how many jobs or data stores are examined at a time.
+	jobChunk = 100
+)
+
+// askJoinsJobs is known to the gateways that can read a job from several regions.
+const askJoinsJobs call.Method[bool, bool] = "joins-jobs"
+
+// jobSharing is the sharer's state for joining jobs across regions; see package crossjobs. Only its loop uses it.
+type jobSharing struct {
+	// enabled is set once no gateway of an older release answers.
+	enabled bool
+	asked   time.Time
+	// regions are those that have answered, and cursor is the one of that call.
+	regions []string
+	cursor  string
+	// changed has the jobs that have yet to be examined, by region.
+	changed map[string][]shared.Job
+}
+
+// answeringRegions divides the regions into those that are followed and those that are missing.
+func (g *Gateway) answeringRegions() (answering, missing []string) {
+	for _, name := range g.regionNames() {
+		if f := g.follower(name); f == nil || f.isFailing() || f.Missing() != "" {
+			missing = append(missing, name)
+		} else {
+			answering = append(answering, name)
+		}
+	}
+	return answering, missing
+}
+
+// hasOlderGateway reports whether a gateway runs that would see only a part of a job that several regions have.
+func (g *Gateway) hasOlderGateway(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, g.o.Lease)
+	defer cancel()
+	for _, p := range g.Catalog.Members() {
+		if p.Name == g.o.Catalog.Self.Name || p.URL == "" {
+			continue
+		}
+		if _, err := askGateway(ctx, g, p, askJoinsJobs, true); errors.Is(err, call.ErrUnknown) {
+			return true
+		}
+	}
+	return false
+}
+
+// shareJobs examines the jobs that have changed in any region, if that is due or awaited.
+func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited bool) error {
+	j := &s.jobs
+	if !isAwaited && time.Since(j.asked) < jobInterval {
+		return nil
+	}
+	defer func() { j.asked = time.Now() }()
+	if !j.enabled {
+		if s.g.hasOlderGateway(ctx) {
+			return nil
+		}
+		j.enabled = true
+		s.postpone(index.IDs())
+	}
+	if err := s.askChangedJobs(ctx); err != nil {
+		return err
+	}
+	for region, list := range j.changed {
+		for chunk := range slices.Chunk(list, jobChunk) {
+			if err := s.joinJobs(ctx, index, nil, map[string][]shared.Job{region: chunk}); err != nil {
+				return err
+			}
+			j.changed[region] = j.changed[region][len(chunk):]
+		}
+	}
+	return nil
+}
+
+// askChangedJobs adds to the changed jobs. If a change in one region may have been missed, it begins again with all:
+// its namesake in another may be all that shows it.
+func (s *sharer) askChangedJobs(ctx context.Context) error {
+	j := &s.jobs
+	regions, _ := s.g.answeringRegions()
+	c, timeout := shared.JobCursor{Last: j.cursor, Next: rand.Text()}, s.g.o.RegionTimeout
+	if c.Last == "" || !slices.Equal(regions, j.regions) {
+		c.Last, timeout, j.changed = "", jobListTimeout, map[string][]shared.Job{}
+	}
+	ask := func(ctx context.Context, f *follower) (shared.JobChanges, error) {
+		ctx, cancel := f.whileAlive(ctx)
+		defer cancel()
+		a, err := shared.ChangedJobs.Call(ctx, f.link.Calls, c)
+		return a, ignoreOlder(err)
+	}
+	answers, gaps := askRegions(ctx, s.g, regions, timeout, ask)
+	j.regions, j.cursor = regions, ""
+	for _, a := range answers {
+		if a.value.Lost {
+			return s.askChangedJobs(ctx)
+		}
+		j.changed[a.region] = append(j.changed[a.region], a.value.Jobs...)
+	}
+	if len(gaps) == 0 {
+		j.cursor = c.Next
+	}
+	return gapError(gaps)
+}
+
+// joinWriters examines the writers of some nodes on the border.
+func (s *sharer) joinWriters(ctx context.Context, index *border.Index, nodes []graph.ID) (err error) {
+	for chunk := range slices.Chunk(nodes, jobChunk) {
+		if s.jobs.enabled && err == nil {
+			err = s.joinJobs(ctx, index, chunk, nil)
+		}
+	}
+	return err
+}
+
+// joinJobs sends regions what follows from changes of data stores and jobs.
+func (s *sharer) joinJobs(
+	ctx context.Context, index *border.Index, stores []graph.ID, changed map[string][]shared.Job,
+) (err error) {
+	c := crossjobs.Cluster{Index: index, Read: s.g.readJobs}
+	c.Regions, c.Missing = s.g.answeringRegions()
+	if c.View, err = s.g.federation.View(ctx, view.At{}); err != nil {
+		return err
+	}
+	result, err := c.Examine(ctx, stores, changed)
+	if err = errors.Join(err, c.View.Close()); err != nil || len(result.Conclusions) == 0 {
+		return err
+	}
+	_, err = callEach(ctx, s.g, shared.ConcludeJobs, result.Conclusions)
+	return cmp.Or(err, s.noteLessons(ctx, index, result.Stores))
+}
+
+// readJobs implements crossjobs.Cluster.Read.
+func (g *Gateway) readJobs(ctx context.Context, q map[string]shared.JobQuery) (map[string]shared.JobAnswer, error) {
+	answers, err := callEach(ctx, g, shared.ReadJobs, q)
+	byRegion := map[string]shared.JobAnswer{}
+	for _, a := range answers {
+		byRegion[a.region] = a.value
+	}
+	return byRegion, err
+}

@@ -1,0 +1,134 @@
+package jobs
+
+import (
+	"cmp"
+	"slices"
+
+	"headwater/graph"
+)
+
+// Namesakes are processes of several regions with the same namespace and name. One server would store them as one
+// process, so they are read as one, unless they are deployments of a job in each region.
+
+const namesakeEvidence = "another region reports it under the same name"
+
+// process reads a process together with those of its namesakes that are the same. Its name is zero if nothing is
+// stored.
+func (x *Examination) process(id graph.ID) *process {
+	if p := x.processes[id]; p != nil {
+		return p
+	}
+	var all []*process
+	for _, name := range x.graph.Namesakes(id) {
+		all = append(all, x.read(member{id: name.ID(), name: name}))
+	}
+	for _, group := range groupNamesakes(all) {
+		p := group[0]
+		if len(group) > 1 {
+			var members []member
+			for _, one := range group {
+				members = append(members, one.members...)
+			}
+			p = x.read(members...)
+		}
+		for _, m := range p.members {
+			x.processes[m.id] = p
+		}
+	}
+	if x.processes[id] == nil {
+		x.processes[id] = x.read(member{id: id})
+	}
+	return x.processes[id]
+}
+
+// groupNamesakes returns the groups that are one process each. The first of a group has the name that it goes by.
+func groupNamesakes(all []*process) (groups [][]*process) {
+	slices.SortFunc(all, func(a, b *process) int {
+		return cmp.Or(graph.CompareBools(len(a.reports) == 0, len(b.reports) == 0), cmp.Compare(a.class, b.class),
+			graph.CompareBools(len(a.runs) == 0, len(b.runs) == 0), a.name.Compare(b.name))
+	})
+	if len(all) == 0 {
+		return nil
+	}
+
+	// One that writes nothing, such as a DAG or a parent that is only named, is joined if there is no choice.
+	allAgree := len(all[0].reports) > 0
+	for i, p := range all {
+		for _, q := range all[:i] {
+			allAgree = allAgree && (writeTheSame(p, q) || complement(p, q))
+		}
+	}
+	if allAgree {
+		return [][]*process{all}
+	}
+
+	for _, p := range all {
+		differs := func(q *process) bool { return !writeTheSame(p, q) }
+		if i := slices.IndexFunc(groups, func(g []*process) bool { return !slices.ContainsFunc(g, differs) }); i >= 0 {
+			groups[i] = append(groups[i], p)
+		} else {
+			groups = append(groups, []*process{p})
+		}
+	}
+	return groups
+}
+
+// writeTheSame reports whether two namesakes fill a table from a common source. If the sources of one are unknown, it
+// must write nothing that the other does not: two deployments may both add rows to one log.
+func writeTheSame(p, q *process) bool {
+	return !areApart(p, q) && slices.ContainsFunc(p.tables, func(table graph.ID) bool {
+		a, b := p.outputs[table], q.outputs[table]
+		switch {
+		case b == nil:
+			return false
+		case len(a.sources) == 0 || len(b.sources) == 0:
+			return isSubset(p.tables, q.tables) || isSubset(q.tables, p.tables)
+		}
+		return slices.ContainsFunc(a.sources, func(id graph.ID) bool { return slices.Contains(b.sources, id) })
+	})
+}
+
+// complement reports whether one of two namesakes writes nothing, and no kind of source reports both.
+func complement(p, q *process) bool {
+	reportsBoth := func(r *report) bool {
+		return q.report(func(origin string) bool { return origin == r.records[0].Origin }) != nil
+	}
+	return (len(p.tables) == 0 || len(q.tables) == 0) && !slices.ContainsFunc(p.reports, reportsBoth) && !areApart(p, q)
+}
+
+func areApart(p, q *process) bool { return p.dismisses(q) || q.dismisses(p) || areDeployments(p, q) }
+
+// areDeployments reports whether processes of two regions use tables of the same name that are not the same table.
+func areDeployments(p, q *process) bool {
+	if p.name.Region == q.name.Region {
+		return false
+	}
+	own := map[string]bool{}
+	for table, name := range p.used {
+		own[name] = own[name] || q.used[table] == ""
+	}
+	for table, name := range q.used {
+		if own[name] && p.used[table] == "" {
+			return true
+		}
+	}
+	return false
+}
+
+// SpansRegions reports whether the conclusions about a process depend on the reports of several regions.
+func (x *Examination) SpansRegions(id graph.ID) bool {
+	p := x.process(id)
+	if len(p.members) > 1 || !p.confirmed.IsZero() && p.confirmed.Region != p.name.Region {
+		return true
+	}
+	return slices.ContainsFunc(x.Concerned(id), func(other graph.ID) bool {
+		q := x.process(other)
+		return len(q.members) > 1 || !q.name.IsZero() && q.name.Region != p.name.Region
+	})
+}
+
+// Basis returns the data stores that a process has ever written, and the job of its stored alias, if it has one.
+func (x *Examination) Basis(id graph.ID) (written []graph.ID, job graph.Name) {
+	p := x.process(id)
+	return p.everWritten, p.memberOf(id).alias.Job
+}
