@@ -61,7 +61,7 @@ func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
 		}
 	}
 	k := doubt.Join(all...)
-	k.Unshared = g.unshared
+	k.Unshared, k.Unruled = g.unshared, g.unruled()
 	return k
 }
 

@@ -54,6 +54,8 @@ type follower struct {
 	indexes  []weak.Pointer[border.Index]
 	names    []graph.Name
 	complete bool
+	// namespaces has those of names.
+	namespaces map[string]bool
 	// snapshots counts how often one has replaced names.
 	snapshots int
 	// unchecked are the names of new aliases in the filter. The indexes have them as the catalog spells them, but not yet as the region
@@ -82,7 +84,7 @@ type follower struct {
 func newFollower(g *Gateway, r catalog.Region, l Link) *follower {
 	return &follower{
 		g: g, region: r, link: l, progress: make(chan struct{}), retry: make(chan struct{}, 1),
-		changes: changeTracker{lease: g.o.Lease}, made: time.Now(),
+		changes: changeTracker{lease: g.o.Lease}, made: time.Now(), namespaces: map[string]bool{},
 	}
 }
 
@@ -254,6 +256,7 @@ func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor,
 	if reflect.DeepEqual(filter, f.filter) {
 		f.names, f.cursor, f.complete, f.unchecked = names, cursor, true, nil
 		f.snapshots++
+		f.recountNamespaces()
 		f.addNames(names)
 	}
 	f.lastContact, f.err = began, nil
@@ -303,6 +306,7 @@ func (f *follower) apply(e *bus.Entry) error {
 
 // addNames adds names to the indexes. f.mu is held.
 func (f *follower) addNames(names []graph.Name) {
+	f.noteNamespaces(names)
 	f.indexes = slices.DeleteFunc(f.indexes, func(p weak.Pointer[border.Index]) bool {
 		index := p.Value()
 		if index != nil {

@@ -94,6 +94,9 @@ type Gateway struct {
 	relocated chan struct{}
 	// indexHasForgotten is set if index has names that a follower has pruned. That gives relocated a value too.
 	indexHasForgotten atomic.Bool
+	// namespaceChanges counts those of all followers, so that lastUnruled can be reused.
+	namespaceChanges atomic.Uint64
+	lastUnruled      atomic.Pointer[unruledNamespaces]
 
 	// applying is held while a version of the catalog is applied.
 	applying sync.Mutex

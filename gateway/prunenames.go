@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"time"
 
+	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/internal/retry"
 )
@@ -32,10 +33,13 @@ func (f *follower) prune(ctx context.Context) error {
 		return nil
 	}
 
-	stored := map[graph.ID]bool{}
+	stored, examples := map[graph.ID]bool{}, map[string]graph.Name{}
 	cursor, err := f.link.Stream.Snapshot(ctx, filter, func(names []graph.Name) error {
 		for _, name := range names {
 			stored[name.ID()] = true
+			if name.Region == f.region.Name {
+				examples[name.Namespace] = name
+			}
 		}
 		return nil
 	})
@@ -57,6 +61,13 @@ func (f *follower) prune(ctx context.Context) error {
 		return nil
 	}
 	f.names = append(kept, f.names[len(before):]...)
+	f.recountNamespaces()
+	for namespace, name := range examples { // the one name of a namespace without a rule may be another now
+		if !f.namespaces[namespace] && namespace != border.GlobalNamespace {
+			f.names = append(f.names, name)
+			f.addNames([]graph.Name{name})
+		}
+	}
 	if len(kept) < len(seen) {
 		f.g.indexHasForgotten.Store(true)
 		select {

@@ -64,6 +64,9 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 			}
 		}
 	}
+	if err := s.addRivals(ctx, index, schemas); err != nil {
+		return nil, err
+	}
 	answers, err := callEach(ctx, s.g, shared.Learn, schemas)
 	var dropped []graph.ID
 	for _, a := range answers {

@@ -3,15 +3,12 @@ package gateway
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"headwater/gateway/api"
-	"headwater/gateway/border"
 	"headwater/graph"
-	"headwater/ingest/redact"
 	"headwater/region/rpc"
 )
 
@@ -37,25 +34,6 @@ func (g *Gateway) Followers() []FollowStatus {
 	}
 	slices.SortFunc(list, func(a, b FollowStatus) int { return strings.Compare(a.Name, b.Name) })
 	return list
-}
-
-// Namespaces returns the namespaces of the data stores that each region reports, sorted.
-func (g *Gateway) Namespaces() map[string][]string {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	namespaces := make(map[string][]string, len(g.followers))
-	for name, f := range g.followers {
-		f.mu.Lock()
-		seen := map[string]bool{}
-		for _, n := range f.names {
-			if n.Namespace != border.GlobalNamespace && n.Region == name {
-				seen[redact.Address(n.Namespace)] = true
-			}
-		}
-		f.mu.Unlock()
-		namespaces[name] = slices.Sorted(maps.Keys(seen))
-	}
-	return namespaces
 }
 
 // statusTimeout limits how long Status waits for the regions.

@@ -39,6 +39,8 @@ type learnedSchemas struct {
 	History []learnedSchema `json:"history"`
 	// Same is the ID of another node of the region that is the same data store, if any.
 	Same string `json:"same,omitempty"`
+	// Rivals are those of shared.Schema. They are stored under the name itself, which then resolves to no other.
+	Rivals []graph.Name `json:"rivals,omitempty"`
 }
 
 // A learnedSchema counts from a time on. Without columns, the region's own do.
@@ -80,6 +82,7 @@ func (n *Node) Share(s *call.Server) {
 	shared.Learned.Handle(s, n.learnedNames)
 	shared.FindSeries.Handle(s, n.findSeries)
 	shared.LearnSeries.Handle(s, n.learnSeries)
+	shared.AliasTargets.Handle(s, n.aliasTargets)
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)
@@ -162,6 +165,9 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		}
 		isJoined, err := learnSame(ctx, v, d.State, node, s)
 		if err != nil {
+			return nil, err
+		}
+		if err := learnRivals(ctx, v, &d, s); err != nil {
 			return nil, err
 		}
 		if isJoined {
@@ -274,7 +280,7 @@ func (n *Node) learnedNames(context.Context, bool) (names []graph.ID, err error)
 		}
 		if err != nil {
 			err = fmt.Errorf("%s: %w", key, err)
-		} else if l.current() != nil || l.Same != "" {
+		} else if l.current() != nil || l.Same != "" || l.Rivals != nil {
 			names = append(names, name)
 		}
 		return err == nil

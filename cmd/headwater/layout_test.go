@@ -128,10 +128,11 @@ var layout = map[string][]string{
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
-	"internal/retry":     {},
-	"internal/call":      {},
-	"internal/cachefile": {},
-	"internal/shared":    {"graph", "internal/call", "internal/doubt"},
+	"internal/retry":             {},
+	"internal/call":              {},
+	"internal/cachefile":         {},
+	"gateway/internal/crossjobs": {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/shared"},
+	"internal/shared":            {"graph/plan", "graph", "internal/call", "internal/doubt"},
 	// Previews and retractions.
 	"internal/undo":           {"graph", "internal/call"},
 	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/undo"},
@@ -163,7 +164,7 @@ var layout = map[string][]string{
 
 	// A region.
 	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated"},
-	"region/internal/reconcile": {"internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated"},
+	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
@@ -198,7 +199,7 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
+	"gateway":              {"gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},

@@ -45,7 +45,11 @@ func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page vi
 		if err != nil {
 			return view.SearchPage{}, err
 		}
-		gaps, err := v.Nodes(ctx, ids, 0, func(view.Node) error { return nil }) // fetches their details
+		deleted := map[graph.ID]bool{} // a region that only names a job does not know that
+		gaps, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
+			deleted[n.ID] = n.Deleted != 0 && n.ID.Kind() == graph.ProcessKind
+			return nil
+		})
 		if err != nil {
 			return view.SearchPage{}, err
 		}
@@ -53,7 +57,7 @@ func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page vi
 		matches := v.rankMatches(ids, &q, wanted)
 		slices.SortFunc(matches, func(a, b searchMatch) int { return a.rank.Compare(b.rank) })
 		for _, m := range matches {
-			if m.rank.Compare(after) <= 0 || more && m.rank.Compare(upTo) > 0 {
+			if deleted[m.node] || m.rank.Compare(after) <= 0 || more && m.rank.Compare(upTo) > 0 {
 				continue
 			}
 			if len(page.IDs) == pageSize {
@@ -165,26 +169,6 @@ func rankNode(n *view.Node, text string) view.Rank {
 		}
 	}
 	return best
-}
-
-// Conflicts implements view.View with the conflicts that the regions report.
-func (v *federatedView) Conflicts(ctx context.Context, after graph.ID, limit int) ([]view.Conflict, []view.Gap, error) {
-	v.markUntracked()
-	var conflicts []view.Conflict
-	ask := func(ctx context.Context, r *region, opened walk.PartialWalker) error {
-		own, more, err := opened.Conflicts(ctx, after, limit)
-		v.mu.Lock()
-		defer v.mu.Unlock()
-		conflicts = append(conflicts, own...)
-		v.addReportedGaps(r, more)
-		return err
-	}
-	gaps, err := v.askRegions(ctx, regionDeadline(ctx), v.regions, ask)
-	if err != nil {
-		return nil, nil, err
-	}
-	slices.SortFunc(conflicts, func(a, b view.Conflict) int { return a.Name.ID().Compare(b.Name.ID()) })
-	return conflicts[:min(limit, len(conflicts))], v.withCommonGaps(gaps), nil
 }
 
 // Changes implements view.View. A node that several regions report changed when the last of them changed it.

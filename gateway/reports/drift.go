@@ -11,6 +11,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 var (
@@ -23,10 +24,24 @@ var (
 	connectionsReport = Definition{
 		Name: "connections", Title: "Connections", Description: "Which sources report on each server, which do not meet, and how to mend that.",
 		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-			return in.surveyReport(ctx, (*drift.Survey).Connections)
+			return in.surveyReport(ctx, in.connections)
 		},
 	}
 )
+
+func (in *Input) connections(survey *drift.Survey) *report.Report {
+	unruled := map[string][]string{}
+	for _, s := range in.State.Suspects(survey.Namespaces()) {
+		if doubt.NeedsRule(s.Namespace) {
+			unruled[s.Namespace] = s.Regions
+		}
+	}
+	survey.AddBorders(unruled, func(n graph.Name) bool {
+		_, isMember := in.State.TableOf(n)
+		return isMember
+	})
+	return survey.Connections()
+}
 
 func (in *Input) surveyReport(ctx context.Context, of func(*drift.Survey) *report.Report) (*report.Report, error) {
 	s, err := in.Snapshot(ctx)

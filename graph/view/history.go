@@ -101,6 +101,27 @@ func StoredDeletions(v View, name graph.ID) (plan.Deletions, error) {
 	return own.rows.Deletions(name)
 }
 
+// StoredAliases returns a name and those that it is directly an alias of. If there are none, it returns no name either.
+func StoredAliases(ctx context.Context, v View, id graph.ID) (name graph.Name, targets []graph.Name, _ error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return name, nil, ErrNoHistory
+	}
+	ids, err := own.rows.AliasTargets(id)
+	if err != nil || len(ids) == 0 {
+		return name, nil, err
+	}
+	err = own.rows.Names(ctx, graph.SortedSet(append(slices.Clip(ids), id)), func(of graph.ID, n graph.Name) error {
+		if of == id {
+			name = n
+		} else {
+			targets = append(targets, n)
+		}
+		return nil
+	})
+	return name, targets, err
+}
+
 // StoredFacet returns the latest facet of one name, whichever node that resolves to, or nil.
 func StoredFacet(ctx context.Context, v View, name graph.ID, facet string) ([]byte, error) {
 	own, ok := v.(*rowView)

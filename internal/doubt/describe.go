@@ -29,12 +29,17 @@ func (f *finder) describeHits(ctx context.Context) (doubts []Doubt, err error) {
 	}
 	for _, h := range f.order {
 		// A job that has another name has its lineage from another source.
-		if job := jobs[h.lead.Job]; !h.lead.OnlyFailed || job != nil && len(job.Aliases) == 0 {
+		if job := jobs[h.lead.Job]; !h.lead.OnlyFailed || job != nil && !hasOtherName(job) {
 			doubts = append(doubts, f.describe(h, job))
 		}
 	}
 	twins, err := f.describeTwins(ctx)
 	return append(doubts, twins...), err
+}
+
+// hasOtherName reports whether a node has an alias that differs from its name in more than the region.
+func hasOtherName(n *view.Node) bool {
+	return slices.ContainsFunc(n.Aliases, func(a graph.Name) bool { return a.Namespace != n.Name.Namespace || a.Name != n.Name.Name })
 }
 
 // load returns the nodes that exist, by the IDs of some of their names.
@@ -181,6 +186,9 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 		if nodes[t.store] == nil || nodes[t.twin] == nil || nodes[t.store] == nodes[t.twin] {
 			return true
 		}
+		if a, b := nodes[t.store].Global, nodes[t.twin].Global; a != nil && b != nil && a.Table == b.Table {
+			return true // they have been declared to be two members of a table
+		}
 		covered := f.byStore[nodes[t.twin].ID].use
 		return covered&t.use == t.use && !f.Everything
 	})
@@ -192,6 +200,7 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 	if err != nil {
 		return nil, err
 	}
+	var across []twinHit
 	for i, t := range f.twins {
 		store, twin := nodes[t.store], nodes[t.twin]
 		switch {
@@ -200,11 +209,16 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 			doubts = append(doubts, f.withhold(Twin, nil))
 		case f.withheld:
 			doubts = append(doubts, f.withhold(Twin, []graph.ID{store.ID}))
+		case t.lead == nil:
+			across = append(across, t)
 		default:
 			doubts = append(doubts, describeTwin(store, twin, t.lead.Reason, users[i], jobs))
 		}
 	}
-	return doubts, nil
+	if f.Everything {
+		return append(doubts, f.describeAllBorders()...), nil
+	}
+	return append(doubts, f.describeBorders(across)...), nil
 }
 
 // usersOfTwins returns for each of f.twins the first processes that use it in a way that the answer needs.

@@ -46,7 +46,7 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 		}
 	}
 	f.busy, f.stale = k.busyBacklogs(v), map[string][]graph.ID{}
-	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources)+len(k.Stale)+len(f.busy) > 0 {
+	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources)+len(k.Stale)+len(f.busy)+len(k.Unruled) > 0 {
 		if err := f.examine(ctx); err != nil {
 			return nil, err
 		}
@@ -134,6 +134,8 @@ type twinHit struct {
 	lead        *Lead
 	store, twin graph.ID
 	use         mention.Use
+	// across has the two names instead of a lead if they differ only in the region.
+	across [2]graph.Name
 }
 
 // examine looks up all nodes of the scope.
@@ -194,6 +196,7 @@ func (f *finder) lookUp(n *view.Node) {
 	}
 	f.lookUpName(n, n.ID, n.Name.Name, use)
 	f.notePending(n.ID, n.ID, n.Name, use)
+	f.lookUpBorder(n, use)
 	names := n.Aliases
 	if n.Global != nil {
 		names = slices.Concat(names, n.Global.ReadAs, n.Global.WrittenAs)
@@ -249,7 +252,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.
 	for _, p := range f.parts {
 		for _, l := range p.byNode[id] {
 			if l.Kind == Twin {
-				f.twins = append(f.twins, twinHit{l, n.ID, l.Twins[1-slices.Index(l.Twins[:], id)], use})
+				f.twins = append(f.twins, twinHit{lead: l, store: n.ID, twin: l.Twins[1-slices.Index(l.Twins[:], id)], use: use})
 			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(l, n, does)) {
 				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
 			}
@@ -362,7 +365,7 @@ func (f *finder) hitEverything() {
 	for _, p := range f.parts {
 		for i := range p.Leads {
 			if l := &p.Leads[i]; l.Kind == Twin && len(f.twins) <= MaxOfKind {
-				f.twins = append(f.twins, twinHit{l, l.Twins[0], l.Twins[1], mention.Reads | mention.Writes})
+				f.twins = append(f.twins, twinHit{lead: l, store: l.Twins[0], twin: l.Twins[1], use: mention.Reads | mention.Writes})
 			} else if l.Kind != Twin && l.isSubstantial() {
 				f.hit(l, graph.ID{}, "", 0, 0)
 			}

@@ -16,6 +16,8 @@ type Knowledge struct {
 	Sources []Source
 	// Always are the doubts that every answer about the graph has: leads that are missing themselves.
 	Always []Doubt
+	// Unruled is set at gateways, and is neither joined nor encoded.
+	Unruled Unruled
 	// Stale has what the parts do not cover yet.
 	Stale []Stale
 	// Backlogs has one for each region that reports it. Unshared is set at gateways, and is neither joined nor encoded.
@@ -49,9 +51,9 @@ func (k *Knowledge) Stamp() string {
 	for _, s := range k.Stale {
 		stamp ^= s.Version
 	}
-	if len(k.Sources)+len(k.Always) > 0 {
+	if len(k.Sources)+len(k.Always)+len(k.Unruled) > 0 {
 		h := fnv.New64a()
-		fmt.Fprint(h, k.Sources, k.Always)
+		fmt.Fprint(h, k.Sources, k.Always, k.Unruled)
 		stamp ^= h.Sum64()
 	}
 	return strconv.FormatUint(stamp, 36)

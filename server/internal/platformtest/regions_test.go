@@ -233,7 +233,15 @@ func compareFerry(t *testing.T, seed uint64) {
 	ref := func(name string) string { return refTo(p.namespace, "ferry."+name) }
 	for night := range nights {
 		for _, source := range allSources {
-			s.send(p.report(source, night), func(message string) string { return fmt.Sprint(source, toolOf(message)) })
+			s.send(p.report(source, night), func(message string) string {
+				if strings.Contains(message, " (view)") { // a log counts the reads behind the views of its own region
+					return log + "dbt"
+				}
+				if toolOf(message) == message { // a table
+					return fmt.Sprint(source, len(message)%2) // few places, since a listing must not become empty
+				}
+				return source + toolOf(message)
+			})
 		}
 	}
 	s.send(batch(

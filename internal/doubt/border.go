@@ -1,0 +1,81 @@
+package doubt
+
+import (
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/mention"
+)
+
+// Unruled has the namespaces that several regions report while no rule says whose they are, each with these regions.
+// Namespaces are folded.
+type Unruled map[string][]string
+
+// lookUpBorder adds the names that other regions would have for a data store to the probable twins.
+func (f *finder) lookUpBorder(n *view.Node, use mention.Use) {
+	if len(f.Unruled) == 0 || n.ID.Kind() != graph.DataStoreKind || !canBeMentioned(n.Facts.Kind, n.Name.Name) {
+		return
+	}
+	for _, name := range append([]graph.Name{n.Name}, n.Aliases...) {
+		twin := name.Normalized()
+		for _, twin.Region = range f.Unruled[twin.Namespace] {
+			if twin.Region != name.Region {
+				f.twins = append(f.twins, twinHit{store: n.ID, twin: twin.ID(), use: use, across: [2]graph.Name{name, twin}})
+			}
+		}
+	}
+}
+
+// describeBorders returns one doubt for each namespace of some twins in other regions.
+func (f *finder) describeBorders(hits []twinHit) (doubts []Doubt) {
+	byNamespace := map[string][]twinHit{}
+	for _, t := range hits {
+		byNamespace[t.across[1].Namespace] = append(byNamespace[t.across[1].Namespace], t)
+	}
+	for namespace, hits := range byNamespace {
+		var nodes []graph.ID
+		var tables, regions []string
+		for _, t := range hits {
+			nodes, tables = append(nodes, t.store, t.twin), append(tables, t.across[0].Name)
+			regions = append(regions, t.across[0].Region, t.across[1].Region)
+		}
+		slices.Sort(tables)
+		slices.Sort(regions)
+		d := New(Twin, graph.SortedSet(nodes), "regions %s each have flows of %s in %s, and no rule joins them",
+			enumerate(slices.Compact(regions)), enumerate(slices.Compact(tables)), namespace)
+
+		// The region further upstream is the likelier owner.
+		owner := hits[0].across[0].Region
+		if hits[0].use == mention.Writes {
+			owner = hits[0].across[1].Region
+		}
+		d.Remedy = borderRemedy(namespace, owner)
+		doubts = append(doubts, d)
+	}
+	return doubts
+}
+
+// describeAllBorders is describeBorders for an answer about the whole graph.
+func (f *finder) describeAllBorders() (doubts []Doubt) {
+	for namespace, regions := range f.Unruled {
+		d := New(Twin, nil, "regions %s each report %s, and no rule says whether they mean the same data stores",
+			enumerate(slices.Clone(regions)), namespace)
+		d.Remedy = borderRemedy(namespace, regions[0])
+		if f.withheld {
+			d = f.withhold(Twin, nil)
+		}
+		doubts = append(doubts, d)
+	}
+	return doubts
+}
+
+func borderRemedy(namespace, owner string) string {
+	return "If they are the same, name the region that owns them (otherwise use --apart in its place): " +
+		"headwater admin namespace set " + shellWords(namespace, owner)
+}
+
+// NeedsRule reports whether it takes a rule to join the names that several regions have in a namespace. Services are
+// joined by their traces.
+func NeedsRule(namespace string) bool { return !strings.HasPrefix(namespace, graph.ServiceScheme) }

@@ -1,0 +1,61 @@
+package platformtest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestBorderWithoutARuleIsNotSilent(t *testing.T) {
+	g, eu, us, east, _ := twoRegions(t)
+	p := newPlatform("nobodys")
+	const query = `{ lineage(of: {name: "ferry.%s"}, direction: %s) { certain doubts { kind remedy } } }`
+	us.send(batch(ran("fills", 0, p.tables("app.trips"), p.tables("mart.fares", "mart.tolls"))))
+	g.expectAt(g.url, "certain:true", query, "app.trips", "DOWNSTREAM")
+
+	eu.send(batch(ran("copies", 0, p.tables("mart.fares"), east.tables("far.fares"))))
+	command := fmt.Sprintf("headwater admin namespace set '%s' 'us'", p.namespace)
+	g.expectAt(g.url, command, query, "app.trips", "DOWNSTREAM")
+	g.expectAt(g.url, command, query, "far.fares", "UPSTREAM")
+	g.expectAt(g.url, "certain:true", query, "mart.tolls", "BOTH")
+	if rows := strings.Join(findings(t, g.url, "connections"), "\n"); !strings.Contains(rows, "written in us") {
+		t.Errorf("no owner is proposed:\n%s", rows)
+	}
+
+	for _, rule := range []string{`region: "us"`, `apart: true, was: "us"`} {
+		mutate(t, g.url, `setNamespaceRule(namespace: %q, %s)`, p.namespace, rule)
+		g.expectAt(g.url, "certain:true", query, "app.trips", "DOWNSTREAM")
+	}
+}
+
+func TestContradictingSymlinksResolveAsOnOneServer(t *testing.T) {
+	t.Parallel()
+	p := newPlatform("db")
+	s := newSpread(t, 1, p.namespace, "s3://lake")
+	link := func(region int, job, table string) {
+		symlink := p.table(table)
+		symlink["type"] = "TABLE"
+		facets := object{"symlinks": object{"identifiers": []object{symlink}}}
+		event := ran(job, 0, p.tables("app."+job), []object{{"namespace": "s3://lake", "name": "fares", "facets": facets}})
+		s.alone.send(batch(event))
+		s.regions[region].send(batch(event))
+	}
+	compare := func(conflicts int) {
+		t.Helper()
+		s.settle()
+		s.alone.settle()
+		const query = `{ aliasConflicts { nodes { name { name } targets { name } } }
+			search(query: "", kinds: [DATASTORE]) { nodes { name ... on DataStore { producers { name } } } } }`
+		want, got := encode(newRespondent(t, s.alone.url).answer(query)), encode(newRespondent(t, s.url).answer(query))
+		if got != want || strings.Count(got, `"targets"`) != conflicts || strings.Contains(got, "errors") {
+			t.Errorf("want %d conflicts\none server: %s\nregions:    %s", conflicts, want, got)
+		}
+	}
+	link(0, "first", "mart.fares")
+	link(1, "second", "mart.fares")
+	compare(0)
+	link(2, "third", "mart.other")
+	compare(1)
+	s.mutate(`deleteNode(of: %s)`, refTo("jobs", "third"))
+	compare(0)
+}

@@ -1,0 +1,170 @@
+package platformtest
+
+import (
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"headwater/internal/longtest"
+)
+
+// twoRegions returns a cluster in which eu owns the platform east, and us the platform west.
+func twoRegions(t *testing.T) (g *cluster, eu, us *site, east, west platform) {
+	t.Parallel()
+	g, east, west = newGateway(t), newPlatform("east"), newPlatform("west")
+	eu, us = g.addRegion("eu"), g.addRegion("us")
+	mutate(t, g.url, `setNamespaceRule(namespace: %q, region: "eu")`, east.namespace)
+	mutate(t, g.url, `setNamespaceRule(namespace: %q, region: "us")`, west.namespace)
+	return g, eu, us, east, west
+}
+
+// ran returns a completed run of a job, some days ago.
+func ran(name string, daysAgo int, inputs, outputs []object) object {
+	return object{
+		"eventType": "COMPLETE", "eventTime": testsBegan.AddDate(0, 0, -daysAgo).Add(-time.Hour),
+		"run": object{"runId": fmt.Sprintf("%08x-0000-4000-8000-%012d", crc32.ChecksumIEEE([]byte(name)), daysAgo)},
+		"job": object{"namespace": "jobs", "name": name}, "inputs": inputs, "outputs": outputs,
+	}
+}
+
+// expectJobs fails unless the cluster has exactly some jobs, each with its region, once it has settled.
+func (g *cluster) expectJobs(want ...string) {
+	g.t.Helper()
+	g.settle()
+	var got []string
+	for _, n := range ask[struct {
+		Search struct {
+			Nodes []struct{ Region, Name string }
+		}
+	}](g.t, g.url, `{ search(query: "", kinds: [PROCESS]) { nodes { region name } } }`).Search.Nodes {
+		got = append(got, n.Region+" "+n.Name)
+	}
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
+		g.t.Errorf("the jobs are %q, want %q", got, want)
+	}
+}
+
+func (g *cluster) restart() {
+	g.stop()
+	g.start()
+	g.awaitRegions()
+}
+
+func (g *cluster) awaitRegions() {
+	awaitAnswer(g.t, g.url, strings.TrimSpace(strings.Repeat("map[healthy:true] ", len(g.regions))), `{ regions { healthy } }`)
+}
+
+func TestJobsAreJoinedWhereverTheirSourcesReport(t *testing.T) {
+	for seed := range uint64(longtest.Size(16, 2)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			p := newPlatform("db")
+			s := newSpread(t, seed, p.namespace)
+			for night := range nights {
+				for _, source := range allSources {
+					s.send(p.report(source, night), func(message string) string { return source + toolOf(message) })
+				}
+				if night == int(seed)%nights {
+					s.regions[s.random.IntN(3)].restart()
+					s.awaitRegions()
+				}
+				s.settle()
+				s.alone.settle()
+				want, got := draw(t, s.alone.url, p, ""), draw(t, s.url, p, "")
+				if fmt.Sprint(got) != fmt.Sprint(want) {
+					t.Fatalf("night %d:\none server: %v\nregions:    %v", night, want, got)
+				}
+			}
+		})
+	}
+}
+
+const loadFares = "insert into mart.fares (net) select fare from app.trips"
+
+func TestJoinAcrossRegionsLastsUntilItIsTakenBack(t *testing.T) {
+	g, eu, us, _, west := twoRegions(t)
+	eu.send(batch(west.sqlTask("fares.sql", loadFares)))
+	us.send(batch(ran("nightly.fares", 1, west.tables("app.trips"), west.tables("mart.fares"))))
+	g.expectJobs("us nightly.fares")
+	g.expectAt(g.url, "name:nightly.fares", `{ node(of: {name: "fares.sql"}) { name } }`)
+
+	// Neither a restart nor a missing region changes a conclusion.
+	revision := eu.settle()
+	us.stop()
+	eu.restart()
+	awaitAnswer(t, g.url, "map[healthy:true] map[healthy:false]", `{ regions { healthy } }`)
+	askSettled(t, g.url, "{ __typename }")
+	us.start()
+	g.restart()
+	g.expectJobs("us nightly.fares")
+	if now := eu.settle(); now != revision {
+		t.Errorf("the revision has changed from %d to %d", revision, now)
+	}
+
+	const decide = `declare(changes: {kind: JOB, action: %s, of: %s, from: %s})`
+	file, task := refTo(west.sqlTask("", "")["task"].(object)["namespace"].(string), "fares.sql"), refTo("jobs", "nightly.fares")
+	mutate(t, g.url, decide, "REMOVE", file, task)
+	g.expectJobs("eu fares.sql", "us nightly.fares")
+	mutate(t, g.url, decide, "WITHDRAW", file, task)
+	g.expectJobs("us nightly.fares")
+	mutate(t, g.url, `setNamespaceRule(namespace: %q, apart: true, was: "us")`, west.namespace)
+	g.expectJobs("eu fares.sql", "us nightly.fares")
+	mutate(t, g.url, decide, "DECLARE", file, task)
+	g.expectJobs("us nightly.fares")
+	mutate(t, g.url, `deleteNode(of: %s)`, task)
+	g.expectJobs()
+	awaitAnswer(t, g.url, "nodes:[]", `{ search(query: "fares nightly") { nodes { name } } }`)
+}
+
+func TestDeploymentsOfAJobStayApart(t *testing.T) {
+	g, eu, us, east, west := twoRegions(t)
+	for at, p := range map[*site]platform{eu: east, us: west} {
+		inputs := append(p.tables("app.trips"), east.table("app.rates"))
+		for day := range 3 {
+			at.send(batch(
+				ran("dag", day, nil, nil),
+				ran("logs", day, inputs, append(p.tables("mart.fares"), east.table("ops.log"))),
+				ran("collects", day, inputs, east.tables("all.trips")),
+			))
+		}
+	}
+	g.expectJobs("eu collects", "eu dag", "eu logs", "us collects", "us dag", "us logs")
+}
+
+func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
+	g, eu, us, east, west := twoRegions(t)
+	child := ran("spark", 0, west.tables("app.trips"), west.tables("mart.fares"))
+	parent, before := ran("dag.submit", 0, nil, nil), ran("dag.wait", 0, nil, east.tables("ops.ready"))
+	child["run"].(object)["facets"] = object{
+		"parent":          object{"run": parent["run"], "job": parent["job"]},
+		"jobDependencies": object{"upstream": []object{{"job": before["job"]}}},
+	}
+	us.send(batch(child))
+	g.expectJobs("us dag.submit", "us dag.wait", "us spark")
+	eu.send(batch(parent, before))
+	g.expectJobs("eu dag.submit", "eu dag.wait", "us spark")
+	g.expectAt(g.url, "name:dag.submit region:eu", `{ node(of: {name: "spark"}) { ... on Process { parent { name region } } } }`)
+	g.expectAt(g.url, "name:spark", `{ lineage(of: {name: "dag.wait"}, granularity: PROCESS, direction: DOWNSTREAM,
+		dependencies: [CONTROL]) { nodes { node { name } } } }`)
+
+	// It turns out that us has a scheduler of its own.
+	us.send(batch(parent, ran("dag.wait", 0, nil, west.tables("ops.ready"))))
+	g.expectJobs("eu dag.submit", "eu dag.wait", "us dag.submit", "us dag.wait", "us spark")
+}
+
+func TestJobMovesToAnotherRegion(t *testing.T) {
+	g, eu, us, east, _ := twoRegions(t)
+	for day := 60; day > 30; day-- {
+		eu.send(batch(ran("same", day, east.tables("app.trips", "app.old"), east.tables("mart.fares")),
+			ran("former", day, east.tables("app.trips"), east.tables("mart.tolls"))))
+		us.send(batch(ran("same", day-30, east.tables("app.trips"), east.tables("mart.fares")),
+			ran("renamed", day-30, east.tables("app.trips"), east.tables("mart.tolls"))))
+	}
+	g.expectJobs("eu same", "us renamed")
+	g.expectAt(g.url, "consumers:[]", `{ node(of: %s) { ... on DataStore { consumers { name } } } }`,
+		refTo(east.namespace, "ferry.app.old"))
+}
