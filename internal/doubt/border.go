@@ -22,7 +22,8 @@ func (f *finder) lookUpBorder(n *view.Node, use mention.Use) {
 		twin := name.Normalized()
 		for _, twin.Region = range f.Unruled[twin.Namespace] {
 			if twin.Region != name.Region {
-				f.twins = append(f.twins, twinHit{store: n.ID, twin: twin.ID(), use: use, across: [2]graph.Name{name, twin}})
+				hit := twinHit{store: n.ID, twin: twin.ID(), use: use, across: [2]graph.Name{name, twin}}
+				f.twins = append(f.twins, hit)
 			}
 		}
 	}

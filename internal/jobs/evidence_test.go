@@ -16,7 +16,7 @@ func tableID(name string) graph.ID {
 func writer(c class, system, name, source, sql string, hours ...int) *process {
 	o := &output{names: []string{"t"}, sources: []graph.ID{tableID(source)}, scripts: []sqlshape.Script{sqlshape.Of(sql, "")}}
 	p := &process{
-		name: graph.Name{Namespace: system, Name: name}, class: c, system: system, short: shortName(name),
+		member: member{name: graph.Name{Namespace: system, Name: name}}, class: c, system: system, short: shortName(name),
 		outputs: map[graph.ID]*output{tableID("t"): o}, tables: []graph.ID{tableID("t")},
 	}
 	for _, hour := range hours {

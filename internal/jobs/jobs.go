@@ -138,7 +138,7 @@ func (x *Examination) Deltas(id graph.ID) (deltas []graph.Delta) {
 func (x *Examination) aliasOf(p *process, m *member) graph.JobAlias {
 	l := x.linkOf(p)
 	if m.id != p.id {
-		l = link{p, cmp.Or(l.evidence, namesakeEvidence)}
+		l.to = p
 	}
 	if l.to == nil {
 		return graph.JobAlias{}

@@ -10,8 +10,6 @@ import (
 // Namesakes are processes of several regions with the same namespace and name. One server would store them as one
 // process, so they are read as one, unless they are deployments of a job in each region.
 
-const namesakeEvidence = "another region reports it under the same name"
-
 // process reads a process together with those of its namesakes that are the same. Its name is zero if nothing is
 // stored.
 func (x *Examination) process(id graph.ID) *process {

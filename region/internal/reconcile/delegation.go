@@ -171,7 +171,8 @@ func (d *Delegation) Conclude(ctx context.Context, c shared.JobConclusions) (off
 	r := d.reconciler
 	state := r.options.Log.BeginBeside()
 	for id, isDelegated := range c.Delegated {
-		if key := delegatedPrefix + id.String(); isDelegated {
+		key := delegatedPrefix + id.String()
+		if isDelegated {
 			state.Set(key, []byte{1})
 		} else {
 			state.Set(key, nil)
@@ -202,8 +203,8 @@ func (d *Delegation) set(process graph.ID, isDelegated bool) {
 		delete(d.delegated, process)
 	}
 	d.mu.Unlock()
-	if r := d.reconciler; !isDelegated {
-		r.mark(r.jobs, item{process, reportsOther}, Now)
+	if !isDelegated {
+		d.reconciler.mark(d.reconciler.jobs, item{process, reportsOther}, Now)
 	} else if !was {
 		d.note(process, reportsOther)
 	}

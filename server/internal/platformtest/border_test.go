@@ -36,7 +36,8 @@ func TestContradictingSymlinksResolveAsOnOneServer(t *testing.T) {
 		symlink := p.table(table)
 		symlink["type"] = "TABLE"
 		facets := object{"symlinks": object{"identifiers": []object{symlink}}}
-		event := ran(job, 0, p.tables("app."+job), []object{{"namespace": "s3://lake", "name": "fares", "facets": facets}})
+		location := object{"namespace": "s3://lake", "name": "fares", "facets": facets}
+		event := ran(job, 0, p.tables("app."+job), []object{location})
 		s.alone.send(batch(event))
 		s.regions[region].send(batch(event))
 	}

@@ -55,7 +55,8 @@ func (g *cluster) restart() {
 }
 
 func (g *cluster) awaitRegions() {
-	awaitAnswer(g.t, g.url, strings.TrimSpace(strings.Repeat("map[healthy:true] ", len(g.regions))), `{ regions { healthy } }`)
+	all := strings.Repeat("map[healthy:true] ", len(g.regions))
+	awaitAnswer(g.t, g.url, strings.TrimSpace(all), `{ regions { healthy } }`)
 }
 
 func TestJobsAreJoinedWhereverTheirSourcesReport(t *testing.T) {
@@ -106,7 +107,7 @@ func TestJoinAcrossRegionsLastsUntilItIsTakenBack(t *testing.T) {
 	}
 
 	const decide = `declare(changes: {kind: JOB, action: %s, of: %s, from: %s})`
-	file, task := refTo(west.sqlTask("", "")["task"].(object)["namespace"].(string), "fares.sql"), refTo("jobs", "nightly.fares")
+	file, task := refTo("repo-west", "fares.sql"), refTo("jobs", "nightly.fares")
 	mutate(t, g.url, decide, "REMOVE", file, task)
 	g.expectJobs("eu fares.sql", "us nightly.fares")
 	mutate(t, g.url, decide, "WITHDRAW", file, task)
@@ -147,7 +148,8 @@ func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
 	g.expectJobs("us dag.submit", "us dag.wait", "us spark")
 	eu.send(batch(parent, before))
 	g.expectJobs("eu dag.submit", "eu dag.wait", "us spark")
-	g.expectAt(g.url, "name:dag.submit region:eu", `{ node(of: {name: "spark"}) { ... on Process { parent { name region } } } }`)
+	g.expectAt(g.url, "name:dag.submit region:eu",
+		`{ node(of: {name: "spark"}) { ... on Process { parent { name region } } } }`)
 	g.expectAt(g.url, "name:spark", `{ lineage(of: {name: "dag.wait"}, granularity: PROCESS, direction: DOWNSTREAM,
 		dependencies: [CONTROL]) { nodes { node { name } } } }`)
 
