@@ -22,6 +22,7 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 		connect := authorFlags(f)
 		why := f.String("why", "", "the `reason` for a change")
 		region := f.String("region", "", "`region` of the processes, if several have one with such a name")
+		otherRegion := f.String("other-region", "", "`region` of the second process (default: that of --region)")
 		asJSON := f.Bool("json", false, "print JSON")
 		usage := f.Usage
 		f.Usage = func() {
@@ -33,6 +34,9 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 				return errUsage
 			}
 			a, verb, names := connect().asker(out, *asJSON), args[0], args[1:]
+			if *otherRegion != "" && len(names) != 4 {
+				return wrongFlags("--other-region needs a second process")
+			}
 			process := func(namespace, name string) apiclient.NodeRef {
 				return apiclient.NodeRef{Region: *region, Namespace: namespace, Name: name, Kind: "PROCESS"}
 			}
@@ -68,6 +72,7 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 			change := apiclient.DeclarationInput{Kind: "JOB", Action: action, Of: process(names[0], names[1]), Why: *why}
 			if len(names) == 4 {
 				change.From = process(names[2], names[3])
+				change.From.Region = cmp.Or(*otherRegion, *region)
 			}
 			_, err := apiclient.Declare(ctx, a, []apiclient.DeclarationInput{change}, false)
 			return a.show(err, reportLine(done))

@@ -107,7 +107,7 @@ func TestJoinAcrossRegionsLastsUntilItIsTakenBack(t *testing.T) {
 	}
 
 	const decide = `declare(changes: {kind: JOB, action: %s, of: %s, from: %s})`
-	file, task := refTo("repo-west", "fares.sql"), refTo("jobs", "nightly.fares")
+	file, task := refTo("repo", "fares.sql"), refTo("jobs", "nightly.fares")
 	mutate(t, g.url, decide, "REMOVE", file, task)
 	g.expectJobs("eu fares.sql", "us nightly.fares")
 	mutate(t, g.url, decide, "WITHDRAW", file, task)
