@@ -26,6 +26,7 @@
 //     been applied. It takes its nodes in the order of their IDs.
 //  5. The log is not trimmed beyond the saved settled offset (checkpoint.go), so it has all entries from which pending
 //     work can follow. If it has not, everything is examined again.
+//  6. One cause leads to the same conclusion only a few times, so its work ends (cycles.go).
 package reconcile
 
 import (
@@ -127,6 +128,7 @@ type Reconciler struct {
 	// stages has all that are enabled, in their order.
 	stages                          []*stage
 	recovery, rules, variants, jobs *stage
+	drawn                           drawn
 
 	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
 	replayEnd uint64
@@ -153,7 +155,7 @@ type Reconciler struct {
 // New returns a reconciler that continues where the last one on the log has stopped. Run does its work.
 func New(o Options) (*Reconciler, error) {
 	r := &Reconciler{
-		options: o, applied: o.Applied, settled: o.Applied,
+		options: o, applied: o.Applied, settled: o.Applied, drawn: drawn{},
 		wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), moved: make(chan struct{}),
 	}
 	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})

@@ -39,6 +39,7 @@ func (r *Reconciler) Run(ctx context.Context) {
 
 		r.mu.Lock()
 		r.updateSettledLocked()
+		r.drawn.forget(r.settled)
 		r.movedLocked()
 		if r.pendingLocked() > 0 {
 			signal(r.wake)

@@ -70,7 +70,7 @@ func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
 	if err != nil {
 		return err
 	}
-	return b.conclude(ctx, deltas, nil)
+	return b.conclude(ctx, b.withoutCycles(deltas), nil)
 }
 
 // variantsMatter implements stage.matters.
