@@ -11,12 +11,14 @@ import (
 
 // finish assembles the answer: it removes hidden nodes, sorts, cuts and adds the edges.
 func (g *collector) finish(a *Answer) {
-	root := &g.nodes[0]
-	if root.up, root.down = -1, -1; g.query.Direction != graph.Downstream {
-		root.up = 0
-	}
-	if g.query.Direction != graph.Upstream {
-		root.down = 0
+	for i := range g.roots {
+		root := &g.nodes[i]
+		if g.query.Direction != graph.Downstream {
+			root.up = 0
+		}
+		if g.query.Direction != graph.Upstream {
+			root.down = 0
+		}
 	}
 	incomplete := g.timedOut
 	for _, w := range g.walks {
@@ -33,7 +35,7 @@ func (g *collector) finish(a *Answer) {
 	}
 	// A level that one of two walks has not finished is incomplete.
 	wanted := slices.DeleteFunc(g.nodes, func(n collectedNode) bool {
-		return n.handle != g.root && (len(g.hidden) > 0 && g.hidden[n.handle] || incomplete && int(n.level) >= g.level)
+		return (len(g.hidden) > 0 && g.hidden[n.handle] || incomplete && int(n.level) >= g.level) && !slices.Contains(g.roots, n.handle)
 	})
 	nodes := g.sortNodes(wanted)
 	from, _ := slices.BinarySearchFunc(nodes, g.skip, func(n sortedNode, s position) int {

@@ -38,8 +38,9 @@ type collector struct {
 	hiding *hidingGraph // nil unless the query hides nodes
 	query  LineageQuery
 	// the last node of the page before
-	skip  position
-	root  view.Handle
+	skip position
+	// roots are the first of nodes, in the same order.
+	roots []view.Handle
 	walks []*walker
 	edges *edgeSet // nil unless edges are wanted
 	*collectorMemory
@@ -51,7 +52,7 @@ type collector struct {
 }
 
 func newCollector(v view.View, q LineageQuery) *collector {
-	g := &collector{view: v, handles: view.HandlesOf(v, append([]graph.ID{q.Root}, q.Tasks...)...), query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
+	g := &collector{view: v, handles: view.HandlesOf(v, q.startIDs()...), query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
 	if !q.NodesOnly {
 		g.edges = newEdgeSet()
 	}
@@ -84,9 +85,7 @@ type collectorMemory struct {
 
 var collectorMemories = sync.Pool{New: func() any { return new(collectorMemory) }}
 
-// start creates the walks with their seeds. A data store represents its columns, a process what it writes,
-// and upstream the first hop follows its own flows only. When processes are walked, a data store is one hop away from
-// its producers and consumers.
+// start creates the walks.
 func (g *collector) start(ctx context.Context) error {
 	q := g.query
 	g.walked = g.handles
@@ -100,15 +99,36 @@ func (g *collector) start(ctx context.Context) error {
 		g.hiding = newHidingGraph(g.walked, g.view, &q)
 		g.walked = g.hiding
 	}
-	root, _ := g.handles.Handle(q.Root)
-	g.root = root
-	g.nodes = append(g.nodes, collectedNode{handle: root, up: -1, down: -1})
-	*g.indexes.at(root) = 1
-	roots := []view.Handle{root}
-	for _, task := range q.Tasks {
-		h, _ := g.handles.Handle(task)
-		roots = append(roots, h)
+
+	// Roots that are ordinary nodes of the walk share one search. Each of the others has a first hop of its own.
+	var shared []view.Handle
+	for _, r := range q.allRoots() {
+		root, _ := g.handles.Handle(r.ID)
+		g.roots = append(g.roots, root)
+		g.nodes = append(g.nodes, collectedNode{handle: root, up: -1, down: -1})
+		*g.indexes.at(root) = uint32(len(g.nodes))
+		from := []view.Handle{root}
+		for _, task := range r.Tasks {
+			h, _ := g.handles.Handle(task)
+			from = append(from, h)
+		}
+		if !r.Deleted && (r.ID.Kind() == graph.ProcessKind) == (q.Granularity == graph.Processes) {
+			shared = append(shared, from...)
+		} else if err := g.addWalks(ctx, r, from); err != nil {
+			return err
+		}
 	}
+	if len(shared) == 0 {
+		return nil
+	}
+	return g.addWalks(ctx, Root{ID: g.handles.ID(shared[0])}, shared)
+}
+
+// addWalks creates a walk for each direction from some nodes, of which r is the first. A data store represents its
+// columns, a process what it writes, and upstream the first hop follows its own flows only. When processes are walked, a
+// data store is one hop away from its producers and consumers.
+func (g *collector) addWalks(ctx context.Context, r Root, roots []view.Handle) error {
+	q, root := &g.query, roots[0]
 	for _, dir := range []graph.Direction{graph.Upstream, graph.Downstream} {
 		if q.Direction != graph.Both && q.Direction != dir {
 			continue
@@ -118,7 +138,7 @@ func (g *collector) start(ctx context.Context) error {
 		for _, h := range roots {
 			seeds = append(seeds, handleSeed{handle: h})
 		}
-		switch process := q.Root.Kind() == graph.ProcessKind; {
+		switch process := r.ID.Kind() == graph.ProcessKind; {
 		case process && q.Granularity != graph.Processes:
 			written, err := g.uses(ctx, graph.Downstream, roots...)
 			if err != nil {
@@ -127,7 +147,7 @@ func (g *collector) start(ctx context.Context) error {
 			seeds, o.FromDeleted = written, true
 			if len(seeds) > 0 {
 				if dir == graph.Upstream {
-					o.First = q.Root
+					o.First = r.ID
 				}
 				break
 			}
@@ -171,7 +191,7 @@ func (g *collector) start(ctx context.Context) error {
 					w.updated = append(w.updated, s.handle)
 				}
 			}
-			w.tasks = q.Tasks
+			w.tasks = r.Tasks
 		}
 		if q.Filter.selects() {
 			w.filter = g.filter
@@ -242,17 +262,19 @@ func (g *collector) collect(w *walker, nodes []view.Handle) {
 	g.nodes = slices.Grow(g.nodes, len(nodes))
 	for _, h := range nodes {
 		i := g.index(h, level)
-		if distance := w.resultDistance(h); w.options.Direction == graph.Upstream {
-			g.nodes[i].up = distance
-		} else {
-			g.nodes[i].down = distance
+		nearest := &g.nodes[i].down
+		if w.options.Direction == graph.Upstream {
+			nearest = &g.nodes[i].up
+		}
+		if distance := w.resultDistance(h); *nearest < 0 || distance < *nearest {
+			*nearest = distance
 		}
 	}
 }
 
 // index returns a node's index in nodes, adding it if necessary. A single walk returns each node once.
 func (g *collector) index(h view.Handle, level int32) int {
-	if len(g.walks) > 1 || h == g.root {
+	if len(g.walks) > 1 || len(g.roots) > 1 || h == g.roots[0] {
 		at := g.indexes.at(h)
 		if *at != 0 {
 			return int(*at - 1)
@@ -278,7 +300,7 @@ func (g *collector) filter(ctx context.Context, hs []view.Handle) ([]view.Handle
 	}
 	var wanted []view.Handle
 	for i, h := range hs {
-		if h == g.root || match[ids[i]] {
+		if match[ids[i]] || slices.Contains(g.roots, h) {
 			wanted = append(wanted, h)
 			continue
 		}

@@ -30,9 +30,11 @@ type hidingGraph struct {
 }
 
 func newHidingGraph(g view.HandleGraph, v view.View, q *LineageQuery) *hidingGraph {
-	root, _ := g.Handle(q.Root)
-	h := &hidingGraph{HandleGraph: g, view: v, rules: q.Hiding, class: view.DataStoreClass,
-		hidden: map[view.Handle]bool{g.Base(root): false}}
+	h := &hidingGraph{HandleGraph: g, view: v, rules: q.Hiding, class: view.DataStoreClass, hidden: map[view.Handle]bool{}}
+	for _, r := range q.allRoots() {
+		root, _ := g.Handle(r.ID)
+		h.hidden[g.Base(root)] = false
+	}
 	if q.Granularity == graph.Processes {
 		h.class = view.ProcessClass
 	}

@@ -8,7 +8,7 @@ import (
 	"headwater/graph/view"
 )
 
-// A LineageQuery asks for the lineage of one node.
+// A LineageQuery asks for the lineage of one node, or of several together.
 type LineageQuery struct {
 	Root        graph.ID
 	Direction   graph.Direction
@@ -30,11 +30,16 @@ type LineageQuery struct {
 	Hiding *Hiding
 	// Tasks are processes whose lineage counts as that of the root, which is their parent; see [view.Tasks].
 	Tasks []graph.ID
+	// Roots, unless empty, replaces Root and Tasks. The answer is the union of their lineages, with the distances from the
+	// nearest root.
+	Roots []Root
 }
 
 // An Answer is the lineage of a node, or one page of it.
 type Answer struct {
-	Root graph.ID
+	// Root is the first of the roots, and OtherRoots has the rest, each once.
+	Root       graph.ID
+	OtherRoots []graph.ID
 	// Nodes are sorted by distance, then ID.
 	Nodes []AnswerNode
 	// Edges are sorted by the IDs of their ends. An edge is on the page of the end that is further away, or, if it
@@ -102,14 +107,13 @@ func Lineage(ctx context.Context, v view.View, q LineageQuery) (a *Answer, err e
 
 // answerOver runs the query over what the view has.
 func answerOver(ctx context.Context, v view.View, q LineageQuery) (*Answer, error) {
-	root, err := v.Resolve(ctx, q.Root)
-	if err != nil {
+	if err := q.resolveRoots(ctx, v); err != nil {
 		return nil, err
 	}
-	if q.Root = root; q.Granularity == graph.DataStores {
-		q.Root = root.Base()
-	}
 	a := &Answer{Root: q.Root, Marks: v.Marks()}
+	for _, r := range q.Roots[1:] {
+		a.OtherRoots = append(a.OtherRoots, r.ID)
+	}
 	g := newCollector(v, q)
 	defer g.release()
 	if q.After != "" {

@@ -60,5 +60,5 @@ type Prefetcher interface {
 
 // PartialRequest returns the partial walk that a region contributes to the answer.
 func (q *LineageQuery) PartialRequest() PartialRequest {
-	return PartialRequest{Root: q.Root, Direction: q.Direction, Granularity: q.Granularity, Depth: q.Depth, Kinds: q.Kinds, Origins: q.Filter.Origins, Limit: q.Limit}
+	return PartialRequest{Root: q.allRoots()[0].ID, Direction: q.Direction, Granularity: q.Granularity, Depth: q.Depth, Kinds: q.Kinds, Origins: q.Filter.Origins, Limit: q.Limit}
 }

@@ -1,8 +1,9 @@
 // Package walk searches the graph of any view.
 //
 // [Lineage] answers what a node depends on or feeds, with distances, edges, filters and pages; [GetPaths] finds the
-// shortest paths between two nodes; [Walk] only lists the nodes within reach. All three run the same search, the
-// walker: a breadth-first search over a [view.HandleGraph], one level at a time.
+// shortest paths between two nodes; [Reach] finds whether there is any, for many pairs; [Walk] only lists the nodes
+// within reach. All run the same search, the walker: a breadth-first search over a [view.HandleGraph], one level at a
+// time.
 //
 // A region's flows may be on another machine. [RemoteView] describes a view that fetches them: the search is repeated
 // with what has been fetched until nothing is missing. The regions help by searching their own part first: a
