@@ -22,6 +22,8 @@ type Scope struct {
 	ByColumn bool
 	// Root is the node that was asked about, or zero.
 	Root graph.ID
+	// OtherRoots has the further nodes, if several were asked about together.
+	OtherRoots []graph.ID
 	// Everything is set if it rests on the whole graph.
 	Everything bool
 	// Logs is set if it rests on the logs of queries.
@@ -209,7 +211,12 @@ func (f *finder) lookUp(n *view.Node) {
 		f.notePending(n.ID, id, alias, use)
 	}
 	if f.Root.Base() == n.ID {
-		f.lookUpColumns(n, use)
+		f.lookUpColumns(n, f.Root, use)
+	}
+	for _, root := range f.OtherRoots {
+		if root.Base() == n.ID {
+			f.lookUpColumns(n, root, use)
+		}
 	}
 }
 
@@ -217,9 +224,9 @@ func (f *finder) lookUp(n *view.Node) {
 const minColumns = 4
 
 // lookUpColumns finds the leads that compute the names of their tables, and have the columns of the one that was asked about.
-func (f *finder) lookUpColumns(n *view.Node, use mention.Use) {
+func (f *finder) lookUpColumns(n *view.Node, root graph.ID, use mention.Use) {
 	// For reading one column its name is enough, unless that is a common word.
-	path := pathOf(n, f.Root)
+	path := pathOf(n, root)
 	isRare := strings.Contains(path, "_") && !strings.HasSuffix(strings.ToLower(path), "_id")
 	for _, p := range f.parts {
 		var leads []*Lead
@@ -238,7 +245,7 @@ func (f *finder) lookUpColumns(n *view.Node, use mention.Use) {
 			case named[l] >= max(minColumns, len(n.Facts.Columns)/2):
 				f.hit(l, n.ID, n.Name.Name, does, line)
 			case isRare && does&mention.Reads != 0:
-				f.hit(l, f.Root, n.Name.Name+"#"+path, mention.Reads, line)
+				f.hit(l, root, n.Name.Name+"#"+path, mention.Reads, line)
 			}
 		}
 	}
@@ -309,9 +316,10 @@ func (f *finder) mayRead(text *mention.Set, store *view.Node) bool {
 
 // needsColumnOf reports whether one of the columns of a lead is needed in a node, or all of that node was asked about.
 func (f *finder) needsColumnOf(l *Lead, n *view.Node, use mention.Use) bool {
+	isRoot := f.Root == n.ID || slices.Contains(f.OtherRoots, n.ID)
 	for at := f.byStore[n.ID].last; at > 0; at = f.needs[at-1].previous {
 		if need := f.needs[at-1]; need.use&use != 0 {
-			if path := pathOf(n, need.node); need.node == n.ID && f.Root == n.ID || path != "" && l.Mentions.MayUse(path) {
+			if path := pathOf(n, need.node); need.node == n.ID && isRoot || path != "" && l.Mentions.MayUse(path) {
 				return true
 			}
 		}

@@ -107,6 +107,7 @@ func (s *session) findDoubts(ctx context.Context, v *sharedView, b *basis) (foun
 		var root []graph.ID
 		_, scope.Readers = v.restricted.Unrestricted(scope.Readers...)
 		_, scope.Writers = v.restricted.Unrestricted(scope.Writers...)
+		_, scope.OtherRoots = v.restricted.Unrestricted(scope.OtherRoots...)
 		whole, root = v.restricted.Unrestricted(scope.Root)
 		scope.Root = root[0]
 	}
