@@ -239,6 +239,13 @@ func (c *policyCluster) generator(placeholders []string) *querygen.Generator {
 	groups := submatches(regexp.MustCompile(`"id":("[^"]+")`), c.ask("reader", `{ a: overview(by: REGION) { groups { id } }
 		b: overview(by: PLATFORM) { groups { id } } c: overview(by: NAMESPACE) { groups { id } } d: overview(by: SCHEMA) { groups { id } } }`))
 	reports := submatches(regexp.MustCompile(`"name":("[^"]+")`), c.ask("reader", `{ reports { name } }`))
+	var pairs []string
+	for _, from := range refs {
+		for _, to := range refs {
+			pairs = append(pairs, "{from: "+from+", to: "+to+"}")
+		}
+	}
+	all := strings.Join(refs, ", ")
 	return querygen.New(c.t, "../schema.graphql", refs, map[string][]string{
 		"report.name": reports, "report.tag": {"", `"pii"`}, "browse.path": {`["jobs"]`, "", `["db"]`, `["db", "crm"]`},
 		"first": {"12"}, "limit": {"40"}, "depth": {"9"}, "asOf": {"", past}, "open": {"", "[" + strings.Join(groups, ", ") + "]"},
@@ -246,6 +253,8 @@ func (c *policyCluster) generator(placeholders []string) *querygen.Generator {
 		"lineage.direction": {"BOTH"}, "lineage.limit": {"40", "2"}, "backfill.first": {""}, "backfill.last": {""},
 		"lineage.filter": {"", `{tags: ["pii", "secret"]}`}, "tagged.tag": {"", `"pii"`}, "changes.direction": {"BOTH"}, "changes.granularity": {"COLUMN"},
 		"paths.to": {dbRef("mart.totals")}, "paths.first": {"2"}, "health.of": {`["` + strings.Join(ids, `", "`) + `"]`},
+		"nodes.of": {"[" + all + `, {name: "zqxvalt"}, {name: "users.zqxemial"}]`}, "combinedLineage.of": {"[" + all + "]"},
+		"reaches.pairs": {"[" + strings.Join(pairs, ", ") + "]"},
 		"impact.change": {"DATA", "DROP"}, "rootCause.symptom": {""}, "analyzeSql.namespace": {`"db"`},
 		"analyzeSql.sql":  {`"create table t as select * from crm.users, mart.contacts"`},
 		"declare.changes": {`{kind: OWNER, of: ` + dbRef("crm.users") + `, value: "ann"}`},

@@ -72,11 +72,14 @@ type MutationResolver interface {
 // A QueryResolver resolves the fields of Query.
 type QueryResolver interface {
 	Node(ctx context.Context, of NodeRef) (node, error)
+	Nodes(ctx context.Context, of []*NodeRef, asOf *string, atLeast *string) (*nodeResults, error)
+	Reaches(ctx context.Context, pairs []*NodePair, dependencies []graph.Kinds, asOf *string, atLeast *string, limit int) ([]*Reachability, error)
 	Search(ctx context.Context, query string, kinds []NodeKind, namespace *string, tag *string, owner *string, typeArg *string, region *string, first *int, after *string) (*connection[node], error)
 	Browse(ctx context.Context, kind NodeKind, path []string, first *int, after *string) (*connection[*BrowseEntry], error)
 	Reports(ctx context.Context) ([]*ReportInfo, error)
 	Report(ctx context.Context, name string, options []*ReportOptionInput, kinds []string, namespace *string, owner *string, tag *string, sort *string, descending bool, first int, after *string) (*Report, error)
 	Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, settled bool, limit int, after *string) (*lineage, error)
+	CombinedLineage(ctx context.Context, of []*NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, settled bool, limit int, after *string) (*lineage, error)
 	Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error)
 	RecentChanges(ctx context.Context, first int, meaningful bool) (*RecentChanges, error)
 	Runs(ctx context.Context, of NodeRef, first int, at *string) (*RunHistory, error)
@@ -139,6 +142,13 @@ func UnmarshalLayerInput(ctx context.Context, raw any) (LayerInput, error) {
 func UnmarshalLineageFilter(ctx context.Context, raw any) (LineageFilter, error) {
 	var v LineageFilter
 	err := graphql.UnmarshalNamedInputFromContext(ctx, "LineageFilter", raw, &v)
+	return v, err
+}
+
+// UnmarshalNodePair decodes an input NodePair. ctx must be that of a resolver.
+func UnmarshalNodePair(ctx context.Context, raw any) (NodePair, error) {
+	var v NodePair
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "NodePair", raw, &v)
 	return v, err
 }
 
@@ -708,6 +718,7 @@ var objectBindings = []executor.Object{
 	}},
 	{Name: "Lineage", Go: (*lineage)(nil), Fields: []executor.Field{
 		{Name: "root", Go: "Root"},
+		{Name: "roots", Go: "Roots"},
 		{Name: "nodes", Go: (*lineage).Nodes},
 		{Name: "edges", Go: (*lineage).Edges},
 		{Name: "groups", Go: (*lineage).Groups, Args: []string{"by", "open"}},
@@ -755,6 +766,11 @@ var objectBindings = []executor.Object{
 		{Name: "endedAt", Go: "EndedAt"},
 		{Name: "inputs", Go: "Inputs"},
 		{Name: "outputs", Go: "Outputs"},
+	}},
+	{Name: "LookupFailure", Go: (*LookupFailure)(nil), Fields: []executor.Field{
+		{Name: "code", Go: "Code"},
+		{Name: "message", Go: "Message"},
+		{Name: "candidates", Go: "Candidates"},
 	}},
 	{Name: "MaterializedViewUsage", Go: (*MaterializedViewUsage)(nil), Fields: []executor.Field{
 		{Name: "from", Go: "From"},
@@ -847,6 +863,14 @@ var objectBindings = []executor.Object{
 	{Name: "NodeHealth", Go: (*NodeHealth)(nil), Fields: []executor.Field{
 		{Name: "id", Go: "ID"},
 		{Name: "problems", Go: "Problems"},
+	}},
+	{Name: "NodeResult", Go: (*nodeResult)(nil), Fields: []executor.Field{
+		{Name: "node", Go: "Node"},
+		{Name: "error", Go: "Error"},
+	}},
+	{Name: "NodeResults", Go: (*nodeResults)(nil), Fields: []executor.Field{
+		{Name: "results", Go: "Results"},
+		{Name: "gaps", Go: "Gaps"},
 	}},
 	{Name: "NodeSource", Go: (*NodeSource)(nil), Fields: []executor.Field{
 		{Name: "origin", Go: "Origin"},
@@ -1014,11 +1038,14 @@ var objectBindings = []executor.Object{
 	}},
 	{Name: "Query", Go: ResolverRoot.Query, Fields: []executor.Field{
 		{Name: "node", Go: QueryResolver.Node, Args: []string{"of"}},
+		{Name: "nodes", Go: QueryResolver.Nodes, Args: []string{"of", "asOf", "atLeast"}},
+		{Name: "reaches", Go: QueryResolver.Reaches, Args: []string{"pairs", "dependencies", "asOf", "atLeast", "limit"}},
 		{Name: "search", Go: QueryResolver.Search, Args: []string{"query", "kinds", "namespace", "tag", "owner", "type", "region", "first", "after"}},
 		{Name: "browse", Go: QueryResolver.Browse, Args: []string{"kind", "path", "first", "after"}},
 		{Name: "reports", Go: QueryResolver.Reports},
 		{Name: "report", Go: QueryResolver.Report, Args: []string{"name", "options", "kinds", "namespace", "owner", "tag", "sort", "descending", "first", "after"}},
 		{Name: "lineage", Go: QueryResolver.Lineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "settled", "limit", "after"}},
+		{Name: "combinedLineage", Go: QueryResolver.CombinedLineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "settled", "limit", "after"}},
 		{Name: "overview", Go: QueryResolver.Overview, Args: []string{"by", "open", "limit"}},
 		{Name: "recentChanges", Go: QueryResolver.RecentChanges, Args: []string{"first", "meaningful"}},
 		{Name: "runs", Go: QueryResolver.Runs, Args: []string{"of", "first", "at"}},
@@ -1049,6 +1076,12 @@ var objectBindings = []executor.Object{
 		{Name: "notifications", Go: QueryResolver.Notifications, Args: []string{"receiver", "first"}},
 		{Name: "notificationDryRun", Go: QueryResolver.NotificationDryRun, Args: []string{"name", "rule", "days", "first"}},
 		{Name: "announcements", Go: QueryResolver.Announcements, Args: []string{"of"}},
+	}},
+	{Name: "Reachability", Go: (*Reachability)(nil), Fields: []executor.Field{
+		{Name: "answer", Go: "Answer"},
+		{Name: "distance", Go: "Distance"},
+		{Name: "doubts", Go: "Doubts"},
+		{Name: "error", Go: "Error"},
 	}},
 	{Name: "Read", Go: (*Read)(nil), Fields: []executor.Field{
 		{Name: "time", Go: "Time"},
@@ -1607,6 +1640,10 @@ var inputBindings = []executor.Input{
 		{Name: "throughDeleted", Go: "ThroughDeleted"},
 		{Name: "activeOnly", Go: "ActiveOnly"},
 		{Name: "environments", Go: "Environments"},
+	}),
+	executor.NewInput[NodePair]("NodePair", []executor.Field{
+		{Name: "from", Go: "From"},
+		{Name: "to", Go: "To"},
 	}),
 	executor.NewInput[catalog.Pattern]("NodePattern", []executor.Field{
 		{Name: "namespace", Go: "Namespace"},
@@ -3978,6 +4015,68 @@ input LayerInput {
   optional: Boolean! = false
 }
 
+"The results of looking up many nodes."
+type NodeResults {
+  "One result for each requested node, in the same order."
+  results: [NodeResult!]! @filtered
+  """
+  The regions that did not respond, or have not reached ` + "`" + `atLeast` + "`" + `. If there are any, the nodes that were found may lack
+  facts, and the others have the error UNAVAILABLE.
+  """
+  gaps: [Gap!]! @filtered
+}
+
+"The result of one look-up. Exactly one of its fields is set."
+type NodeResult {
+  "The node. It may be deleted; see ` + "`" + `deletedAt` + "`" + `."
+  node: Node @filtered
+  "Why there is no node."
+  error: LookupFailure @filtered
+}
+
+"Why one of many look-ups has failed."
+type LookupFailure {
+  "BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request."
+  code: String! @filtered
+  "The reason, in words."
+  message: String! @filtered
+  "The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short name."
+  candidates: [ID!]! @filtered
+}
+
+"""
+Two nodes for ` + "`" + `reaches` + "`" + `. If one is a column, flows are followed by column, and a flow that is only known between data
+stores connects all their columns. A process can only be paired with another process.
+"""
+input NodePair {
+  "Where the data would come from."
+  from: NodeRef!
+  "Where it would arrive."
+  to: NodeRef!
+}
+
+"Whether one node reaches another."
+enum Reach {
+  "There is a path."
+  YES
+  "There is no path, and no known reason why one may be missing."
+  NO
+  "No path was found, but there may be one. ` + "`" + `doubts` + "`" + ` or ` + "`" + `error` + "`" + ` has the reason."
+  UNKNOWN
+}
+
+"The result for one pair of nodes."
+type Reachability {
+  "Whether ` + "`" + `from` + "`" + ` reaches ` + "`" + `to` + "`" + `. A node reaches itself."
+  answer: Reach! @filtered
+  "The number of hops on the shortest path that was found, or null unless the answer is YES."
+  distance: Int @filtered
+  "Up to 10 reasons why a path may be missing downstream of ` + "`" + `from` + "`" + ` or upstream of ` + "`" + `to` + "`" + `. Only UNKNOWN has any."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "Why the pair could not be examined, for example because one of its nodes was not found."
+  error: LookupFailure @filtered
+}
+
 "Reads the graph and the catalog."
 type Query {
   "Returns one node, or null if there is no node with that name or ID."
@@ -3985,6 +4084,34 @@ type Query {
     "The node."
     of: NodeRef!
   ): Node @requires(right: READ) @filtered
+  "Looks up many nodes at once. Each has its own result or error."
+  nodes(
+    "Up to 5000 nodes. At most 100 different ones may have short names, since each of these takes a search."
+    of: [NodeRef!]!
+    "See ` + "`" + `lineage` + "`" + `."
+    asOf: DateTime
+    "See ` + "`" + `lineage` + "`" + `."
+    atLeast: String
+  ): NodeResults! @requires(right: READ) @filtered @cost(times: "len(of)", walks: true)
+  """
+  Returns for each of many pairs, in their order, whether data flows from one node to the other over any number of hops.
+  Pairs that begin at the same node share one search.
+  """
+  reaches(
+    "Up to 1000 pairs. At most 100 different nodes may have short names."
+    pairs: [NodePair!]!
+    "The kinds of dependency to follow. Default: all but CONTROL."
+    dependencies: [DependencyKind!]
+    "See ` + "`" + `lineage` + "`" + `."
+    asOf: DateTime
+    "See ` + "`" + `lineage` + "`" + `."
+    atLeast: String
+    """
+    A search takes no further hop once it has visited more nodes than this, or once the searches in one direction and at one
+    granularity have visited two million together. It has the same range as the limit of ` + "`" + `lineage` + "`" + `.
+    """
+    limit: Int! = 20000
+  ): [Reachability!]! @requires(right: READ) @filtered @cost(times: "len(pairs)", plus: "min(len(pairs) * limit, 2000000) / 10", walks: true)
   """
   Searches data stores, columns and processes. Deleted nodes are not found.
 
@@ -4106,6 +4233,34 @@ type Query {
     "The ` + "`" + `truncated.after` + "`" + ` of the previous answer, to continue it. All other arguments but ` + "`" + `limit` + "`" + ` must be the same."
     after: String
   ): Lineage! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
+  """
+  Returns the lineage of several nodes as one graph. Each node is listed once, with its distance from the nearest root. A
+  root that is not found is an error of the whole field; ` + "`" + `nodes` + "`" + ` checks many names at once.
+  """
+  combinedLineage(
+    "The roots, 1 to 100. They may be of different kinds."
+    of: [NodeRef!]!
+    "See ` + "`" + `lineage` + "`" + `."
+    direction: Direction! = BOTH
+    "See ` + "`" + `lineage` + "`" + `."
+    granularity: Granularity! = DATASTORE
+    "See ` + "`" + `lineage` + "`" + `."
+    depth: Int! = 3
+    "See ` + "`" + `lineage` + "`" + `."
+    dependencies: [DependencyKind!]
+    "See ` + "`" + `lineage` + "`" + `."
+    filter: LineageFilter
+    "See ` + "`" + `lineage` + "`" + `."
+    asOf: DateTime
+    "See ` + "`" + `lineage` + "`" + `."
+    atLeast: String
+    "See ` + "`" + `lineage` + "`" + `."
+    settled: Boolean! = false
+    "The maximum number of nodes for all roots together. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 1000
+    "See ` + "`" + `lineage` + "`" + `."
+    after: String
+  ): Lineage! @requires(right: READ) @filtered @cost(times: "max(limit, len(of))", plus: "1000 * len(of)", walks: true)
   """
   Returns the whole graph in groups, such as databases, with the flows between them. Groups can be opened one by one, down to
   single data stores. Data stores without flows are left out. Names that the catalog maps one by one are shown as reported.
@@ -4938,8 +5093,10 @@ type Receipt {
 
 "The lineage of a node: what flows into it and out of it."
 type Lineage {
-  "The node that was asked for."
+  "The node that was asked for, or the first of several."
   root: Node! @filtered
+  "All nodes that were asked for, each once, in their order."
+  roots: [Node!]! @filtered
   """
   The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
   writes are 0 hops away.

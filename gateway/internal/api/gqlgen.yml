@@ -74,6 +74,8 @@ models:
   Variant: {model: headwater/gateway/internal/api.variant}
   FlowSource: {model: headwater/gateway/internal/api.flowSource}
   Paths: {model: headwater/gateway/internal/api.paths}
+  NodeResults: {model: headwater/gateway/internal/api.nodeResults}
+  NodeResult: {model: headwater/gateway/internal/api.nodeResult}
   RecentChange: {model: headwater/gateway/internal/api.recentChange}
   Impact: {model: headwater/gateway/internal/api.impact}
   Affected: {model: headwater/gateway/internal/api.affectedNode}

@@ -16,6 +16,7 @@ import (
 // A lineage implements the GraphQL type Lineage.
 type lineage struct {
 	Root        node
+	Roots       []node
 	answerNodes []walk.AnswerNode
 	nodeList    *nodeList // of the answer nodes
 	edgeList    *edgeList
@@ -127,6 +128,17 @@ func (q *query) newWalk(direction graph.Direction, granularity graph.Granularity
 func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity,
 	depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf, atLeast *string, settled bool, limit int,
 	after *string) (*lineage, error) {
+	return q.CombinedLineage(ctx, []*NodeRef{&of}, direction, granularity, depth, dependencies, filter, asOf, atLeast, settled, limit, after)
+}
+
+// CombinedLineage implements the GraphQL field Query.combinedLineage.
+func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction graph.Direction, granularity graph.Granularity,
+	depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf, atLeast *string, settled bool, limit int,
+	after *string) (*lineage, error) {
+	of := collect(slices.Values(refs))
+	if len(of) < 1 || len(of) > maxRoots {
+		return nil, badInput("of: must have 1 to %d nodes, not %d", maxRoots, len(of))
+	}
 	walkQuery, err := q.newWalk(direction, granularity, depth, dependencies, filter, limit)
 	if err != nil {
 		return nil, err
@@ -135,7 +147,7 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	walkQuery.After, walkQuery.NodesOnly = deref(after), !sel.has("edges", "groups") && !sel.at("hidden").has("temporary")
 	walkQuery.OmitSources = !sel.at("edges").has("sources", "activity", "lastRunAt") && !sel.has("groups")
 	walkQuery.ListPassed = wantsDoubts(ctx)
-	at, err := parseAt(asOf, atLeast, of)
+	at, err := parseAt(asOf, atLeast, of...)
 	if err != nil {
 		return nil, err
 	}
@@ -144,29 +156,28 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	if err != nil {
 		return nil, err
 	}
-	want := sel.at("nodes", "node").union(sel.at("root")).want()
+	want := sel.at("nodes", "node").union(sel.at("root")).union(sel.at("roots")).want()
 	if sel.at("edges").hasOtherThan("__typename", "from", "to", "kinds", "coarse") || walkQuery.ListPassed {
 		want &^= view.WantBrief
 	}
 	if walkQuery.Hiding = s.curation.hiding(filter); walkQuery.Hiding != nil {
 		want = want.Union(walkQuery.Hiding.Want)
 	}
-	s.prefetch(v, of, &walkQuery, want)
-	root, gaps, err := s.findNode(ctx, v, "of", of, want)
+	roots, gaps, err := s.findRoots(ctx, v, of, &walkQuery, want)
 	if e, ok := err.(*clientError); ok && e.code == codeNotFound && settled && len(v.gaps) > 0 {
 		return nil, gapError("of: the node was not found, but the graph has not settled", v.gaps)
 	}
 	if err != nil {
 		return nil, err
 	}
+	root := roots[0]
 	walkQuery.Root, walkQuery.Filter.MoreTags = root.ID, v.markedTags(&walkQuery.Filter, s.curation.tags)
 	walkCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
-	tasks, tasksCut, taskGaps, err := view.Tasks(walkCtx, v.View, root)
+	tasksCut, taskGaps, err := setRoots(walkCtx, v, &walkQuery, roots)
 	if err != nil {
 		return nil, fmt.Errorf("tasks of %s: %w", root.Name, err)
 	}
-	walkQuery.Tasks = tasks
 	answer, err := q.walk(walkCtx, v.View, walkQuery)
 	if err != nil {
 		return nil, fmt.Errorf("lineage of %s: %w", root.Name, err)
@@ -205,8 +216,11 @@ func (q *query) Lineage(ctx context.Context, of NodeRef, direction graph.Directi
 	if tasksCut {
 		b.cut = "there are too many processes to find all tasks of this one"
 	}
-	if len(answer.Nodes) <= 1 {
-		b.own = append(b.own, s.doubtOfAbsence(ctx, v, root)...)
+	b.OtherRoots = answer.OtherRoots
+	if len(answer.Nodes) <= 1 || len(roots) > 1 {
+		for _, root := range roots {
+			b.own = append(b.own, s.doubtOfAbsence(ctx, v, root)...)
+		}
 	}
 	l.Doubts, l.Certain, err = s.doubts(ctx, v, b)
 	return l, err
@@ -242,24 +256,28 @@ func (l *lineage) loadDetails(ctx context.Context, s *session, v *sharedView, an
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	sel := selected(ctx)
-	ids := s.memory.allocIDs(len(answer.Nodes) + 1)
+	roots := append([]graph.ID{answer.Root}, answer.OtherRoots...)
+	ids := s.memory.allocIDs(len(answer.Nodes) + len(roots))
 	for _, n := range answer.Nodes {
 		ids = append(ids, n.ID)
 	}
-	if !slices.Contains(ids, answer.Root) { // the root is on the first page only
-		ids = append(ids, answer.Root)
+	for _, root := range roots {
+		if !slices.Contains(ids, root) { // a root is on one page only
+			ids = append(ids, root)
+		}
 	}
 	edges := newEdgeList(s, v, answer, granularity, sel.at("edges"))
 	extra := edges.neededNodes()
 	if sel.has("groups") { // they need names, owners and tags
 		extra = append(extra, ids...)
 	}
-	nodes, gaps, err := newNodeList(ctx, s, v, sel.at("nodes", "node").union(sel.at("root")), ids,
+	nodes, gaps, err := newNodeList(ctx, s, v, sel.at("nodes", "node").union(sel.at("root")).union(sel.at("roots")), ids,
 		extra...)
 	if err != nil {
 		return nil, err
 	}
-	l.Root, l.answerNodes, l.nodeList, l.edgeList = nodes.typed(answer.Root), answer.Nodes, nodes, edges
+	l.Roots = nodes.allTyped(roots)
+	l.Root, l.answerNodes, l.nodeList, l.edgeList = l.Roots[0], answer.Nodes, nodes, edges
 	if sel.has("edges") {
 		more, err := edges.load(ctx, nodes.nodes)
 		if err != nil {

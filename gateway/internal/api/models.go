@@ -566,6 +566,16 @@ type LineageRun struct {
 	Outputs []*RunData `json:"outputs"`
 }
 
+// Why one of many look-ups has failed.
+type LookupFailure struct {
+	// BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request.
+	Code string `json:"code"`
+	// The reason, in words.
+	Message string `json:"message"`
+	// The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short name.
+	Candidates []string `json:"candidates"`
+}
+
 // Which materialized views serve queries.
 type MaterializedViewUsage struct {
 	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
@@ -609,6 +619,15 @@ type NodeHealth struct {
 	ID string `json:"id"`
 	// The problems, the oldest first. A data store also has those of the processes that write it, and a column those of its data store.
 	Problems []*Finding `json:"problems"`
+}
+
+// Two nodes for `reaches`. If one is a column, flows are followed by column, and a flow that is only known between data
+// stores connects all their columns. A process can only be paired with another process.
+type NodePair struct {
+	// Where the data would come from.
+	From *NodeRef `json:"from"`
+	// Where it would arrive.
+	To *NodeRef `json:"to"`
 }
 
 // Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
@@ -880,6 +899,18 @@ type ProbableDuplicates struct {
 	Doubts []*Doubt `json:"doubts"`
 	// Whether there is no doubt.
 	Certain bool `json:"certain"`
+}
+
+// The result for one pair of nodes.
+type Reachability struct {
+	// Whether `from` reaches `to`. A node reaches itself.
+	Answer Reach `json:"answer"`
+	// The number of hops on the shortest path that was found, or null unless the answer is YES.
+	Distance *int `json:"distance"`
+	// Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Only UNKNOWN has any.
+	Doubts []*Doubt `json:"doubts"`
+	// Why the pair could not be examined, for example because one of its nodes was not found.
+	Error *LookupFailure `json:"error"`
 }
 
 // What one query has read of one data store.
@@ -2880,6 +2911,53 @@ func (e *NotificationStatus) UnmarshalGQL(v any) error {
 }
 
 func (e NotificationStatus) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// Whether one node reaches another.
+type Reach string
+
+const (
+	// There is a path.
+	ReachYes Reach = "YES"
+	// There is no path, and no known reason why one may be missing.
+	ReachNo Reach = "NO"
+	// No path was found, but there may be one. `doubts` or `error` has the reason.
+	ReachUnknown Reach = "UNKNOWN"
+)
+
+var AllReach = []Reach{
+	ReachYes,
+	ReachNo,
+	ReachUnknown,
+}
+
+func (e Reach) IsValid() bool {
+	switch e {
+	case ReachYes, ReachNo, ReachUnknown:
+		return true
+	}
+	return false
+}
+
+func (e Reach) String() string {
+	return string(e)
+}
+
+func (e *Reach) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Reach(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Reach", str)
+	}
+	return nil
+}
+
+func (e Reach) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

@@ -51,12 +51,15 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	node(of: $ds) { ...all }
 	search(query: "", kinds: [DATASTORE, COLUMN, PROCESS], first: 3) { nodes { ...all } edges { cursor node { ...all } } pageInfo { hasNextPage hasPreviousPage startCursor endCursor } totalCount similar { id } indexing }
 	lineage(of: $col, direction: BOTH, granularity: COLUMN, depth: 3, limit: 5, filter: {passThrough: true}) {
-		root { ...all }
+		root { ...all } roots { ...all }
 		nodes { node { ...all } distance upstream downstream }
 		edges { from to kinds coarse crossRegion viaGlobal activity lastRunAt sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
 		groups(by: TAG) { groups { ...group } flows { from to count } }
 		complete certain doubts { ...doubt } truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
 	}
+	nodes(of: [$ds, $col]) { results { node { ...all } error { code message candidates } } gaps { region } }
+	reaches(pairs: {from: $from, to: $ds}) { answer distance doubts { ...doubt } error { code } }
+	combinedLineage(of: [$ds, $job]) { complete }
 	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete certain doubts { ...doubt } gaps { region reason } }
 	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete certain doubts { ...doubt } gaps { region reason } }
 	recentChanges(first: 1) { changes { node { id } time kind others } complete certain doubts { ...doubt } gaps { region reason } }

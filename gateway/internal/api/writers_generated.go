@@ -18,6 +18,8 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 	switch v := v.(type) {
 	case node:
 		return marshalValue(ctx, v, newNodeWriter(ctx, selected).write)
+	case *nodeResults:
+		return marshalValue(ctx, v, newNodeResultsWriter(ctx, selected).write)
 	case *connection[node]:
 		return marshalValue(ctx, v, newNodeConnectionWriter(ctx, selected).write)
 	case *connection[*BrowseEntry]:
@@ -1134,6 +1136,8 @@ func lineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*li
 	switch f.Name {
 	case "root":
 		return writeField(f, func(v *lineage) node { return v.Root }, newNodeWriter(ctx, f.Selections).write)
+	case "roots":
+		return writeField(f, func(v *lineage) []node { return v.Roots }, each(newNodeWriter(ctx, f.Selections).write))
 	case "nodes":
 		return writeField(f, (*lineage).nodes, eachOf(newLineageNodeWriter(ctx, f.Selections).write))
 	case "edges":
@@ -1248,6 +1252,26 @@ func lineageRunField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field LineageRun." + f.Name) // unreachable: such a query is invalid
 }
 
+var lookupFailureImplementors = []string{"LookupFailure"}
+
+// newLookupFailureWriter returns a writer of the selected fields of LookupFailure.
+func newLookupFailureWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*LookupFailure] {
+	return newObjectWriter(ctx, selected, lookupFailureImplementors, lookupFailureField)
+}
+
+// lookupFailureField returns the writer of one selected field of LookupFailure.
+func lookupFailureField(ctx context.Context, f graphql.CollectedField) fieldWriter[*LookupFailure] {
+	switch f.Name {
+	case "code":
+		return func(w *jsonWriter, v *LookupFailure) { w.string(v.Code) }
+	case "message":
+		return func(w *jsonWriter, v *LookupFailure) { w.string(v.Message) }
+	case "candidates":
+		return func(w *jsonWriter, v *LookupFailure) { w.strings(v.Candidates) }
+	}
+	panic("no field LookupFailure." + f.Name) // unreachable: such a query is invalid
+}
+
 var nodeConnectionImplementors = []string{"NodeConnection"}
 
 // newNodeConnectionWriter returns a writer of the selected fields of NodeConnection.
@@ -1338,6 +1362,42 @@ func nodeHealthField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return writeField(f, func(v *NodeHealth) []*Finding { return v.Problems }, each(newFindingWriter(ctx, f.Selections).write))
 	}
 	panic("no field NodeHealth." + f.Name) // unreachable: such a query is invalid
+}
+
+var nodeResultImplementors = []string{"NodeResult"}
+
+// newNodeResultWriter returns a writer of the selected fields of NodeResult.
+func newNodeResultWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*nodeResult] {
+	return newObjectWriter(ctx, selected, nodeResultImplementors, nodeResultField)
+}
+
+// nodeResultField returns the writer of one selected field of NodeResult.
+func nodeResultField(ctx context.Context, f graphql.CollectedField) fieldWriter[*nodeResult] {
+	switch f.Name {
+	case "node":
+		return orNull(writeField(f, func(v *nodeResult) node { return v.Node }, interfaceOrNull(newNodeWriter(ctx, f.Selections).write)))
+	case "error":
+		return orNull(writeField(f, func(v *nodeResult) *LookupFailure { return v.Error }, pointerOrNull(newLookupFailureWriter(ctx, f.Selections).write)))
+	}
+	panic("no field NodeResult." + f.Name) // unreachable: such a query is invalid
+}
+
+var nodeResultsImplementors = []string{"NodeResults"}
+
+// newNodeResultsWriter returns a writer of the selected fields of NodeResults.
+func newNodeResultsWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*nodeResults] {
+	return newObjectWriter(ctx, selected, nodeResultsImplementors, nodeResultsField)
+}
+
+// nodeResultsField returns the writer of one selected field of NodeResults.
+func nodeResultsField(ctx context.Context, f graphql.CollectedField) fieldWriter[*nodeResults] {
+	switch f.Name {
+	case "results":
+		return writeField(f, func(v *nodeResults) []nodeResult { return v.Results }, eachPointer(newNodeResultWriter(ctx, f.Selections).write))
+	case "gaps":
+		return writeField(f, func(v *nodeResults) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field NodeResults." + f.Name) // unreachable: such a query is invalid
 }
 
 var nodeSourceImplementors = []string{"NodeSource"}
