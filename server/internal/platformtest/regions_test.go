@@ -28,7 +28,8 @@ var aboutTheCluster = []string{"regions", "catalog"}
 // aboutTheGraph has all others. A new query must be added to one of the lists.
 var aboutTheGraph = strings.Fields(`node search browse incidents reports report lineage overview recentChanges runs health rootCause deadlines usage reads
 	materializedViewUsage lineageCheck sqlChain flowFlags tagged tagSettings tagRuleDryRun impact backfill analyzeSql paths serviceMap
-	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements runLineage`)
+	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements runLineage
+	nodes reaches combinedLineage`)
 
 // uncompared has the fields that are left out, each with the reason.
 var uncompared = map[string]string{
@@ -118,6 +119,7 @@ func (s *spread) queries(nodes, refs []string, values map[string][]string) (quer
 		"tagRuleDryRun.rules": {`{name: "r", tag: "pii", column: "mail"}`}, "notificationDryRun.rule": {`{match: {name: "*"}, receiver: "none",
 			events: [FAILED_RUN, MISSING_RUN, LATE_PARTITION, FAILED_TEST, ROW_DROP, SCHEMA_CHANGE, SQL_CHANGE]}`},
 	}
+	maps.Copy(all, lookUpArguments(refs))
 	maps.Copy(all, values)
 	g := querygen.New(s.t, "../../../schema.graphql", refs, all)
 	node := g.Schema.Query.Fields.ForName("node")
