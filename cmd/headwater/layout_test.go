@@ -241,6 +241,11 @@ var layout = map[string][]string{
 	"web":      {},
 	"tracelog": {},
 
+	// The Go client is a module of its own.
+	"clients/go":          {},
+	"clients/go/tracelog": {},
+	"internal/clientgen":  {},
+
 	// Programs, and what they share.
 	"server":                       {"internal/runuse", "*"},
 	"server/internal/platformtest": {},
@@ -282,10 +287,10 @@ var layout = map[string][]string{
 }
 
 // core is the part of the layout that imports nothing but the standard library.
-var core = []string{"graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
+var core = []string{"clients/go", "clients/go/tracelog", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/clientgen", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
@@ -304,7 +309,7 @@ var homes = map[string][]string{
 	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
-	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/querygen"},
+	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/clientgen", "internal/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
 	"github.com/klauspost/compress":          {"backup", "graph/nebula", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
@@ -394,7 +399,8 @@ func TestNewPackagesAreInternal(t *testing.T) {
 		t.Fatal(err)
 	}
 	for pkg := range layout {
-		released := pkg == "cmd/headwater" || strings.Contains(string(surface), "\ngo "+pkg+".")
+		released := pkg == "cmd/headwater" || pkg == "clients/go" || pkg == "clients/go/tracelog" ||
+			strings.Contains(string(surface), "\ngo "+pkg+".")
 		if !released && !slices.Contains(strings.Split(pkg, "/"), "internal") {
 			t.Errorf("%s is a new package outside an internal/ folder", pkg)
 		}
