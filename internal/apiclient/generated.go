@@ -2716,7 +2716,7 @@ func (v *LeaveGatewayResponse) GetAnswer() Change { return v.Answer }
 //
 // The lineage of a node: what flows into it and out of it.
 type LineageAnswer struct {
-	// The node that was asked for.
+	// The node that was asked for, or the first of several.
 	Root Node `json:"root"`
 	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
 	// writes are 0 hops away.
@@ -9126,7 +9126,7 @@ func (v *graphWithRootResponse) GetLineage() Graph { return v.Lineage }
 //
 // The lineage of a node: what flows into it and out of it.
 type resolveLineage struct {
-	// The node that was asked for.
+	// The node that was asked for, or the first of several.
 	Root Node `json:"root"`
 }
 
