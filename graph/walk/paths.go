@@ -18,6 +18,8 @@ type PathQuery struct {
 	MaxDepth    int
 	// First is the maximum number of paths.
 	First int
+	// Members are the data stores that count as that of To, if it is a global table.
+	Members []graph.ID
 }
 
 // Paths are the shortest paths between two nodes. A path that enters a data store as a whole and leaves it by a column
@@ -56,13 +58,24 @@ func paths(ctx context.Context, v view.View, q PathQuery) (*Paths, error) {
 	if q.Granularity == graph.DataStores {
 		from, to = from.Base(), to.Base()
 	}
-	if from == to {
+	targets := []graph.ID{to}
+	for _, member := range q.Members {
+		target, err := v.Resolve(ctx, to.WithBase(member))
+		if err != nil {
+			return nil, err
+		}
+		targets = append(targets, target)
+	}
+	if slices.Contains(targets, from) {
 		return &Paths{Paths: [][]graph.ID{{from}}, Complete: true}, nil
 	}
-	p := &pathfinder{first: q.First, paths: &Paths{Complete: true}}
-	g := view.HandlesOf(v, from, to)
+	p := &pathfinder{first: q.First, paths: &Paths{Complete: true}, to: map[view.Handle]view.Handle{}}
+	g := view.HandlesOf(v, append([]graph.ID{from}, targets...)...)
 	p.from, _ = g.Handle(from)
-	p.to, _ = g.Handle(to)
+	for _, target := range targets {
+		h, _ := g.Handle(target)
+		p.to[g.Base(h)] = h
+	}
 	p.walker = newWalker(g, []handleSeed{{handle: p.from}}, WalkOptions{Direction: graph.Downstream, Granularity: q.Granularity, Depth: q.MaxDepth, Kinds: q.Kinds}, newEdgeSet())
 	defer p.release()
 	for !p.finished() {
@@ -86,10 +99,12 @@ func paths(ctx context.Context, v view.View, q PathQuery) (*Paths, error) {
 // A pathfinder is a walk that stops at its destination and remembers edges.
 type pathfinder struct {
 	*walker
-	from, to view.Handle
-	first    int
-	paths    *Paths
-	pred     map[view.Handle][]view.Handle
+	from view.Handle
+	// to has the destinations, by their data stores.
+	to    map[view.Handle]view.Handle
+	first int
+	paths *Paths
+	pred  map[view.Handle][]view.Handle
 }
 
 func (p *pathfinder) sort(hs []view.Handle) {
@@ -101,10 +116,11 @@ func (p *pathfinder) sort(hs []view.Handle) {
 func (p *pathfinder) ends() []view.Handle {
 	var ends []view.Handle
 	nearest := -1
-	base := p.handles.Base(p.to)
 	p.distances.each(func(h view.Handle, v uint32) {
-		if h != p.to && !(p.options.Granularity == graph.Columns && base.Class() == view.DataStoreClass && p.handles.Base(h) == base &&
-			(p.to.Class() != view.ColumnClass || h == base && p.allColumns.get(h) != 0)) {
+		base := p.handles.Base(h)
+		to, ok := p.to[base]
+		if !ok || h != to && !(p.options.Granularity == graph.Columns && base.Class() == view.DataStoreClass &&
+			(to.Class() != view.ColumnClass || h == base && p.allColumns.get(h) != 0)) {
 			return
 		}
 		switch d := int(v) - 1; {
@@ -150,8 +166,8 @@ func (p *pathfinder) collect(ends []view.Handle) {
 	}
 	for _, end := range ends {
 		tail := []graph.ID{p.handles.ID(end)}
-		if end != p.to && p.to.Class() == view.ColumnClass {
-			tail = []graph.ID{p.handles.ID(p.to), tail[0]}
+		if to := p.to[p.handles.Base(end)]; end != to && to.Class() == view.ColumnClass {
+			tail = []graph.ID{p.handles.ID(to), tail[0]}
 		}
 		if !p.back(end, tail, map[view.Handle]bool{}) {
 			p.paths.Complete = false

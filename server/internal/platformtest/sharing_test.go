@@ -107,6 +107,7 @@ func TestGlobalTableIsOne(t *testing.T) {
 	g.expectAt(g.url, "nodes:[map[path:fare] map[path:dt]]", columnsQuery, name("us", west, "far.trips"))
 	g.expectAt(g.url, "cause:NAMES_COLUMN", `{ impact(of: %s, column: "fare"}, change: DROP) { affected { cause } } }`, strings.TrimSuffix(part, "}"))
 	g.expectAt(g.url, "runs:map[to:2026-03-01] task:map[name:sum.sql]", `{ backfill(of: %s, from: "2026-03-01", to: "2026-03-01") { steps { runs { to } task { name } } } }`, part)
+	g.expectAt(g.url, "name:ferry.app.rates", `{ paths(from: %s, to: {namespace: "global", name: "rates"}) { nodes { name } } }`, name("us", west, "stage.trips"))
 	g.expectAt(g.url, "reads:8", `{ usage(of: %s) { reads } }`, part)
 	g.expectAt(g.url, "writes:[map[", `{ runs(of: %s) { writes { __typename } } }`, name("eu", east, "app.rates"))
 	g.expectAt(g.url, "kind:FAILED_TEST", `{ incidents { nodes { cause { kind } } } }`)
