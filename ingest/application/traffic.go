@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/tracelink"
 )
 
 // Traffic is what traces showed of one operation of a service: how often it was used, and what it used itself. It is
@@ -24,6 +25,8 @@ type Traffic struct {
 	NeedsSchemas bool `json:"needsSchemas,omitempty"`
 	// Coarse is set if the operation has a separate contribution for flows whose columns are unknown.
 	Coarse bool `json:"coarse,omitempty"`
+	// End is what links an endpoint with callers in other regions.
+	End *tracelink.State `json:"end,omitempty"`
 }
 
 // A Mark is one source of a field, as reported by an application.
@@ -55,6 +58,10 @@ type Access struct {
 	Marks []Mark `json:"marks,omitempty"`
 	// Sends is set for the call of an endpoint that hands data over.
 	Sends bool `json:"sends,omitempty"`
+	// Called is a call as its spans name it, if Stores has endpoints of other regions instead, or it has no address.
+	Called *Store `json:"called,omitempty"`
+	// End is what links a call or a topic with its counterparts.
+	End *tracelink.State `json:"end,omitempty"`
 }
 
 // A Store is a data store that an operation uses.

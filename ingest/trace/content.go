@@ -10,14 +10,16 @@ import (
 
 // A contentBuilder builds what one operation of a service reports to the graph.
 type contentBuilder struct {
+	region    string
 	content   graph.Content
 	operation *operationFlows
 	// answer is the endpoint or the page that the operation answers with, or nil if it is a task.
 	answer *output
 	// route is the endpoint that gathers all GraphQL operations, if the answer is one of them.
-	route *output
-	// stores are all that are read, and reads what flows from them into the operation.
-	stores []graph.Name
+	route      *output
+	markable   markable
+	deliveries []delivery
+	// reads is what flows into the operation.
 	reads  []graph.Source
 	writes map[graph.Name]*output
 	// coarse has the flows with unknown columns between data stores that also have flows with known ones.
@@ -37,7 +39,8 @@ func newOutput(n graph.Name, kind string) *output {
 }
 
 func newContentBuilder(of application.Service, o *operationFlows) *contentBuilder {
-	b := &contentBuilder{operation: o, writes: map[graph.Name]*output{}}
+	b := &contentBuilder{region: of.Region, operation: o, writes: map[graph.Name]*output{}}
+	b.markable.stores = map[graph.Name][]graph.Name{}
 	b.content = graph.Content{Facts: graph.Facts{Kind: application.KindService}, Streaming: true, Parent: of.Parent()}
 	if store, ok := o.operation.Store(of); ok {
 		b.answer = newOutput(store.DataStore(of.Region), store.Kind)
@@ -58,6 +61,7 @@ func newContentBuilder(of application.Service, o *operationFlows) *contentBuilde
 		for _, a := range o.addresses {
 			addressed.Aliases = append(addressed.Aliases, graph.Alias{From: a.DataStore(of.Region), To: addressed.Name})
 		}
+		b.addAliases(&addressed.Dataset, o.end.connections().Aliases)
 	}
 	return b
 }
@@ -65,11 +69,18 @@ func newContentBuilder(of application.Service, o *operationFlows) *contentBuilde
 // addAccess adds what an access reads and writes. login is set if it looks up who calls the operation.
 func (b *contentBuilder) addAccess(a access, login bool) {
 	w := b.operation.accesses[a]
-	for _, s := range w.uses.reads {
-		if n := s.Name.DataStore(); !slices.Contains(b.stores, n) {
-			b.stores = append(b.stores, n)
-			b.content.Reads = append(b.content.Reads, graph.Dataset{Name: n})
+	switch c := w.end.connections(); {
+	case a.calls() && len(c.Links) > 0:
+		b.addLinkedCall(a, w)
+		if w.end.Answered == 0 {
+			return
 		}
+	case a.store.Kind == kindTopic:
+		b.addTopicLinks(a, c)
+	}
+	for _, s := range w.uses.reads {
+		b.read(s.Name.DataStore())
+		b.markable.add(s.Name.DataStore())
 	}
 	switch {
 	case login:
@@ -95,6 +106,17 @@ func (b *contentBuilder) addAccess(a access, login bool) {
 	}
 }
 
+// read adds a data store to those that the operation reads. The result is valid until the next call.
+func (b *contentBuilder) read(n graph.Name) *graph.Dataset {
+	for i := range b.content.Reads {
+		if b.content.Reads[i].Name == n {
+			return &b.content.Reads[i]
+		}
+	}
+	b.content.Reads = append(b.content.Reads, graph.Dataset{Name: n})
+	return &b.content.Reads[len(b.content.Reads)-1]
+}
+
 func (b *contentBuilder) write(n graph.Name, kind string) *output {
 	if b.writes[n] == nil {
 		b.writes[n] = newOutput(n, kind)
@@ -112,16 +134,15 @@ func (b *contentBuilder) build() (content graph.Content, marked *graph.Content) 
 		b.addAccess(a, logins[a])
 	}
 	forgetIdentity(b.reads)
-	stores := b.stores
 	marked = new(graph.Content)
 	if b.answer != nil {
 		b.answer.Lineage.Inputs = b.reads
-		if b.answer.moveMarks(marked, stores) && len(b.answer.Lineage.Inputs) > 0 {
+		if b.answer.moveMarks(marked, &b.markable) && len(b.answer.Lineage.Inputs) > 0 {
 			b.answer.Lineage.Columns = []graph.ColumnLineage{{Column: OtherFields, Inputs: b.answer.Lineage.Inputs}}
 			b.answer.Lineage.Inputs = nil
 		}
 		b.add(b.answer)
-		stores = append(stores, b.answer.Name)
+		b.markable.add(b.answer.Name)
 	}
 	if b.route != nil {
 		b.add(b.route)
@@ -129,9 +150,10 @@ func (b *contentBuilder) build() (content graph.Content, marked *graph.Content) 
 	for _, n := range slices.SortedFunc(maps.Keys(b.writes), graph.Name.Compare) {
 		out := b.writes[n]
 		b.addParameters(out)
-		out.moveMarks(marked, stores)
+		out.moveMarks(marked, &b.markable)
 		b.add(out)
 	}
+	b.addDeliveries()
 	if len(marked.Writes) == 0 {
 		marked = nil
 	}
@@ -208,17 +230,14 @@ func (b *contentBuilder) add(out *output) {
 const OtherFields = "(other fields)"
 
 // moveMarks adds the marked columns to marked, and removes what was inferred for them. It returns false if there are none.
-// reads are the data stores that marks may name.
-func (o *output) moveMarks(marked *graph.Content, reads []graph.Name) bool {
+func (o *output) moveMarks(marked *graph.Content, stores *markable) bool {
 	l := graph.Lineage{Complete: true}
 	for _, m := range o.marks {
-		s, ok := m.resolve(reads)
-		if !ok {
-			continue
+		for _, s := range stores.sources(m) {
+			l.Columns = append(l.Columns, graph.ColumnLineage{Column: m.output, Inputs: []graph.Source{s}})
+			o.Lineage.Columns = slices.DeleteFunc(o.Lineage.Columns, func(c graph.ColumnLineage) bool { return c.Column == m.output })
+			o.Lineage.Inputs = slices.DeleteFunc(slices.Clone(o.Lineage.Inputs), func(in graph.Source) bool { return in.Name == s.Name })
 		}
-		l.Columns = append(l.Columns, graph.ColumnLineage{Column: m.output, Inputs: []graph.Source{s}})
-		o.Lineage.Columns = slices.DeleteFunc(o.Lineage.Columns, func(c graph.ColumnLineage) bool { return c.Column == m.output })
-		o.Lineage.Inputs = slices.DeleteFunc(slices.Clone(o.Lineage.Inputs), func(in graph.Source) bool { return in.Name == s.Name })
 	}
 	if len(l.Columns) > 0 {
 		marked.Writes = append(marked.Writes, graph.Dataset{Name: o.Name, Lineage: &l})

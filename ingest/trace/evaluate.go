@@ -1,11 +1,10 @@
 package trace
 
 import (
-	"strings"
 	"time"
 
-	"headwater/graph"
 	"headwater/ingest/application"
+	"headwater/internal/tracelink"
 )
 
 // An evaluator finds out which operation each span of a trace belongs to, and adds what the operations do to the flows.
@@ -23,6 +22,7 @@ type evaluator struct {
 	// libraries has the first span with each statement.
 	libraries map[siblingStatement]*detail
 	path      []int32
+	consumed  []consumption
 }
 
 type spanKey struct {
@@ -70,6 +70,7 @@ func (e *evaluator) evaluate(spans []span, now time.Time, final bool) bool {
 			e.access(spans, int32(i), now)
 		}
 	}
+	e.linkMessages(spans, now)
 	for i := range spans {
 		if of := spans[i].service; of.environment != "" && e.first[i] == int32(i) {
 			if o := e.operation(spans, int32(i)); o != nil {
@@ -97,7 +98,7 @@ func (e *evaluator) index(spans []span) bool {
 	complete := true
 	for i := range spans {
 		e.find(spans, int32(i))
-		complete = complete && (e.first[i] != orphan || spans[i].detail == nil)
+		complete = complete && (e.first[i] != orphan || spans[i].detail == nil || spans[i].detail.unaddressed)
 	}
 	return complete
 }
@@ -176,6 +177,7 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 		return
 	}
 	if caller == none {
+		e.noteRequest(o, spans, i, now)
 		if s.detail != nil && !missing {
 			o.calledAt(s.detail.access, s.service)
 			e.fromPage(s, store, now)
@@ -187,6 +189,7 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 	}
 	if by := e.operation(spans, e.first[caller]); by != nil && by != o {
 		e.flows.use(by, access{store: store}, s, now)
+		by.noteAnswer(access{store: store}, now)
 		if e.effects[i] != usesData { // an endpoint that only reads was asked a question
 			by.send(access{store: store})
 		}
@@ -199,18 +202,7 @@ func (o *operationFlows) calledAt(call *access, of *service) {
 		return
 	}
 	address := *call
-	if strings.Contains(o.operation.Name, "{") {
-		// They are compared from the end, since a proxy may have removed a prefix.
-		route, path := strings.Split(application.WithoutSlash(o.operation.Name), "/"), strings.Split(address.store.Name, "/")
-		for r, p := len(route)-1, len(path)-1; r > 0 && p > 0; r, p = r-1, p-1 {
-			if strings.Contains(route[r], "{") {
-				path[p] = graph.FoldPlaceholders(route[r])
-			} else if route[r] != path[p] {
-				break
-			}
-		}
-		address.store.Name = strings.Join(path, "/")
-	}
+	address.store.Name = tracelink.WithoutValues(address.store.Name, o.operation.Name)
 	o.addAddress(&address)
 }
 
@@ -249,6 +241,9 @@ func (e *evaluator) operation(spans []span, i int32) *operationFlows {
 func (e *evaluator) access(spans []span, i int32, now time.Time) {
 	s := &spans[i]
 	d := s.detail
+	if d.unaddressed {
+		e.noteUnaddressed(spans, i, now)
+	}
 	if d.access == nil || d.access.calls() && (s.begins() || e.answered[i]) {
 		return
 	}
@@ -262,6 +257,7 @@ func (e *evaluator) access(spans []span, i int32, now time.Time) {
 		o.stale = o.add(now, s) || o.stale
 	}
 	e.flows.use(o, *d.access, s, now)
+	e.noteAccess(o, *d.access, spans, i, now)
 	for _, a := range d.more {
 		e.flows.use(o, a, s, now)
 	}

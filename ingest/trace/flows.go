@@ -30,6 +30,9 @@ type flows struct {
 	needsUpgrade bool
 	// former are data stores that outdated operations may have been the last to use.
 	former []application.Store
+	recent recentSpans
+	// expiry is Options.Expiry.
+	expiry time.Duration
 }
 
 // serviceFlows has what one service does.
@@ -47,6 +50,8 @@ type operationFlows struct {
 	accesses  map[access]*accessFlows
 	addresses []application.Store
 	marks     []mark
+	// end is that of an endpoint. It is nil until it is needed.
+	end *end
 	// urls are what matchURLs found at the time searched.
 	urls     []application.Store
 	searched time.Time
@@ -66,6 +71,8 @@ type accessFlows struct {
 	uses *uses
 	// sends is set for a call that hands data over.
 	sends bool
+	// end is that of a call or a topic. It is nil until it is needed.
+	end *end
 }
 
 // operation returns the flows of an operation, or nil if there are too many services.
@@ -140,11 +147,13 @@ func (o *operationFlows) addAddress(a *access) {
 	}
 }
 
-// expire removes accesses that have not been seen since a time.
+// expire removes accesses and links that have not been seen since a time.
 func (f *flows) expire(since time.Time) {
 	for _, s := range f.services {
 		for _, o := range s.operations {
+			o.end.expire(since)
 			for a, w := range o.accesses {
+				o.changed = w.end.expire(since) || o.changed
 				if w.LastSeen.Before(since) {
 					delete(o.accesses, a)
 					f.accesses--

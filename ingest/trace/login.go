@@ -85,8 +85,11 @@ func (o *operationFlows) loginLookups() map[access]bool {
 	if o.operation.Kind != application.KindEndpoint || strings.Contains(o.operation.Name, "session") {
 		return nil
 	}
-	lookups := map[access]bool{}
+	lookups, withoutFlows := map[access]bool{}, 0
 	for a, w := range o.accesses {
+		if a.calls() && len(w.called(a)) == 0 {
+			withoutFlows++
+		}
 		if w.uses.looksUp(sessionTable) || a.store.Kind == kindKeyValue && sessionKey.MatchString(a.store.Name) {
 			lookups[a] = true
 		}
@@ -99,7 +102,7 @@ func (o *operationFlows) loginLookups() map[access]bool {
 			}
 		}
 	}
-	if len(lookups) == len(o.accesses) {
+	if len(lookups)+withoutFlows == len(o.accesses) {
 		return nil
 	}
 	return lookups

@@ -51,6 +51,7 @@ func (r *Receiver) report(ctx context.Context, now time.Time) error {
 		r.flows.expire(since)
 		r.expired = now
 	}
+	r.flows.linkLateProducers()
 	updates, err := r.updates(ctx, now, since)
 	if err != nil {
 		return fmt.Errorf("read the schemas and URLs that applications use: %w", err)
@@ -189,6 +190,7 @@ func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 	process := r.process(s.service)
 	b := newContentBuilder(r.inRegion(s.service), o)
 	traffic := application.Traffic{Operation: o.operation, Usage: o.report(), Addresses: o.addresses, URLs: o.urls, Marks: marksOf(o.marks)}
+	traffic.End = o.end.stored()
 	for _, a := range o.sortedAccesses() {
 		w := o.accesses[a]
 		if w.uses == nil {
@@ -228,6 +230,9 @@ func (r *reporter) uses(a access, by graph.Name) *uses {
 	if a.statement.SQL != "" {
 		return usesOf(a.statement, by, r.options.Naming, r.columns)
 	}
+	if a.calls() && a.store.Namespace == "" {
+		return &uses{}
+	}
 	n := a.store.DataStore(r.options.Region)
 	if a.store.Writes {
 		return &uses{writes: []graph.Dataset{{Name: n, Facts: graph.Facts{Kind: a.store.Kind}, Lineage: &graph.Lineage{Complete: true}}}}
@@ -237,7 +242,14 @@ func (r *reporter) uses(a access, by graph.Name) *uses {
 
 // traffic returns an access as the facet of its operation has it.
 func (w *accessFlows) traffic(a access) application.Access {
-	t := application.Access{Usage: w.report(), Marks: marksOf(w.marks), Sends: w.sends}
+	t := application.Access{Usage: w.report(), Marks: marksOf(w.marks), Sends: w.sends, End: w.end.stored()}
+	if a.calls() {
+		t.Stores = w.called(a)
+		if len(t.Stores) != 1 || t.Stores[0] != a.store {
+			t.Called = &a.store
+		}
+		return t
+	}
 	if a.statement.SQL == "" {
 		t.Stores = []application.Store{a.store}
 		return t

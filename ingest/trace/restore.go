@@ -40,6 +40,7 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 	}
 	o.usage, o.addresses, o.marks, o.marked, o.changed = restoredUsage(t.Usage), t.Addresses, restoredMarks(t.Marks), len(t.Marks) > 0, false
 	o.coarse, o.needsSchemas, o.urls = t.Coarse, t.NeedsSchemas, t.URLs
+	o.end = restoredEnd(t.End, application.Store{})
 	f.needsUpgrade = f.needsUpgrade || o.outdated()
 	for _, a := range t.Accesses {
 		for _, store := range a.Stores {
@@ -51,12 +52,14 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 		switch {
 		case a.Statement != nil:
 			key.statement = *a.Statement
+		case a.Called != nil:
+			key.store = *a.Called
 		case len(a.Stores) == 1:
 			key.store = a.Stores[0]
 		default:
 			continue
 		}
-		w := &accessFlows{usage: restoredUsage(a.Usage), marks: restoredMarks(a.Marks), sends: a.Sends}
+		w := &accessFlows{usage: restoredUsage(a.Usage), marks: restoredMarks(a.Marks), sends: a.Sends, end: restoredEnd(a.End, key.store)}
 		o.marked = o.marked || len(w.marks) > 0
 		o.accesses[key] = w
 		f.accesses++

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/application"
 	"headwater/ingest/naming"
+	"headwater/internal/tracelink"
 )
 
 // A span is what lineage needs of an OpenTelemetry span. There are many in memory at a time.
@@ -67,6 +68,15 @@ type detail struct {
 	searchPath *searchPath
 	// unrouted is set if a server redirected or rejected a request without naming a route.
 	unrouted bool
+	// unaddressed is set for a call that counts only with the span of its server: it has no address, or a page makes it
+	// directly. method is the operation that it calls, if that is known.
+	unaddressed bool
+	method      string
+	// server is where a server's span with a parent was called.
+	server *serverAddress
+	// trace is the span's own, and links are the spans that a consumer's span is linked to.
+	trace traceHash
+	links []tracelink.SpanHash
 }
 
 // answers reports whether the span begins the handling of a request.
@@ -106,6 +116,7 @@ func (r *Receiver) newSpan(in ptrace.Span, of *service, library string) span {
 		d.shared = foldName(a.destination)
 		if !store.Writes {
 			d.operation = application.Operation{Kind: application.KindTask, Name: store.Name}
+			d.links = spanLinks(in.Links())
 		}
 		d.access = &access{store: store}
 	case kind == ptrace.SpanKindServer:
@@ -121,22 +132,42 @@ func (r *Receiver) newSpan(in ptrace.Span, of *service, library string) span {
 		}
 		if d.referer = a.referer; s.parent == (spanID{}) { // otherwise the client's span has the address
 			d.access = a.address(graph.FoldPlaceholders(application.WithoutSlash(d.operation.Name)))
+		} else {
+			d.server = new(a.server())
 		}
 	case kind == ptrace.SpanKindClient:
 		d.access = a.call(of)
+		if d.access == nil && s.parent != (spanID{}) {
+			d.unaddressed, d.method = true, a.rpcName()
+		}
 	}
 	if of.browser && a.page != "" {
 		if page, ok := application.Page("", a.page); ok {
 			d.operation = application.Operation{Kind: application.KindPage, Name: clean(page.Namespace + page.Name)}
+			if in.Kind() == ptrace.SpanKindClient && d.access != nil && d.access.calls() {
+				d.unaddressed, d.method = true, d.access.store.Name
+			}
 		}
 	}
 	if in.Kind() != ptrace.SpanKindClient {
 		d.graphQL = a.graphQLOperation()
 	}
-	if d.marks = a.marks; d.graphQL != "" || d.operation.Kind != "" || d.access != nil || d.searchPath != nil || len(d.marks) > 0 {
+	if d.marks = a.marks; d.graphQL != "" || d.operation.Kind != "" || d.access != nil || d.searchPath != nil || len(d.marks) > 0 || d.unaddressed {
+		d.trace = hashTrace(traceID(in.TraceID()))
 		s.detail = new(d)
 	}
 	return s
+}
+
+// spanLinks returns the spans that some links lead to. Of a large batch it takes some from all parts.
+func spanLinks(links ptrace.SpanLinkSlice) (spans []tracelink.SpanHash) {
+	n := min(links.Len(), maxSpanLinks)
+	for i := range n {
+		if l := links.At(i * links.Len() / n); !l.SpanID().IsEmpty() {
+			spans = append(spans, hashTrace(traceID(l.TraceID())).span(spanID(l.SpanID())))
+		}
+	}
+	return spans
 }
 
 // begins reports whether the span begins an operation by what it says itself.
@@ -201,16 +232,28 @@ func (a *attributes) call(of *service) *access {
 
 // address returns an operation under the URL at which it is called, or nil if that is unknown.
 func (a *attributes) address(operation string) *access {
-	origin := a.url
-	if origin == "" && a.host != "" {
-		origin = cmp.Or(a.scheme, "http") + "://" + hostPort(a.host, a.port)
-	}
-	n, ok := application.Page("", origin)
-	if !ok {
+	origin := a.server().origin()
+	if origin == "" {
 		return nil
 	}
-	return &access{store: application.Store{Namespace: clean(n.Namespace), Name: operation, Kind: application.KindEndpoint}}
+	return &access{store: application.Store{Namespace: origin, Name: operation, Kind: application.KindEndpoint}}
 }
+
+// A serverAddress has the attributes that locate a server. Those of most servers' spans never need to be parsed.
+type serverAddress struct{ url, scheme, host, port string }
+
+func (a *attributes) server() serverAddress { return serverAddress{a.url, a.scheme, a.host, a.port} }
+
+// origin returns the scheme and the host, or "" if they are unknown.
+func (a serverAddress) origin() string {
+	if a.url == "" && a.host != "" {
+		a.url = cmp.Or(a.scheme, "http") + "://" + hostPort(a.host, a.port)
+	}
+	n, _ := application.Page("", a.url)
+	return clean(n.Namespace)
+}
+
+const kindTopic = "TOPIC"
 
 // topic returns the topic of a messaging span.
 func (a *attributes) topic(sends bool, of *service) application.Store {
@@ -218,7 +261,7 @@ func (a *attributes) topic(sends bool, of *service) application.Store {
 	store := application.Store{
 		Namespace: naming.Server(system, clean(a.host), clean(a.port)),
 		Name:      foldName(naming.Destination(system, a.destination, a.routingKey, !sends)),
-		Kind:      "TOPIC", Writes: sends,
+		Kind:      kindTopic, Writes: sends,
 	}
 	if a.task != "" {
 		store.Name += "/" + foldName(a.task)

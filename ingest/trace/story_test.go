@@ -165,5 +165,8 @@ func describe(b *strings.Builder, d *graph.Delta) {
 		if !used[r.Name] {
 			fmt.Fprintf(b, "  reads %s\n", name(r.Name))
 		}
+		for _, a := range r.Aliases {
+			fmt.Fprintf(b, "  %s = %s\n", name(a.To), name(a.From))
+		}
 	}
 }

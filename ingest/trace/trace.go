@@ -10,6 +10,9 @@
 //  3. An evaluator finds out which operation each use belongs to, and adds it to the flows.
 //  4. A reporter sends one event for each operation that uses something new, or whose numbers have grown by a step.
 //
+// Calls without a server's span, endpoints and topics are ends (ends.go), which keep a few hashed span IDs. These link a
+// consumer to its producer (linkspans.go), and let gateways link the ends of different regions (exchange.go).
+//
 // The store has everything that the flows have: as contributions, one for each operation, and as facets with the numbers
 // ([application.Traffic]). After a restart the flows are read from there. What is lost in a crash are the traces of the
 // last seconds; the next ones show the same.
@@ -18,7 +21,6 @@ package trace
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -80,6 +82,8 @@ type Receiver struct {
 	expired   time.Time // when old flows were last removed
 
 	reported time.Time // when Tick last reported; only used by Tick
+	// linked is set if a gateway has changed links since then.
+	linked atomic.Bool
 }
 
 // NewReceiver returns a receiver. It accepts spans at once, and evaluates them while Run runs.
@@ -101,6 +105,7 @@ func NewReceiver(o Options) *Receiver {
 	}
 	r := &Receiver{options: o, restored: make(chan struct{}), pending: pending{maxSpans: o.MaxSpans, traces: map[traceID]*pendingTrace{}}}
 	r.flows.services = map[application.Service]*serviceFlows{}
+	r.flows.expiry = o.Expiry
 	r.evaluator = evaluator{flows: &r.flows, byID: map[spanKey]int32{}, libraries: map[siblingStatement]*detail{}}
 	return r
 }
@@ -206,7 +211,7 @@ func (r *Receiver) Run(ctx context.Context) error {
 // second.
 func (r *Receiver) Tick(ctx context.Context, now time.Time) error {
 	r.evaluate(r.pending.due(now, false), now, false)
-	if now.Sub(r.reported) < r.options.Interval {
+	if !r.linked.Swap(false) && now.Sub(r.reported) < r.options.Interval {
 		return nil
 	}
 	r.reported = now
@@ -216,10 +221,8 @@ func (r *Receiver) Tick(ctx context.Context, now time.Time) error {
 // Flush evaluates and reports everything that was received, without waiting for the rest of the traces. It blocks until
 // Run has read the flows from the store.
 func (r *Receiver) Flush(ctx context.Context) error {
-	select {
-	case <-r.restored:
-	case <-ctx.Done():
-		return fmt.Errorf("wait until the flows of applications are read: %w", ctx.Err())
+	if err := r.waitRestored(ctx); err != nil {
+		return err
 	}
 	now := time.Now()
 	r.evaluate(r.pending.due(now, true), now, true)

@@ -118,7 +118,7 @@ func (f *flows) release(o *operationFlows) {
 
 // releaseAccess leaves tables out: they exist whether or not an application uses them.
 func (f *flows) releaseAccess(a access) {
-	if a.calls() || a.store.Kind == kindKeyValue || a.store.Kind == "TOPIC" {
+	if a.calls() || a.store.Kind == kindKeyValue || a.store.Kind == kindTopic {
 		f.former = append(f.former, a.store)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/application"
+	"headwater/internal/tracelink"
 )
 
 // maxURLSearches is the number of endpoints whose URLs one report looks for, and maxURLs how many it finds for an address.
@@ -54,7 +55,7 @@ func findURLs(ctx context.Context, v view.View, address application.Store) (urls
 	}
 	var fitting []graph.Name
 	_, err = v.Nodes(ctx, page.IDs, view.WantBrief, func(n view.Node) error {
-		if n.Name.Name != address.Name && fitsRoute(n.Name.Name, address.Name) {
+		if n.Name.Name != address.Name && tracelink.FitsRoute(n.Name.Name, address.Name) {
 			fitting = append(fitting, n.Name)
 		}
 		return nil
@@ -78,12 +79,4 @@ func findURLs(ctx context.Context, v view.View, address application.Store) (urls
 		}
 	}
 	return urls, nil
-}
-
-func fitsRoute(path, route string) bool {
-	return slices.EqualFunc(strings.Split(path, "/"), strings.Split(route, "/"), func(segment, pattern string) bool {
-		before, _, varies := strings.Cut(pattern, "{")
-		after := pattern[strings.LastIndexByte(pattern, '}')+1:]
-		return segment == pattern || varies && strings.HasPrefix(segment, before) && strings.HasSuffix(segment, after)
-	})
 }

@@ -12,7 +12,7 @@
 //
 // These are not attributes of the span: language is telemetry.sdk.language of the service, tracestate that of the span,
 // environment the deployment.environment.name of the service, library the name of the instrumentation scope,
-// and parent the number of another parent, counted from 1.
+// parent the number of another parent, counted from 1, and link a linked span, as the ID of its trace and its number: 7/2.
 package spantext
 
 import (
@@ -135,6 +135,16 @@ func (p *parser) set(key, value string) error {
 	case key == "library":
 		all := p.traces.ResourceSpans()
 		all.At(all.Len() - 1).ScopeSpans().At(0).Scope().SetName(value)
+	case key == "link":
+		var trace, span uint64
+		if _, err := fmt.Sscanf(value, "%d/%d", &trace, &span); err != nil {
+			return fmt.Errorf("link: %w", err)
+		}
+		var id pcommon.TraceID
+		binary.BigEndian.PutUint64(id[:], trace)
+		link := p.span.Links().AppendEmpty()
+		link.SetTraceID(id)
+		link.SetSpanID(spanID(span))
 	case key == "parent" && err != nil:
 		return fmt.Errorf("parent: %w", err)
 	case key == "parent":
