@@ -12,6 +12,7 @@
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
 //	sharer         lets regions learn from each other            sharer.go
+//	linkTraces     connects the traces of regions               tracelinks.go
 //	WaitSettled    waits for regions, and for the sharer         settle.go, sharingstate.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
@@ -187,6 +188,7 @@ func (g *Gateway) Run(ctx context.Context) error {
 	state, _ := g.Catalog.Now()
 	g.applyCatalog(ctx, &following)
 	following.Go(func() { g.sharer.run(ctx) })
+	following.Go(func() { g.linkTraces(ctx) })
 	following.Go(func() {
 		for {
 			select {

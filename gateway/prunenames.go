@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"time"
 
-	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/internal/retry"
 )
@@ -37,7 +36,7 @@ func (f *follower) prune(ctx context.Context) error {
 	cursor, err := f.link.Stream.Snapshot(ctx, filter, func(names []graph.Name) error {
 		for _, name := range names {
 			stored[name.ID()] = true
-			if name.Region == f.region.Name {
+			if f.isOwn(name) {
 				examples[name.Namespace] = name
 			}
 		}
@@ -63,7 +62,7 @@ func (f *follower) prune(ctx context.Context) error {
 	f.names = append(kept, f.names[len(before):]...)
 	f.recountNamespaces()
 	for namespace, name := range examples { // the one name of a namespace without a rule may be another now
-		if !f.namespaces[namespace] && namespace != border.GlobalNamespace {
+		if !f.namespaces[namespace] {
 			f.names = append(f.names, name)
 			f.addNames([]graph.Name{name})
 		}

@@ -9,12 +9,18 @@ import (
 	"headwater/graph"
 	"headwater/ingest/redact"
 	"headwater/internal/doubt"
+	"headwater/internal/remote"
 )
+
+// isOwn reports whether a name in the region's stream refers to neither another region nor a global table.
+func (f *follower) isOwn(n graph.Name) bool {
+	return n.Region == f.region.Name && n.Namespace != border.GlobalNamespace && !remote.Is(n.Namespace)
+}
 
 // noteNamespaces adds those of some names to the region's. f.mu is held.
 func (f *follower) noteNamespaces(names []graph.Name) {
 	for _, n := range names {
-		if !f.namespaces[n.Namespace] && n.Namespace != border.GlobalNamespace && n.Region == f.region.Name {
+		if !f.namespaces[n.Namespace] && f.isOwn(n) {
 			f.namespaces[n.Namespace] = true
 			f.g.namespaceChanges.Add(1)
 		}

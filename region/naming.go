@@ -13,6 +13,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/remote"
 	"headwater/region/internal/reconcile"
 )
 
@@ -37,6 +38,9 @@ var loopbackHosts = []string{"://localhost", "://127.0.0.1", "://[::1]"}
 
 // loopbackHost returns the index of a namespace's host among loopbackHosts, or -1.
 func loopbackHost(namespace string) int {
+	if remote.Is(namespace) { // that is another machine
+		return -1
+	}
 	return slices.IndexFunc(loopbackHosts, func(host string) bool {
 		_, rest, ok := strings.Cut(namespace, host)
 		return ok && (rest == "" || rest[0] == ':' || rest[0] == '/')

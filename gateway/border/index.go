@@ -22,6 +22,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/remote"
 )
 
 // GlobalNamespace is the namespace under which every region may name a global table. The table itself is in no region.
@@ -139,6 +140,11 @@ func (x *Index) Catalog() *catalog.State { return x.state }
 // Resolve returns the name that a name resolves to by the catalog, which is often itself. The name need not have been
 // added.
 func (x *Index) Resolve(n graph.Name) graph.Name {
+	if target, ok := remote.Target(n); ok && !hasTables(target.Namespace) {
+		if _, exists := x.state.Region(target.Region); exists {
+			n = target
+		}
+	}
 	n = x.rules.Resolve(n)
 	if n.Kind == graph.DataStoreKind && n.Namespace == GlobalNamespace && n.Region != "" {
 		if _, ok := x.state.Table(n.Name); ok {
@@ -146,6 +152,12 @@ func (x *Index) Resolve(n graph.Name) graph.Name {
 		}
 	}
 	return n
+}
+
+// hasTables reports whether a namespace is that of a database or of files. Only a rule joins these, so that no producer can
+// change another region's tables by using a remote name.
+func hasTables(namespace string) bool {
+	return naming.PlatformOf(namespace).Dialect != "" || naming.IsStorage(namespace)
 }
 
 // Add adds names that a region has. It ignores names of processes.

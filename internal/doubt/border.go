@@ -77,6 +77,9 @@ func borderRemedy(namespace, owner string) string {
 		"headwater admin namespace set " + shellWords(namespace, owner)
 }
 
-// NeedsRule reports whether it takes a rule to join the names that several regions have in a namespace. Services are
-// joined by their traces.
-func NeedsRule(namespace string) bool { return !strings.HasPrefix(namespace, graph.ServiceScheme) }
+// NeedsRule reports whether it takes a rule to join the names that several regions have in a namespace. Services and
+// their URLs are joined by traces.
+func NeedsRule(namespace string) bool {
+	scheme, _, _ := strings.Cut(namespace, "://")
+	return scheme != "http" && scheme != "https" && !strings.HasPrefix(namespace, graph.ServiceScheme)
+}

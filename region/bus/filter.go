@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/remote"
 )
 
 // A Filter selects the names that a follower receives; the zero value selects none. It only affects Entry.Names:
@@ -20,7 +21,7 @@ type Filter struct {
 	// OnePerNamespace additionally selects one arbitrary name of each namespace, so that the follower knows all
 	// namespaces. It may be another one after reconnecting.
 	OnePerNamespace bool `json:"each,omitempty"`
-	// Outside, unless empty, selects the names that are not in this region. Only these include processes.
+	// Outside, unless empty, selects the names that refer to another region than this one. Only these include processes.
 	Outside string `json:"outside,omitempty"`
 }
 
@@ -87,7 +88,7 @@ func (f *Filter) Matcher() *Matcher {
 
 // Match reports whether a name is selected.
 func (m *Matcher) Match(n graph.Name) bool {
-	if m.outside != "" && n.Region != m.outside {
+	if m.outside != "" && (n.Region != m.outside || remote.Is(n.Namespace)) {
 		return true
 	}
 	if m.all || n.Kind == graph.ProcessKind {

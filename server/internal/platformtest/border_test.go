@@ -60,3 +60,12 @@ func TestContradictingSymlinksResolveAsOnOneServer(t *testing.T) {
 	s.mutate(`deleteNode(of: %s)`, refTo("jobs", "third"))
 	compare(0)
 }
+
+func TestProducerCannotReachAnotherRegionsTableWithoutARule(t *testing.T) {
+	g, eu, us, _, _ := twoRegions(t)
+	p := newPlatform("private")
+	us.send(batch(ran("own", 0, nil, p.tables("mart.fares"))))
+	eu.send(batch(ran("other", 0, nil, platform{namespace: "region://us/" + p.namespace}.tables("mart.fares"))))
+	g.expectAt(g.url, "producers:[map[name:own]]", `{ node(of: %s) { ... on DataStore { producers { name } } } }`,
+		refTo(p.namespace, "ferry.mart.fares"))
+}
