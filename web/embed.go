@@ -4,7 +4,9 @@ package web
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"embed"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"path"
@@ -31,6 +33,10 @@ func GraphiQLFiles() fs.FS {
 //
 //go:embed dist
 var dist embed.FS
+
+// componentFile is the script of the web component. Other sites link to it, so
+// its name is the same in all releases.
+const componentFile = "dist/assets/headwater-lineage.js"
 
 // policy lets a page load its own files and ask its own server, and nothing
 // else. Scripts are files; styles need 'unsafe-inline' for the style elements
@@ -92,7 +98,9 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string)
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	w.Header().Set("Referrer-Policy", "no-referrer")
 	w.Header().Set("Cache-Control", "no-cache")
-	if strings.Contains(name, "/assets/") { // their names change with their contents
+	if name == componentFile {
+		w.Header().Set("ETag", fmt.Sprintf(`W/"%x"`, sha256.Sum256(b)))
+	} else if strings.Contains(name, "/assets/") { // their names change with their contents
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
 	http.ServeContent(w, r, path.Base(name), time.Time{}, bytes.NewReader(b))

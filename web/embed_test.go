@@ -79,6 +79,18 @@ func TestPageServesItsFiles(t *testing.T) {
 	}
 }
 
+func TestComponentIsRevalidated(t *testing.T) {
+	request := httptest.NewRequest(http.MethodGet, "/assets/headwater-lineage.js", nil)
+	for _, want := range []int{http.StatusOK, http.StatusNotModified} {
+		w := httptest.NewRecorder()
+		Page().ServeHTTP(w, request)
+		if w.Code != want || w.Header().Get("Cache-Control") != "no-cache" {
+			t.Errorf("status %d, want %d; headers %v", w.Code, want, w.Header())
+		}
+		request.Header.Set("If-None-Match", w.Header().Get("ETag"))
+	}
+}
+
 // The page must work without other hosts and under its Content-Security-Policy.
 func TestGraphiQLLoadsNothingFromOtherHosts(t *testing.T) {
 	page := get(t, "/graphiql").Body.String()

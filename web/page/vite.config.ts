@@ -53,4 +53,16 @@ const site: UserConfig = {
   },
 }
 
-export default defineConfig(({mode}) => (mode === 'site' ? site : served))
+// The web component: one module with its styles and its worker, beside the files of the page.
+const component: UserConfig = {
+  ...served,
+  build: {
+    ...served.build,
+    emptyOutDir: false,
+    license: false, // the page's list has all its libraries
+    modulePreload: false,
+    rolldownOptions: {input: 'src/component/element.tsx', output: {entryFileNames: 'assets/headwater-lineage.js'}},
+  },
+}
+
+export default defineConfig(({mode}) => ({site, component})[mode] ?? served)

@@ -1,4 +1,5 @@
 import {Component, type ReactNode} from 'react'
+import {isComponent} from './component/mode'
 import {t} from './messages'
 import {Failure} from './state'
 
@@ -23,6 +24,7 @@ export class Boundary extends Component<Props, {error?: Error | undefined}> {
 
   render(): ReactNode {
     const {error} = this.state
-    return error ? <Failure error={error} retry={() => location.reload()} /> : this.props.children
+    const retry = () => (isComponent ? this.setState({error: undefined}) : location.reload())
+    return error ? <Failure error={error} retry={retry} /> : this.props.children
   }
 }

@@ -1,6 +1,8 @@
 // The texts of the page: English, Japanese, Chinese. {0}, {1} … are replaced by values. In English, {table|tables} is the
 // singular or the plural, by the first value.
 
+import {isComponent} from './component/mode'
+
 const messages = {
   search: ['Search tables, columns, pages, jobs …', 'テーブル・カラム・ページ・ジョブを検索…', '搜索表、字段、页面、作业……'],
   searchHint: ['Filters: type:dashboard, owner:team, tag:pii, region:eu', '絞り込み: type:dashboard、owner:team、tag:pii、region:eu', '筛选：type:dashboard、owner:team、tag:pii、region:eu'],
@@ -246,6 +248,9 @@ const messages = {
   loading: ['Loading …', '読み込み中…', '加载中……'],
   slow: ['headwater takes longer than usual.', 'headwaterの応答に時間がかかっています。', 'headwater 响应比平时慢。'],
   notFound: ['This is not known, or was not at that time.', 'この項目は存在しないか、その時点では存在しませんでした。', '该项不存在，或在该时间点尚不存在。'],
+  noNode: ['Set the attribute “node” to a name or an ID.', '属性「node」に名前または ID を指定してください。', '请将属性“node”设为名称或 ID。'],
+  badAttribute: ['The attribute “{0}” cannot be “{1}”. Valid values: {2}.', '属性「{0}」に「{1}」は指定できません。有効な値: {2}。', '属性“{0}”不能为“{1}”。有效值：{2}。'],
+  unreachable: ['{0} does not answer, or does not allow requests from {1}.', '{0} が応答しないか、{1} からのリクエストを許可していません。', '{0} 无响应，或不允许来自 {1} 的请求。'],
   retry: ['Try again', '再試行', '重试'],
   offline: ['headwater does not answer. Is it running?', 'headwaterが応答しません。起動していますか？', 'headwater 无响应，请确认其正在运行。'],
   needsToken: ['This server needs a token.', 'このサーバーにはトークンが必要です。', '此服务器需要令牌。'],
@@ -496,12 +501,12 @@ const stored = () => {
 }
 
 const column = (): Language => {
-  const wanted = [stored() ?? '', ...navigator.languages].map(l => l.slice(0, 2))
+  const wanted = [isComponent ? document.documentElement.lang : stored() ?? '', ...navigator.languages].map(l => l.slice(0, 2))
   return wanted.find((l): l is Language => l in languages) ?? 'en'
 }
 
 export const language = column()
-document.documentElement.lang = language
+if (!isComponent) document.documentElement.lang = language
 
 export function setLanguage(l: Language) {
   localStorage.setItem('language', l)

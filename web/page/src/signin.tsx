@@ -5,7 +5,6 @@ import {Popover} from 'radix-ui'
 import {useState, type ReactNode} from 'react'
 import {setToken} from './api/client'
 import {language, t, type Language} from './messages'
-import './signin.css'
 import {loadAccount, signIn, signOut, type Account} from './signinsession'
 
 const texts = {

@@ -1,4 +1,5 @@
 // Who uses the page. The session itself is in cookies that scripts cannot read.
+import {isComponent} from './component/mode'
 
 /** What /auth/session returns. */
 export interface Account {
@@ -58,8 +59,8 @@ export function signIn(url: string): void {
 }
 
 /** Other tabs hear through this channel that the session has ended. */
-const signedOut = new BroadcastChannel('signed-out')
-signedOut.onmessage = () => location.reload()
+const signedOut = isComponent ? undefined : new BroadcastChannel('signed-out')
+if (signedOut) signedOut.onmessage = () => location.reload()
 
 /** Drops the pasted token, or else ends the session, here and at the provider. */
 export async function signOut(): Promise<void> {
@@ -71,6 +72,6 @@ export async function signOut(): Promise<void> {
   const response = await fetch('auth/logout', {method: 'POST'})
   if (!response.ok) throw new Error(`HTTP ${response.status}`)
   const {next} = (await response.json()) as {next: string}
-  signedOut.postMessage(null)
+  signedOut?.postMessage(null)
   location.assign(next)
 }

@@ -1,12 +1,15 @@
+import {useQueryClient} from '@tanstack/react-query'
 import {CircleAlert, LoaderCircle, TriangleAlert} from 'lucide-react'
 import {useEffect, useState, type ReactNode} from 'react'
 import {ApiError, isForbidden, restartQueries} from './api/client'
+import {isComponent} from './component/mode'
 import {t} from './messages'
 import {Forbidden, Unauthenticated} from './signin'
 
 /** A spinner that offers to try again once it has been there for five seconds. */
 function Spinner({size}: {size: number}) {
   const [slow, setSlow] = useState(false)
+  const queries = useQueryClient()
   useEffect(() => {
     const timer = setTimeout(() => setSlow(true), 5000)
     return () => clearTimeout(timer)
@@ -14,7 +17,7 @@ function Spinner({size}: {size: number}) {
   return (
     <>
       <LoaderCircle className="spin" size={size} aria-hidden="true" /> {t(slow ? 'slow' : 'loading')}
-      {slow && <button onClick={() => { setSlow(false); restartQueries() }}>{t('retry')}</button>}
+      {slow && <button onClick={() => { setSlow(false); restartQueries(queries) }}>{t('retry')}</button>}
     </>
   )
 }
@@ -33,14 +36,15 @@ export function Paged<T>({list, size: pageSize = 100, children}: {list: readonly
 }
 
 /** Shows why there is nothing to see, and what can be done. */
-export function Failure({error, retry}: {error: Error; retry: () => void}) {
-  if (error instanceof ApiError && error.code === 'UNAUTHENTICATED') return <Unauthenticated />
-  if (isForbidden(error)) return <Forbidden reason={error.message} retry={retry} />
+export function Failure({error, retry}: {error: Error; retry?: () => void}) {
+  // The site around a web component signs its readers in.
+  if (!isComponent && error instanceof ApiError && error.code === 'UNAUTHENTICATED') return <Unauthenticated />
+  if (!isComponent && retry && isForbidden(error)) return <Forbidden reason={error.message} retry={retry} />
   return (
     <div className="empty" role="alert">
       <CircleAlert size={22} aria-hidden="true" />
       <p>{error.message}</p>
-      <button onClick={retry}>{t('retry')}</button>
+      {retry && <button onClick={retry}>{t('retry')}</button>}
     </div>
   )
 }

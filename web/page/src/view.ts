@@ -1,4 +1,5 @@
 import {useSyncExternalStore} from 'react'
+import {isComponent} from './component/mode'
 import {isSite} from './site/mode'
 
 /** What the page shows. All of it is in the address, so that a link shows the same. */
@@ -84,7 +85,7 @@ export interface View {
   incidents: boolean
 }
 
-const initial: View = {
+export const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
   unimportant: false, inactive: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
@@ -129,13 +130,21 @@ function changed(next: View) {
   for (const l of listeners) l()
 }
 
-window.addEventListener('popstate', () => changed(parse(location.search)))
+if (!isComponent) window.addEventListener('popstate', () => changed(parse(location.search)))
+
+/** Changes a view: that of the page, or that of a web component. */
+export type Show = (change: Partial<View>) => void
+
+/** Returns a view after a change. What belongs to the former selection is set back to the defaults. */
+export function withChange(view: View, change: Partial<View>, defaults = initial): View {
+  const {columnUp, columnDown, unfolded} = change.selected === undefined || change.selected === view.selected ? view : defaults
+  const elsewhere = (['of', 'selected', 'process'] as const).some(key => change[key] !== undefined && change[key] !== view[key])
+  return {...view, columnUp, columnDown, unfolded, symptom: elsewhere ? defaults.symptom : view.symptom, ...change}
+}
 
 /** Changes what the page shows. The browser's back button undoes it, unless replace is set. */
 export function show(change: Partial<View>, replace = false) {
-  const {columnUp, columnDown, unfolded} = change.selected === undefined || change.selected === current.selected ? current : initial
-  const elsewhere = (['of', 'selected', 'process'] as const).some(key => change[key] !== undefined && change[key] !== current[key])
-  const next = {...current, columnUp, columnDown, unfolded, symptom: elsewhere ? initial.symptom : current.symptom, ...change}
+  const next = withChange(current, change)
   history[replace ? 'replaceState' : 'pushState'](null, '', address(next))
   changed(next)
 }

@@ -1,4 +1,5 @@
 import {keepPreviousData, QueryClient, useQuery} from '@tanstack/react-query'
+import {createContext, useContext} from 'react'
 import {sentences, withTimes} from '../health/zone'
 import {formatClock, formatShortTime, t} from '../messages'
 import {authorization, keepSession, pastedToken} from '../signinsession'
@@ -21,26 +22,40 @@ export function setToken(value: string) {
   void queries.invalidateQueries()
 }
 
+/** A server that answers queries. */
+export interface Connection {
+  url: string
+  /** Returns the headers that authenticate a request. */
+  headers: () => Promise<Record<string, string>>
+  /** The message if there is no answer. */
+  offline: string
+}
+
+const ownServer: Connection = {url: 'graphql', headers: () => keepSession().then(authorization), offline: t('offline')}
+
+/** The page asks the server that it comes from. Each web component has its own connection. */
+export const ConnectionContext = createContext(ownServer)
+
 /** Sends a query. If data come with an error, such as one about a region that does not respond, its message is in warning. */
 export async function request<Data, Variables>(
-  document: TypedDocumentString<Data, Variables>, variables: Variables, signal?: AbortSignal,
+  document: TypedDocumentString<Data, Variables>, variables: Variables, signal?: AbortSignal, connection = ownServer,
 ): Promise<Data & {warning?: string}> {
   if (isSite) {
     const answer = answerTo(document)
     if (!answer) throw new ApiError('BAD_INPUT', t('needsServer'))
     return await answer(await openSite(), variables) as Data & {warning?: string}
   }
-  await keepSession()
+  const headers = await connection.headers()
   let response: Response
   try {
-    response = await fetch('graphql', {
+    response = await fetch(connection.url, {
       method: 'POST', signal: signal ?? null,
-      headers: {'Content-Type': 'application/json', ...authorization()},
+      headers: {'Content-Type': 'application/json', ...headers},
       body: JSON.stringify({query: document, variables}),
     })
   } catch (e) {
     if (signal?.aborted) throw e
-    throw new ApiError('OFFLINE', t('offline'))
+    throw new ApiError('OFFLINE', connection.offline)
   }
   const words = {restricted: t('restricted'), withheld: t('withheld')}
   const body = await response.text().then(text => parseAnswer(text.replace(timesOfIds, '$1').replace(sentences, inOwnZone), words)).catch(() => null) as
@@ -60,7 +75,7 @@ const timesOfIds = /("(?:id|from|to)":"[\w-]{22,32})@[^"]*/g
 /** How often a query is repeated after an error that may pass. UNAVAILABLE names what is down, which the reader should learn soon. */
 const retries: Record<string, number> = {OFFLINE: 2, UNAVAILABLE: 1, OVERLOADED: 2, TIMEOUT: 2}
 
-export const queries = new QueryClient({
+export const newQueryClient = () => new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 30_000,
@@ -70,8 +85,10 @@ export const queries = new QueryClient({
   },
 })
 
-/** Gives up on the queries in flight, and sends those of the page again. */
-export const restartQueries = () => void queries.cancelQueries().then(() => queries.invalidateQueries())
+export const queries = newQueryClient()
+
+/** Gives up on the queries in flight, and sends those that are shown again. */
+export const restartQueries = (client: QueryClient) => void client.cancelQueries().then(() => client.invalidateQueries())
 
 /** Reads data for a component. Answers are cached by document and variables. A query that static files can't answer is not sent. */
 export function useApi<Data, Variables>(
@@ -79,9 +96,10 @@ export function useApi<Data, Variables>(
   options: {enabled?: boolean; keep?: boolean; retry?: false; refresh?: number | ((data?: Data) => number)} = {},
 ) {
   const refresh = !isSite && (options.refresh ?? false)
+  const connection = useContext(ConnectionContext)
   return useQuery({
     queryKey: [String(document), variables],
-    queryFn: ({signal}) => request(document, variables, signal),
+    queryFn: ({signal}) => request(document, variables, signal, connection),
     enabled: (options.enabled ?? true) && (!isSite || answerTo(document) !== undefined),
     refetchInterval: query => typeof refresh === 'function' ? refresh(query.state.data) : refresh,
     ...(options.retry === false && {retry: false}),

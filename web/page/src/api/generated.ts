@@ -594,6 +594,17 @@ export type DependentsQuery = { lineage: { complete: boolean, nodes: Array<{ nod
         | { __typename: 'Process', id: string, name: string }
        }> } };
 
+export type ComponentRootQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type ComponentRootQuery = { lineage: { root:
+      | { __typename: 'Column', id: string, dataStore: { id: string } }
+      | { __typename: 'DataStore', id: string }
+      | { __typename: 'Process', id: string }
+     } };
+
 export type ComputationQueryVariables = Exact<{
   of: NodeRef;
   asOf?: string | null | undefined;
@@ -1053,7 +1064,7 @@ export type LineageQuery = { lineage: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, name: string, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
@@ -1067,7 +1078,7 @@ export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimp
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -1197,15 +1208,15 @@ export type SiteNodeQuery = { columns:
     | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
     | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
     | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
-   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } } };
+       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } } };
 
 export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
@@ -1213,7 +1224,7 @@ export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
      }> };
 
-export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } };
+export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } };
 
 export type SourcesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -1641,6 +1652,9 @@ export const HopFragmentDoc = new TypedDocumentString(`
       provisional
       expression
       process {
+        region
+        namespace
+        restricted
         id
       }
     }
@@ -2105,6 +2119,21 @@ export const DependentsDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<DependentsQuery, DependentsQueryVariables>;
+export const ComponentRootDocument = new TypedDocumentString(`
+    query ComponentRoot($of: NodeRef!) {
+  lineage(of: $of, granularity: COLUMN, depth: 0, limit: 1) {
+    root {
+      __typename
+      id
+      ... on Column {
+        dataStore {
+          id
+        }
+      }
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<ComponentRootQuery, ComponentRootQueryVariables>;
 export const ComputationDocument = new TypedDocumentString(`
     query Computation($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!]!) {
   lineage(
@@ -3311,7 +3340,10 @@ export const LineageDocument = new TypedDocumentString(`
         provisional
         process {
           id
+          region
+          namespace
           name
+          restricted
           processKind: kind
           tags {
             name
@@ -3417,7 +3449,10 @@ export const ColumnLineageDocument = new TypedDocumentString(`
         expression
         process {
           id
+          region
+          namespace
           name
+          restricted
           tags {
             name
           }
@@ -4341,6 +4376,9 @@ fragment Hop on Lineage {
       provisional
       expression
       process {
+        region
+        namespace
+        restricted
         id
       }
     }

@@ -1,14 +1,14 @@
 import {Background, ReactFlow, ReactFlowProvider, useReactFlow, useStore, type Node, type NodeProps} from '@xyflow/react'
-import '@xyflow/react/dist/base.css'
 import {Maximize, Minus, Plus} from 'lucide-react'
 import {memo, useEffect, useMemo, useRef, useState, type MouseEvent} from 'react'
+import {isComponent} from '../component/mode'
 import {t} from '../messages'
 import {Loading} from '../state'
 import {arrange, dashes, margins, readableZoom, roomIn, toLayout, type Box, type Route} from './arrange'
 import {CardView, type CardActions} from './card'
 import type {Layout, Point, Size} from './layout'
 import type {Request} from './layout.worker'
-import {newLayoutWorker} from './layoutworker'
+import {newLayoutWorker, type LayoutWorker} from './layoutworker'
 import {Outside} from './outside'
 import type {Card, Line, Picture} from './picture'
 
@@ -18,7 +18,7 @@ interface Drawn {key: string; picture: Picture; layout: Layout; cards: Map<strin
 /** Lays a picture out in a worker. It returns the latest one that is ready. */
 function useLayout(picture: Picture, fitKey: string, {width, height}: Size): Drawn | undefined {
   const [drawn, setDrawn] = useState<Drawn>()
-  const worker = useRef<Worker>(null)
+  const worker = useRef<LayoutWorker>(null)
   const number = useRef(0)
   const latest = useRef<Drawn>(undefined)
   useEffect(() => {
@@ -70,6 +70,12 @@ type CardNode = Node<{card: Card; actions: CardActions}, 'card'>
 
 const CardNodeView = memo(({data, width}: NodeProps<CardNode>) => <CardView card={data.card} width={width!} actions={data.actions} />)
 const nodeTypes = {card: CardNodeView}
+
+/** On another site's page, the wheel and the keys belong to that page. Dragging and pinching still move the picture. */
+const asGuest = {
+  panOnScroll: false, zoomOnScroll: false, preventScrolling: false,
+  panActivationKeyCode: null, zoomActivationKeyCode: null, deleteKeyCode: null, selectionKeyCode: null, multiSelectionKeyCode: null,
+}
 
 interface Props {
   picture: Picture
@@ -146,7 +152,7 @@ function Flow({picture, actions, anchor, lean = 0, fitKey, label}: Props) {
         nodes={shown} edges={[]} nodeTypes={nodeTypes} minZoom={0.05} maxZoom={1.6} onlyRenderVisibleElements={nodes.length > 500}
         nodesConnectable={false} nodesDraggable={false} elementsSelectable={false} nodesFocusable={false} edgesFocusable={false}
         onPaneClick={selectLine} onPaneMouseMove={e => { if (e.buttons === 0) (e.currentTarget as HTMLElement).style.cursor = lineAt(e) ? 'pointer' : '' }}
-        panOnScroll zoomOnDoubleClick={false} proOptions={{hideAttribution: true}}
+        panOnScroll zoomOnDoubleClick={false} proOptions={{hideAttribution: true}} {...(isComponent && asGuest)}
       >
         {drawn && <Lines drawn={drawn} />}
         <Background gap={1e6} />
@@ -171,7 +177,7 @@ function Lines({drawn}: {drawn: Drawn}) {
 
   useEffect(() => { // colours change with the theme
     const observer = new MutationObserver(() => setTheme(n => n + 1))
-    observer.observe(document.documentElement, {attributes: true, attributeFilter: ['data-theme']})
+    observer.observe(canvas.current!.closest('[data-theme]')!, {attributes: true, attributeFilter: ['data-theme']})
     return () => observer.disconnect()
   }, [])
 

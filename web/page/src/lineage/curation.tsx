@@ -3,10 +3,10 @@ import {Megaphone} from 'lucide-react'
 import type {DetailsQuery} from '../api/generated'
 import {formatTime, t} from '../messages'
 import type {Note} from '../state'
-import {show, type View} from '../view'
+import type {Show, View} from '../view'
 
 /** Returns the note that counts the hidden nodes and shows them, or the one that hides them again. */
-export function unimportantNotes(view: View, count: number): Note[] {
+export function unimportantNotes(view: View, count: number, show: Show): Note[] {
   if (count === 0 && !view.unimportant) return []
   const text = view.unimportant ? t('unimportantShown') : t('unimportant', count)
   return [{kind: 'info', text, action: () => show({unimportant: !view.unimportant})}]

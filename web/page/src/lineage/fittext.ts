@@ -1,7 +1,9 @@
+import {componentFont, isComponent} from '../component/mode'
 import {elide} from './label'
 
 const context = document.createElement('canvas').getContext('2d')!
-const family = getComputedStyle(document.documentElement).fontFamily // reading it again would make the browser compute styles
+// Reading the font again would make the browser compute styles.
+const family = isComponent ? componentFont : getComputedStyle(document.documentElement).fontFamily
 const widths = new Map<string, number>()
 
 /** Returns the width of a text in pixels. */

@@ -1,49 +1,14 @@
-import {useQueries} from '@tanstack/react-query'
-import {useEffect, useMemo, useRef, useState} from 'react'
-import {request, useApi} from '../api/client'
-import {FindDocument, LineageDocument, PathsDocument, type Direction, type LineageQuery} from '../api/generated'
+import {useEffect} from 'react'
+import {useApi} from '../api/client'
+import {FindDocument} from '../api/generated'
 import {t} from '../messages'
-import {missingFrom} from '../missing'
 import {addRecent} from '../search'
-import {Failure, Loading, Notes, type Note} from '../state'
-import {show, showLineage, useView, type View} from '../view'
+import {Failure, Loading, Notes} from '../state'
+import {show, showLineage, useView} from '../view'
 import {Canvas} from './canvas'
-import type {CardActions} from './card'
-import {useColumnLineage} from './columnlineage'
-import {unimportantNotes} from './curation'
-import {graphOfPaths, isColumn, mergeAnswers} from './graph'
 import {Pane} from './pane'
-import {isGroup} from './picture'
-import {asideNotes, shownColumns, shownStores} from './shown'
-import {showDepth, Toolbar} from './toolbar'
-import {omissionNotes, unfold, usePicture, useRoom} from './usepicture'
-
-const nodeLimit = 1000
-
-/** Reads the lineage that a view needs, at one time: one hop more than is shown, to know what is behind. */
-function useGraph(view: View, at: string, enabled: boolean) {
-  const parts: {of: string; direction: Direction; depth: number; unimportant?: boolean}[] = [
-    {of: view.of, direction: 'UPSTREAM', depth: view.up + 1}, {of: view.of, direction: 'DOWNSTREAM', depth: view.down + 1},
-    ...view.grown.map(g => ({of: g.slice(0, -1), direction: g.endsWith('<') ? 'UPSTREAM' as const : 'DOWNSTREAM' as const, depth: 2})),
-    ...view.pinned.map(of => ({of, direction: 'BOTH' as const, depth: 1})),
-    ...view.trail.map(of => ({of, direction: 'BOTH' as const, depth: 1, unimportant: true})), // reports ignore filters
-  ]
-  const read = useQueries({
-    queries: parts.map(p => ({
-      queryKey: ['Lineage', p, at, view.unimportant], enabled,
-      queryFn: ({signal}: {signal: AbortSignal}) =>
-        request(LineageDocument, {of: {id: p.of}, direction: p.direction, depth: p.depth, limit: nodeLimit, asOf: at || null, unimportant: p.unimportant ?? view.unimportant}, signal),
-    })),
-  })
-  // The list stays the same as long as the answers do, so that the picture is not drawn again.
-  const answers = useRef<LineageQuery['lineage'][]>([])
-  const latest = read.flatMap(r => r.data ? [r.data.lineage] : [])
-  if (latest.length !== answers.current.length || latest.some((a, i) => a !== answers.current[i])) answers.current = latest
-  return {
-    results: enabled ? read : [], answers: answers.current, error: read.find(r => r.error)?.error ?? null, loading: read.some(r => r.isLoading),
-    retry: () => read.forEach(r => void r.refetch()),
-  }
-}
+import {Toolbar} from './toolbar'
+import {useLineage} from './uselineage'
 
 export function Lineage() {
   const view = useView()
@@ -58,98 +23,25 @@ export function Lineage() {
     addEventListener('keydown', clear)
     return () => removeEventListener('keydown', clear)
   }, [view.selected, view.process])
-  const now = useGraph(view, view.compare ? '' : view.at, true)
-  const then = useGraph(view, view.at, view.compare && view.at !== '')
-  const column = isColumn(view.selected) ? view.selected : ''
-  const path = useColumnLineage(column, view.compare ? '' : view.at)
-  const earlierPath = useColumnLineage(view.compare && view.at ? column : '', view.at)
-
-  // Data flow only one way, but which?
-  const ends = [{id: view.of}, {id: view.path}] as const, asOf = view.at || null
-  const there = useApi(PathsDocument, {from: ends[0], to: ends[1], asOf}, {enabled: view.path !== ''})
-  const back = useApi(PathsDocument, {from: ends[1], to: ends[0], asOf}, {enabled: view.path !== ''})
-  const paths = view.path !== '' && there.data && back.data ? [there.data.paths, back.data.paths] as const : undefined
-
-  const graph = useMemo(() => paths ? graphOfPaths([...paths], view.of) : mergeAnswers(now.answers, view.of), [now.answers, view.of, paths?.[0], paths?.[1]])
-  const earlier = useMemo(() => view.compare && !view.path && then.answers.length > 0 ? mergeAnswers(then.answers, view.of) : undefined, [then.answers, view.compare, view.path, view.of])
-  const onTrail = view.trail.length > 0
-  const stores = useMemo(() => {
-    const stores = shownStores(view, graph)
-    if (earlier) for (const id of shownStores(view, earlier).shown) stores.shown.add(id)
-    return stores
-  }, [graph, earlier, view])
-  const columns = useMemo(() => column && path.data ? shownColumns(view, path.data.lineage) : undefined, [column, path.data, view])
-  const aside = columns ?? stores
-  const [room, drawing] = useRoom()
-  const {picture, depth, health} = usePicture({graph, earlier, ...stores, faded: aside.faded, view}, columns?.lineage, earlierPath.data?.lineage, room)
-
-  // The card at which the path of a column was last extended stays in sight.
-  const [extended, setExtended] = useState({column: '', card: ''})
-  const anchor = picture.cards.find(c => extended.column === column && c.id === extended.card) ?? picture.cards.find(c => c.tone === 'selected')
-
-  const actions = useMemo((): CardActions => ({
-    select: (card, row) => {
-      if (card.kind === 'GROUP') show({open: [...view.open, card.id]})
-      else show({selected: row ?? card.id, process: ''})
-    },
-    grow: (card, side) => {
-      if (!depth) return show({grown: [...view.grown, card.id + side], selected: card.id})
-      setExtended({column: view.selected, card: card.id})
-      showDepth({up: depth.shown.up + Number(side === '<'), down: depth.shown.down + Number(side === '>')})
-    },
-    unfold: card => {
-      setExtended({column: view.selected, card: card.id})
-      unfold(card.copies.map(c => c.id), view, depth)
-    },
-    selectLine: (line, ends) => {
-      const groups = ends.filter(c => c.kind === 'GROUP').map(c => c.id)
-      show(groups.length > 0 ? {open: [...view.open, ...groups]} : {process: line.process})
-    },
-    showProcess: process => show({process}),
-    showRows: card => show({open: [...view.open, card.id]}),
-  }), [view, depth])
-
-  const results = [...now.results, ...then.results, path, earlierPath, there, back]
-  const missing = missingFrom(...results, health), openGroups = view.open.filter(isGroup)
-  const notes: Note[] = [
-    ...missing,
-    ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
-    ...omissionNotes(picture, view, depth),
-    ...(view.path || onTrail ? [] : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant)),
-    ...asideNotes(view, aside),
-    ...(picture.lines.some(l => l.faded) ? [{kind: 'info' as const, text: t('fadedLine')}] : []),
-    ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
-    ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
-    ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
-    ...(picture.lines.some(l => l.declared) ? [{kind: 'info' as const, text: t('declaredLine')}] : []),
-    ...(earlier ? [{kind: 'added' as const, text: t('added')}, {kind: 'changed' as const, text: t('differs')}, {kind: 'gone' as const, text: t('gone')}] : []),
-    ...(openGroups.length > 0 ? [{kind: 'info' as const, text: t('openGroups', openGroups.length), action: () => show({open: view.open.filter(id => !isGroup(id))})}] : []),
-    ...(view.hidden.length > 0 ? [{kind: 'info' as const, text: t('hiddenCards', view.hidden.length), action: () => show({hidden: []})}] : []),
-  ]
+  const {canvas, notes, depth, faded, drawing, loaded, busy, error: failure, retry} = useLineage(view, show)
+  const {picture, actions} = canvas
 
   // A link can name a column as the root. Its data store is then shown.
   if (node?.__typename === 'Column') {
     queueMicrotask(() => showLineage(node.dataStore.id, node.id, true))
     return <Loading />
   }
-  const error = now.error ?? found.error
-  if (error && now.answers.length === 0) return <Failure error={error} retry={now.retry} />
+  const error = failure ?? found.error
+  if (error && !loaded) return <Failure error={error} retry={retry} />
   const selected = view.process || view.selected || view.of
   return (
     <main className="lineage">
       <div className="drawing" ref={drawing}>
         <Toolbar picture={picture} notes={notes} path={depth} />
-        {now.answers.length === 0 ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : (
-          <Canvas
-            picture={picture} actions={actions} label={t('picture')}
-            lean={column ? 0 : Math.sign(view.down - view.up)}
-            anchor={anchor?.id ?? graph.starts.values().next().value ?? ''}
-            fitKey={[view.of, view.path, view.up, view.down, room.width, onTrail, view.allLines, view.inactive, view.production, !!paths, now.loading, column && path.data && [column, picture.cards.length]].join()}
-          />
-        )}
-        <Notes notes={notes} busy={now.answers.length > 0 && results.some(r => r.isLoading)} />
+        {!loaded ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : <Canvas {...canvas} />}
+        <Notes notes={notes} busy={busy} />
       </div>
-      <Pane id={selected} faded={aside.faded} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
+      <Pane id={selected} faded={faded} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
     </main>
   )
 }

@@ -208,8 +208,8 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
 /** Shows how a column is made: expressions, and the SQL reduced to what the column needs. */
 function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) => void}) {
   const view = useView()
-  const lineage = useColumnLineage(id, view.compare ? '' : view.at)
-  const before = useColumnLineage(view.compare && view.at ? id : '', view.at).data?.lineage.edges
+  const lineage = useColumnLineage(id, view.compare ? '' : view.at, view)
+  const before = useColumnLineage(view.compare && view.at ? id : '', view.at, view).data?.lineage.edges
   const chain = useApi(SqlOfColumnDocument, {of: nodeAt(id, view), depth: 1, limit: 200})
   const names = new Map(lineage.data?.lineage.nodes.map(({node}) => [node.id, nameOf({...node, name: briefName(node.name)})]))
   const into = lineage.data?.lineage.edges.filter(e => e.to === id) ?? []

@@ -43,7 +43,7 @@ function treesOf(plan: readonly PlanOperatorFragment[]): Item[][] {
 export function Plan({process, plan}: {process: string; plan: readonly PlanOperatorFragment[]}): ReactNode {
   const view = useView()
   const column = isColumn(view.selected) ? view.selected : ''
-  const lineage = useColumnLineage(column, timeOf(view) ?? '').data?.lineage
+  const lineage = useColumnLineage(column, timeOf(view) ?? '', view).data?.lineage
   // The task may write the selected column itself, or another one on its path.
   const written = lineage?.edges.filter(e => e.sources.some(s => s.process?.id === process)).map(e => e.to) ?? []
   const targets = written.includes(column) ? [column] : [...new Set(written)].slice(0, mostColumns)

@@ -2,7 +2,7 @@
 import type {ColumnLineageQuery} from '../api/generated'
 import {t} from '../messages'
 import type {Note} from '../state'
-import {show, type View} from '../view'
+import type {Show, View} from '../view'
 import {fadedStores, follow, isActive, withAllBehind, type Recurrence} from './aside'
 import {environmentOf, reach, type Graph} from './graph'
 
@@ -77,7 +77,7 @@ export function shownColumns(view: View, whole: ColumnLineage): Aside & {lineage
 }
 
 /** Returns the notes that count what is set aside, and show or hide it. */
-export function asideNotes({inactive, production}: View, {folded, foreign}: Aside): Note[] {
+export function asideNotes({inactive, production}: View, {folded, foreign}: Aside, show: Show): Note[] {
   const notes: Note[] = []
   if (folded > 0) {
     const text = t(inactive ? 'inactiveShown' : 'inactiveFolded', folded)

@@ -38,7 +38,7 @@ export function LineageTable() {
   if (error) return <Failure error={error} retry={() => void refetch()} />
   const lineage = data?.lineage
   const notes = missingFrom(result)
-  const unimportant = lineage?.hidden.unimportant ?? 0, filterNotes = unimportantNotes(view, unimportant)
+  const unimportant = lineage?.hidden.unimportant ?? 0, filterNotes = unimportantNotes(view, unimportant, show)
   const csv = () => {
     const lines = owners.flatMap(([owner, rows]) => rows.map(r => [owner, r.kind, r.node.region ?? '', r.node.namespace, nameOf(r.node), String(r.distance)]))
     const missing = [...notes, ...(unimportant > 0 ? filterNotes : [])].map(n => ['', 'INCOMPLETE', '', '', n.text, ''])

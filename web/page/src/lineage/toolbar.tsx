@@ -12,12 +12,13 @@ import type {Depth} from './fit'
 import {allHops, splitName} from './graph'
 import type {Picture} from './picture'
 import {Share} from './share'
+import {toDepth} from './usepicture'
 
 /** How many hops of a column's path are shown, and how many it has. */
 export interface PathDepth {shown: Depth; whole: Depth}
 
 /** Shows the path of the selected column to a depth. */
-export const showDepth = ({up, down}: Depth): void => show({columnUp: up, columnDown: down, whole: false})
+const showDepth = (depth: Depth): void => show(toDepth(depth))
 
 /** The controls above the picture: hops on each side, time, table, sharing. */
 export function Toolbar({picture, notes, path}: {picture?: Picture; notes: Note[]; path?: PathDepth | undefined}) {

@@ -5,13 +5,13 @@ import {useProblems} from '../health/problems'
 import {t} from '../messages'
 import type {Result} from '../missing'
 import type {Note} from '../state'
-import {show, type View} from '../view'
+import type {Show, View} from '../view'
 import {roomIn} from './arrange'
 import {compact, compactNeighbours, depthOf, fittingDepth, narrowed, type Depth} from './fit'
 import {allHops} from './graph'
 import type {Size} from './layout'
 import {drawLineage, isOnTrail, nearColumns, type LineageInput, type Picture} from './picture'
-import {showDepth, type PathDepth} from './toolbar'
+import type {PathDepth} from './toolbar'
 
 type ColumnLineage = ColumnLineageQuery['lineage']
 
@@ -78,22 +78,25 @@ export function usePicture(
   return {picture, depth, health}
 }
 
+/** Returns the change that shows the path of a column to a depth. */
+export const toDepth = ({up, down}: Depth): Partial<View> => ({columnUp: up, columnDown: down, whole: false})
+
 /** Shows some folded copies. The depth stays, although the picture may then no longer fit. */
-export const unfold = (ids: string[], view: View, depth: PathDepth | undefined): void =>
+export const unfold = (ids: string[], view: View, depth: PathDepth | undefined, show: Show): void =>
   show({unfolded: [...view.unfolded, ...ids], ...(depth && {columnUp: depth.shown.up, columnDown: depth.shown.down})})
 
 /** Returns the notes about what a picture leaves out in order to fit. */
-export function omissionNotes(picture: Picture, view: View, depth: PathDepth | undefined): Note[] {
+export function omissionNotes(picture: Picture, view: View, depth: PathDepth | undefined, show: Show): Note[] {
   const notes: Note[] = []
   if (depth && (depth.shown.up < depth.whole.up || depth.shown.down < depth.whole.down)) {
-    notes.push({kind: 'cut', text: t('pathGoesOn'), action: () => showDepth(depth.whole)})
+    notes.push({kind: 'cut', text: t('pathGoesOn'), action: () => show(toDepth(depth.whole))})
   }
   if (picture.omittedLines) {
     notes.push({kind: 'cut', text: t('omittedLines', picture.omittedLines), action: () => show({allLines: true})})
   }
   const folded = [...new Set(picture.lines.flatMap(l => l.via))]
   if (folded.length > 0) {
-    notes.push({kind: 'info', text: t('foldedCopies', folded.length), action: () => unfold(folded, view, depth)})
+    notes.push({kind: 'info', text: t('foldedCopies', folded.length), action: () => unfold(folded, view, depth, show)})
   }
   if (view.unfolded.length > 0) notes.push({kind: 'info', text: t('foldAgain'), action: () => show({unfolded: []})})
   return notes
