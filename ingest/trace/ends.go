@@ -28,6 +28,8 @@ type end struct {
 	key tracelink.Key
 	// store is what the end uses. An endpoint has none.
 	store application.Store
+	// server is the address of an endpoint that was last added to Origins.
+	server *serverAddress
 }
 
 // ensureEnd returns the end in a field, which it creates if there is none.

@@ -188,8 +188,8 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 		o.calledAt(d.access, s.service)
 	}
 	if by := e.operation(spans, e.first[caller]); by != nil && by != o {
-		e.flows.use(by, access{store: store}, s, now)
-		by.noteAnswer(access{store: store}, now)
+		w := e.flows.use(by, access{store: store}, s, now)
+		by.noteAnswer(w, store, now)
 		if e.effects[i] != usesData { // an endpoint that only reads was asked a question
 			by.send(access{store: store})
 		}
@@ -256,15 +256,15 @@ func (e *evaluator) access(spans []span, i int32, now time.Time) {
 	if o.operation.Kind == "" {
 		o.stale = o.add(now, s) || o.stale
 	}
-	e.flows.use(o, *d.access, s, now)
-	e.noteAccess(o, *d.access, spans, i, now)
+	w := e.flows.use(o, *d.access, s, now)
+	e.noteAccess(o, d.access, w, spans, i, now)
 	for _, a := range d.more {
 		e.flows.use(o, a, s, now)
 	}
 	if d.access.calls() {
 		o.send(*d.access)
 	}
-	if w := o.accesses[*d.access]; w != nil && !s.begins() {
+	if len(d.marks) > 0 && o.accesses[*d.access] != nil && !s.begins() {
 		o.changed = addMarks(&w.marks, d.marks) || o.changed
 	}
 }

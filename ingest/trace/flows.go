@@ -98,8 +98,8 @@ func (f *flows) operation(of application.Service, o application.Operation) *oper
 	return w
 }
 
-// use counts an access that a span shows.
-func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) {
+// use counts an access that a span shows. It returns nil if there are too many.
+func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) *accessFlows {
 	a = o.limitPatterns(a)
 	w := o.accesses[a]
 	if w == nil || w.outdated() {
@@ -111,7 +111,7 @@ func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) {
 	if w == nil {
 		if len(o.accesses) >= maxAccesses || f.accesses >= maxAllAccesses {
 			f.limited++
-			return
+			return nil
 		}
 		w = &accessFlows{}
 		o.accesses[a] = w
@@ -119,6 +119,7 @@ func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) {
 		f.accesses++
 	}
 	o.stale = w.add(now, s) || o.stale
+	return w
 }
 
 // send records that a call hands data over, if its name allows for that. What a page posts is what people type.

@@ -41,10 +41,12 @@ func (e *evaluator) noteRequest(o *operationFlows, spans []span, i int32, now ti
 		return
 	}
 	e.flows.observe(o, own, s.detail.trace.span(s.parent).As(tracelink.Endpoint), now)
-	if s.detail.server == nil || len(own.Origins) >= maxAddresses {
+	server := s.detail.server
+	if server == nil || own.server != nil && *own.server == *server || len(own.Origins) >= maxAddresses {
 		return
 	}
-	if origin := s.detail.server.origin(); origin != "" && !slices.Contains(own.Origins, origin) {
+	own.server = server
+	if origin := server.origin(); origin != "" && !slices.Contains(own.Origins, origin) {
 		own.Origins, o.stale = append(own.Origins, origin), true
 		if tracelink.IsGlobal(origin) { // callers in this region meet it by address, as those of others do
 			route := application.WithoutSlash(graphQLSuffix.ReplaceAllString(o.operation.Name, ""))
@@ -62,29 +64,29 @@ func (e *evaluator) noteUnaddressed(spans []span, i int32, now time.Time) {
 	}
 	if o := e.operation(spans, e.first[i]); o != nil {
 		call := access{store: application.Store{Name: s.detail.method, Kind: application.KindEndpoint}}
-		e.flows.use(o, call, s, now)
-		e.noteAccess(o, call, spans, i, now)
+		w := e.flows.use(o, call, s, now)
+		e.noteAccess(o, &call, w, spans, i, now)
 	}
 }
 
 // noteAnswer records that the region itself has answered a call. With peer.service, calls that another region answers
 // have the same name, and their link must not replace this flow.
-func (o *operationFlows) noteAnswer(call access, now time.Time) {
-	if w := o.accesses[call]; w != nil {
-		own := ensureEnd(&w.end, call.store)
+func (o *operationFlows) noteAnswer(w *accessFlows, called application.Store, now time.Time) {
+	if w != nil {
+		own := ensureEnd(&w.end, called)
 		o.changed = o.changed || own.Answered == 0 && len(own.Links) > 0
 		own.Answered = now.Unix()
 	}
 }
 
 // noteAccess records the span of an access of the operation o, if that is an unanswered call or uses a topic.
-func (e *evaluator) noteAccess(o *operationFlows, a access, spans []span, i int32, now time.Time) {
+func (e *evaluator) noteAccess(o *operationFlows, a *access, w *accessFlows, spans []span, i int32, now time.Time) {
 	role, isEnd := a.role()
 	s := &spans[i]
-	if !isEnd || s.detail.trace == 0 || o.accesses[a] == nil {
+	if !isEnd || s.detail.trace == 0 || w == nil {
 		return
 	}
-	own := ensureEnd(&o.accesses[a].end, a.store)
+	own := ensureEnd(&w.end, a.store)
 	if role == tracelink.Consumer {
 		e.consumed = append(e.consumed, consumption{o, own, i})
 		return

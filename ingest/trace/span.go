@@ -242,7 +242,16 @@ func (a *attributes) address(operation string) *access {
 // A serverAddress has the attributes that locate a server. Those of most servers' spans never need to be parsed.
 type serverAddress struct{ url, scheme, host, port string }
 
-func (a *attributes) server() serverAddress { return serverAddress{a.url, a.scheme, a.host, a.port} }
+// server returns the address without the path, so that it is the same for all requests.
+func (a *attributes) server() serverAddress {
+	url := a.url
+	if _, rest, ok := strings.Cut(url, "://"); ok {
+		if end := strings.IndexAny(rest, "/?#"); end >= 0 {
+			url = url[:len(url)-len(rest)+end]
+		}
+	}
+	return serverAddress{url, a.scheme, a.host, a.port}
+}
 
 // origin returns the scheme and the host, or "" if they are unknown.
 func (a serverAddress) origin() string {
