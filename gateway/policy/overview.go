@@ -83,6 +83,13 @@ func (o *overview) moveHidden(ctx context.Context, v *View, stores []graph.ID) (
 			return nil
 		}
 		left[own], is[n.ID] = true, o.table.Number(placeholdersOf(n.Name.Region))
+		for _, alias := range n.Aliases { // another region may count the data store under its own name
+			for number, c := range o.table.Containers {
+				if c.Region == alias.Region && c.Namespace == alias.Namespace && slices.Equal(c.Path, view.ContainerPath(alias)) {
+					left[number] = true
+				}
+			}
+		}
 		if ends[n.ID] && n.Deleted == 0 && o.table.Containers[own].DataStores > 0 {
 			o.table.Containers[own].DataStores--
 			o.table.Containers[is[n.ID]].DataStores++
