@@ -19,7 +19,7 @@ func TestTargetReversesNamespace(t *testing.T) {
 }
 
 func TestOtherNamesHaveNoTarget(t *testing.T) {
-	for _, s := range []string{"kafka://us/a", "region://us", "region:///a", "region://%/a", "region://a/region://b/c"} {
+	for _, s := range []string{"s3://us/a", "region://us", "region:///a", "region://%/a", "region://a/region://b/c"} {
 		if got, ok := Target(name("eu", s)); ok || got != name("eu", s) {
 			t.Errorf("%s has the target %s", s, got)
 		}
