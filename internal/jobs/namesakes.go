@@ -3,8 +3,10 @@ package jobs
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"headwater/graph"
+	"headwater/ingest/application"
 )
 
 // Namesakes are processes of several regions with the same namespace and name. One server would store them as one
@@ -47,6 +49,12 @@ func groupNamesakes(all []*process) (groups [][]*process) {
 	})
 	if len(all) == 0 {
 		return nil
+	}
+
+	// An application is only a heading for services, wherever these run.
+	app := application.Service{Region: all[0].name.Region, Application: all[0].name.Name}
+	if app.Parent() == all[0].name {
+		return [][]*process{all}
 	}
 
 	// One that writes nothing, such as a DAG or a parent that is only named, is joined if there is no choice.
@@ -94,7 +102,11 @@ func complement(p, q *process) bool {
 	return (len(p.tables) == 0 || len(q.tables) == 0) && !slices.ContainsFunc(p.reports, reportsBoth) && !areApart(p, q)
 }
 
-func areApart(p, q *process) bool { return p.dismisses(q) || q.dismisses(p) || areDeployments(p, q) }
+// areApart reports whether something rules out that two namesakes are one. A service belongs to its region.
+func areApart(p, q *process) bool {
+	isService := strings.HasPrefix(p.name.Namespace, graph.ServiceScheme)
+	return isService || p.dismisses(q) || q.dismisses(p) || areDeployments(p, q)
+}
 
 // areDeployments reports whether processes of two regions use tables of the same name that are not the same table.
 func areDeployments(p, q *process) bool {

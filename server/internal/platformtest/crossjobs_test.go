@@ -170,3 +170,12 @@ func TestJobMovesToAnotherRegion(t *testing.T) {
 	g.expectAt(g.url, "consumers:[]", `{ node(of: %s) { ... on DataStore { consumers { name } } } }`,
 		refTo(east.namespace, "ferry.app.old"))
 }
+
+func TestApplicationIsOneButItsServicesAreNot(t *testing.T) {
+	g, eu, us, east, _ := twoRegions(t)
+	api := object{"application": "ferry", "service": "desk", "api": "GET /fares", "database": east.namespace,
+		"sql": "select net from ferry.mart.fares"}
+	eu.send(batch(api))
+	us.send(batch(api))
+	g.expectJobs("eu desk", "eu ferry", "us desk")
+}
