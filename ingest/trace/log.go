@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/graph"
 	"headwater/ingest/application"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
@@ -25,6 +26,8 @@ type logLine struct {
 	Request string `json:"request"` // GET /orders/{id}
 	View    string `json:"view"`    // the URL of a page
 	Task    string `json:"task"`
+	// CalledAt is the scheme and the host of a request, by which callers know the service.
+	CalledAt string `json:"calledAt"`
 
 	Milliseconds float32             `json:"milliseconds"`
 	Failed       bool                `json:"failed"`
@@ -144,6 +147,9 @@ func parseLogLine(b []byte) ([]span, error) {
 	}
 	weight := max(l.Count, 1)
 	handled := span{id: spanID{1}, service: of, detail: &detail{operation: operation}, duration: l.Milliseconds, failed: l.Failed, weight: weight}
+	if l.Request != "" {
+		handled.detail.access = (&attributes{url: l.CalledAt}).address(graph.FoldPlaceholders(application.WithoutSlash(operation.Name)))
+	}
 	for field, sources := range l.Fields {
 		for _, s := range sources {
 			handled.detail.marks = append(handled.detail.marks, mark{clean(field), clean(s)})

@@ -43,6 +43,7 @@ type line struct {
 	Application  string              `json:"application,omitempty"`
 	Service      string              `json:"service"`
 	Request      string              `json:"request"`
+	CalledAt     string              `json:"calledAt"`
 	Milliseconds float64             `json:"milliseconds"`
 	Failed       bool                `json:"failed,omitempty"`
 	Uses         []map[string]string `json:"uses,omitempty"`
@@ -62,7 +63,7 @@ type requestKey struct{}
 func (l *Logger) Handler(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		began := time.Now()
-		q := &request{line: line{Time: began, Application: l.application, Service: l.service}}
+		q := &request{line: line{Time: began, Application: l.application, Service: l.service, CalledAt: origin(r)}}
 		r = r.WithContext(context.WithValue(r.Context(), requestKey{}, q))
 		recorder := &statusRecorder{ResponseWriter: w}
 		defer func() {
@@ -83,6 +84,14 @@ func (l *Logger) Handler(next http.Handler) http.Handler {
 	})
 }
 
+// origin returns the scheme and the host that the client has called.
+func origin(r *http.Request) string {
+	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" {
+		return "https://" + r.Host
+	}
+	return "http://" + r.Host
+}
+
 // SQL reports that the request runs a statement. The database is the URL of a connection: postgres://db:5432/shop.
 // Headwater does not store the literals in the statement.
 func SQL(ctx context.Context, database, statement string) {
@@ -91,6 +100,12 @@ func SQL(ctx context.Context, database, statement string) {
 
 // Call reports that the request calls an endpoint, such as GET https://prices.shop.example/prices/7.
 func Call(ctx context.Context, endpoint string) { use(ctx, map[string]string{"call": endpoint}) }
+
+// CallService reports that the request calls an endpoint of a service, such as GET /prices/{id}. The service is one of
+// the same application, or APPLICATION/SERVICE. Unlike a URL, this also works behind a proxy.
+func CallService(ctx context.Context, service, endpoint string) {
+	use(ctx, map[string]string{"call": endpoint, "service": service})
+}
 
 // Read reports that the request reads a data store, given by namespace and name, such as redis://cache:6379 0.
 func Read(ctx context.Context, store string) { use(ctx, map[string]string{"read": store}) }

@@ -59,6 +59,16 @@ class TraceLogTest(unittest.TestCase):
             [("shop", "orders", "GET /orders/{id}", True, uses, {"total": ["orders#total"]})],
         )
 
+    def test_address_and_called_service(self) -> None:
+        def app(*_: object) -> list[bytes]:
+            tracelog.call_service("prices", "GET /prices")
+            return []
+
+        environ = {"REQUEST_METHOD": "GET", "HTTP_HOST": "shop.example", "HTTP_X_FORWARDED_PROTO": "https"}
+        tracelog.WSGIMiddleware(app, self.out, service="orders")(environ, None)
+        uses = [{"call": "GET /prices", "service": "prices"}]
+        self.assertEqual(self.lines("calledAt", "uses"), [("https://shop.example", uses)])
+
     def test_broken_log_does_not_fail_the_request(self) -> None:
         self.out.close()
         app = tracelog.WSGIMiddleware(lambda *_: iter([b"ok"]), self.out, service="orders")

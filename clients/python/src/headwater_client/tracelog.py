@@ -24,7 +24,7 @@ from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 from . import _routes
 
-__all__ = ["ASGIMiddleware", "WSGIMiddleware", "call", "field", "read", "route", "sql", "write"]
+__all__ = ["ASGIMiddleware", "WSGIMiddleware", "call", "call_service", "field", "read", "route", "sql", "write"]
 
 _current: ContextVar["_Request | None"] = ContextVar("headwater_request", default=None)
 # Several middlewares may share a file.
@@ -42,6 +42,14 @@ def sql(database: str, statement: str) -> None:
 def call(endpoint: str) -> None:
     """Reports that the request calls an endpoint, such as GET https://prices.shop.example/prices/7."""
     _use(call=endpoint)
+
+
+def call_service(service: str, endpoint: str) -> None:
+    """Reports that the request calls an endpoint of a service, such as GET /prices/{id}.
+
+    The service is one of the same application, or APPLICATION/SERVICE. Unlike a URL, this also works behind a proxy.
+    """
+    _use(call=endpoint, service=service)
 
 
 def read(store: str) -> None:
@@ -78,6 +86,7 @@ class _Request:
         self.out, self.names, self.method, self.path = out, names, method, path
         self.time, self.began = datetime.now(UTC), time.perf_counter()
         self.route: str | None = None
+        self.origin = ""
         self.status = 0
         self.uses: list[dict[str, str]] = []
         self.fields: dict[str, tuple[str, ...]] = {}
@@ -102,6 +111,7 @@ class _Request:
             "time": self.time.isoformat(),
             **self.names,
             "request": f"{self.method} {self.route or self.path or '/'}",
+            "calledAt": self.origin,
             "milliseconds": round((time.perf_counter() - self.began) * 1000, 3),
             "failed": self.status >= 500,
             "uses": self.uses,
@@ -114,6 +124,10 @@ class _Request:
                 self.out.flush()
         except Exception:  # a request does not fail for its log
             logging.getLogger(__name__).exception("cannot write the trace log")
+
+
+def _origin(host: str | None, *schemes: str | None) -> str:
+    return f"{'https' if 'https' in schemes else 'http'}://{host}" if host else ""
 
 
 def _names(service: str, application: str) -> dict[str, str]:
@@ -131,6 +145,8 @@ class WSGIMiddleware:
     def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         path = _routes.wsgi_path(environ, "SCRIPT_NAME") + _routes.wsgi_path(environ, "PATH_INFO")
         request = _Request(self._out, self._names, environ["REQUEST_METHOD"], path)
+        schemes = environ.get("wsgi.url_scheme"), environ.get("HTTP_X_FORWARDED_PROTO")
+        request.origin = _origin(environ.get("HTTP_HOST"), *schemes)
 
         def record_start(status: str, *args: Any, **kwargs: Any) -> Callable[[bytes], object]:
             request.status = int(status[:3])
@@ -200,6 +216,8 @@ class ASGIMiddleware:
             await self._app(scope, receive, send)
             return
         request = _Request(self._out, self._names, scope["method"], scope["path"])
+        headers = {name: value.decode("latin-1") for name, value in scope.get("headers", ())}
+        request.origin = _origin(headers.get(b"host"), scope.get("scheme"), headers.get(b"x-forwarded-proto"))
 
         async def record_start(message: MutableMapping[str, Any]) -> None:
             if message["type"] == "http.response.start":
