@@ -51,9 +51,7 @@ func Declared(ctx context.Context, v view.View, state *catalog.State) (cores []d
 	}
 	for d := range state.Deadlines() {
 		c := deadline.Core{Name: d.Name, Entry: d.Name, At: d.At, TimeZone: d.TimeZone, Priority: d.Priority, Why: d.Why, Declared: true}
-		if c.Node, err = v.Resolve(ctx, d.Of.Graph().ID()); err != nil {
-			return nil, err
-		}
+		c.Node = d.Of.Graph().ID()
 		for _, s := range d.Signatures {
 			signature := deadline.Signature{Owner: s.Owner, Who: s.Who, Time: time.Unix(0, s.At).UTC(), Leads: map[graph.ID]time.Duration{}}
 			for task, seconds := range s.Leads {
@@ -65,7 +63,20 @@ func Declared(ctx context.Context, v view.View, state *catalog.State) (cores []d
 		}
 		cores = append(cores, c)
 	}
-	return cores, nil
+	return cores, resolve(ctx, v, cores)
+}
+
+// resolve replaces the names of cores by their nodes. A gateway knows the aliases of a name only once it has read it.
+func resolve(ctx context.Context, v view.View, cores []deadline.Core) error {
+	names := make([]graph.ID, len(cores))
+	for i := range cores {
+		names[i] = cores[i].Node
+	}
+	_, _, err := view.NodesOf(ctx, v, names) // whoever reads a node gets its gaps
+	for i := 0; i < len(cores) && err == nil; i++ {
+		cores[i].Node, err = v.Resolve(ctx, names[i])
+	}
+	return err
 }
 
 // Declarations returns when the declared ones among cores are due. Of several for one node, the first counts.
@@ -96,9 +107,14 @@ func All(ctx context.Context, v view.View, state *catalog.State, source health.S
 	l.Cut, l.Gaps = a.Cut, gaps
 	declared, entries := Declarations(l.Cores), len(l.Cores)
 	slices.SortFunc(a.Tasks, func(x, y runs.Task) int { return cmp.Or(cmp.Compare(x.Name.Name, y.Name.Name), x.Name.Compare(y.Name)) })
+	var tasks []deadline.Core
 	for _, t := range a.Tasks {
 		c := deadline.Core{Name: t.Name.Name, Node: t.Name.ID(), At: t.Plan.Deadline, TimeZone: t.Plan.TimeZone}
 		c.Priority, _ = TaskPriority(t.Plan)
+		tasks = append(tasks, c)
+	}
+	err = cmp.Or(err, resolve(ctx, v, tasks))
+	for _, c := range tasks {
 		if _, outranked := declared[c.Node]; outranked {
 			continue
 		}

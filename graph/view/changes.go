@@ -88,7 +88,7 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	if err != nil || !ok {
 		return c, false, err
 	}
-	deleted, err := v.deleted(ctx, v.rows, node, names)
+	deleted, _, err := v.deleted(ctx, v.rows, node, names)
 	switch {
 	case deleted != 0:
 		c.Kind = ChangeDeleted

@@ -123,15 +123,12 @@ func (v *rowView) joinedContributions(ctx context.Context, jobs []graph.ID, emit
 // JoinJobParts gives a job the facets and the time of deletion that follow from its parts in several stores. The first
 // part has the job's own name, and the others their Reports. job.Observed must have all their facets, and is changed.
 func JoinJobParts(job *Node, parts []*Node) {
-	keepsAlive := func(p ReportedFacts) bool {
-		return p.Contribution.Origin != graph.JoinOrigin && !graph.IsDeclaration(p.Contribution.Origin)
-	}
 	for _, part := range parts[1:] {
 		for name, facet := range part.Observed {
 			job.Observed[name] = withMissingMembers(job.Observed[name], facet)
 		}
 		switch {
-		case part.Deleted == 0 && part.Reports != nil && slices.ContainsFunc(part.Reports.Facts, keepsAlive):
+		case part.Reports != nil && part.Reports.IsCurrent:
 			job.Deleted = 0
 		case job.Deleted != 0:
 			job.Deleted = max(job.Deleted, part.Deleted)

@@ -253,9 +253,13 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 		k.reports = reportsOf(pieces)
 	}
 	k.facts, k.documented, k.updated = mergeFacts(pieces)
-	var err error
-	if k.deleted, err = v.deleted(ctx, engine, base, names); err != nil {
+	deleted, isCurrent, err := v.deleted(ctx, engine, base, names)
+	if err != nil {
 		return nil, err
+	}
+	k.deleted = deleted
+	if k.reports != nil {
+		k.reports.IsCurrent = isCurrent
 	}
 	k.addDefaults()
 	if base.Kind() == graph.DataStoreKind && want&(WantUncached|WantColumns|WantReports) != WantUncached {
@@ -326,17 +330,17 @@ func addObserved(ctx context.Context, engine RowReader, node *Node, names []grap
 	return nil
 }
 
-// deleted returns when a node with some names was deleted, or 0 if it exists.
-func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (int64, error) {
+// deleted returns when a node with some names was deleted, or 0 if it exists, and Reports.IsCurrent.
+func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (int64, bool, error) {
 	if base.Kind() == graph.DataStoreKind {
 		deletions, err := engine.Deletions(base)
 		if err != nil {
-			return 0, err
+			return 0, false, err
 		}
 		if p := deletions.At(v.at); p != nil {
-			return p.Dropped, nil
+			return p.Dropped, false, nil
 		}
-		return 0, nil
+		return 0, false, nil
 	}
 	var deleted int64
 	for _, name := range names {
@@ -352,10 +356,10 @@ func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID, 
 			return nil
 		})
 		if errors.Is(err, errEnough) {
-			return 0, nil
+			return 0, true, nil
 		} else if err != nil {
-			return 0, err
+			return 0, false, err
 		}
 	}
-	return deleted, nil
+	return deleted, false, nil
 }

@@ -14,6 +14,8 @@ type Reports struct {
 	Facts []ReportedFacts
 	// Named are the columns that flows refer to.
 	Named []string
+	// IsCurrent is set for a process that has a report here which is not deleted.
+	IsCurrent bool
 }
 
 // maxReaderReports is how many different reports of readers are kept in Reports, the newest ones.

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/naming"
 	"headwater/internal/mention"
 )
 
@@ -61,6 +62,9 @@ func (f *finder) describeBorders(hits []twinHit) (doubts []Doubt) {
 // describeAllBorders is describeBorders for an answer about the whole graph.
 func (f *finder) describeAllBorders() (doubts []Doubt) {
 	for namespace, regions := range f.Unruled {
+		if naming.PlatformOf(namespace).Dialect == "" && !naming.IsStorage(namespace) {
+			continue // traces may have connected its topics
+		}
 		d := New(Twin, nil, "regions %s each report %s, and no rule says whether they mean the same data stores",
 			enumerate(slices.Clone(regions)), namespace)
 		d.Remedy = borderRemedy(namespace, regions[0])
@@ -73,8 +77,8 @@ func (f *finder) describeAllBorders() (doubts []Doubt) {
 }
 
 func borderRemedy(namespace, owner string) string {
-	return "If they are the same, name the region that owns them (otherwise use --apart in its place): " +
-		"headwater admin namespace set " + shellWords(namespace, owner)
+	return "If they are the same, name an owner; any region works, and headwater doctor proposes the best. " +
+		"Otherwise use --apart in its place: headwater admin namespace set " + shellWords(namespace, owner)
 }
 
 // NeedsRule reports whether it takes a rule to join the names that several regions have in a namespace. Services and

@@ -41,6 +41,7 @@ func OfSilentJobs(ctx context.Context, v view.View, nodes []graph.ID) (doubts []
 		ids, names = append(ids, job.ID), append(names, job.Name.Name)
 	}
 	switch slices.Sort(names); {
+	case len(gaps)+len(f.gaps) > 0: // the missing region may have the runs
 	case len(ran) == 0 && len(nodes) > 0:
 		doubts = append(doubts, New(NoRuns, ids, "no job here reports runs, so failures and delays are not known"))
 	case len(silent) > 0:

@@ -44,7 +44,9 @@ func (x *Examination) process(id graph.ID) *process {
 // groupNamesakes returns the groups that are one process each. The first of a group has the name that it goes by.
 func groupNamesakes(all []*process) (groups [][]*process) {
 	slices.SortFunc(all, func(a, b *process) int {
-		return cmp.Or(graph.CompareBools(len(a.reports) == 0, len(b.reports) == 0), cmp.Compare(a.class, b.class),
+		return cmp.Or(graph.CompareBools(len(a.reports) == 0, len(b.reports) == 0),
+			graph.CompareBools(a.deleted != 0 || a.hasMovedTo(b), b.deleted != 0 || b.hasMovedTo(a)),
+			cmp.Compare(a.class, b.class),
 			graph.CompareBools(len(a.runs) == 0, len(b.runs) == 0), a.name.Compare(b.name))
 	})
 	if len(all) == 0 {
@@ -68,8 +70,13 @@ func groupNamesakes(all []*process) (groups [][]*process) {
 		return [][]*process{all}
 	}
 
+	// One that fits two deployments is neither.
+	isTorn := func(p *process) bool {
+		fitting := slices.DeleteFunc(slices.Clone(all), func(q *process) bool { return q == p || !writeTheSame(p, q) })
+		return slices.ContainsFunc(fitting, func(q *process) bool { return areDeployments(q, fitting[0]) })
+	}
 	for _, p := range all {
-		differs := func(q *process) bool { return !writeTheSame(p, q) }
+		differs := func(q *process) bool { return !writeTheSame(p, q) || isTorn(p) || isTorn(q) }
 		if i := slices.IndexFunc(groups, func(g []*process) bool { return !slices.ContainsFunc(g, differs) }); i >= 0 {
 			groups[i] = append(groups[i], p)
 		} else {
@@ -94,12 +101,23 @@ func writeTheSame(p, q *process) bool {
 	})
 }
 
-// complement reports whether one of two namesakes writes nothing, and no kind of source reports both.
+// complement reports whether one of two namesakes writes nothing, and no kind of source reports both at once.
 func complement(p, q *process) bool {
 	reportsBoth := func(r *report) bool {
 		return q.report(func(origin string) bool { return origin == r.records[0].Origin }) != nil
 	}
-	return (len(p.tables) == 0 || len(q.tables) == 0) && !slices.ContainsFunc(p.reports, reportsBoth) && !areApart(p, q)
+	return (len(p.tables) == 0 || len(q.tables) == 0) && !areApart(p, q) &&
+		(!slices.ContainsFunc(p.reports, reportsBoth) || p.hasMovedTo(q) || q.hasMovedTo(p))
+}
+
+// hasMovedTo reports whether a namesake has begun to run after the last run of p, and has gone on while p missed its
+// turns.
+func (p *process) hasMovedTo(q *process) bool {
+	return slices.ContainsFunc(p.reports, func(old *report) bool {
+		next, pause := q.report(func(origin string) bool { return origin == old.records[0].Origin }), old.longestPause()
+		return next != nil && len(next.runs) > 1 && pause > 0 && next.beginsAfter(old) &&
+			next.last > old.last+missedTurns*pause
+	})
 }
 
 // areApart reports whether something rules out that two namesakes are one. A service belongs to its region.

@@ -203,6 +203,9 @@ func (q *query) Health(ctx context.Context, of []string, at *string) (*Health, e
 
 // problemsOf returns the problems of nodes and of their writers. It replaces each ID by that of its data store or process.
 func (a *runAnalysis) problemsOf(ctx context.Context, ids []graph.ID) (g *upstream.Graph, _ []health.Problem, err error) {
+	if _, _, err := view.NodesOf(ctx, a.view, basesOf(ids)); err != nil { // a gateway learns their aliases by that
+		return nil, nil, err
+	}
 	for i, id := range ids {
 		if ids[i], err = a.view.Resolve(ctx, id.Base()); err != nil {
 			return nil, nil, err

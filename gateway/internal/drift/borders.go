@@ -38,6 +38,7 @@ func (v *Survey) Namespaces() map[string][]string {
 // store. unruled has the regions that report each. The members of a global table are known to be different ones.
 func (v *Survey) AddBorders(unruled map[string][]string, isMember func(graph.Name) bool) {
 	s := v.snapshot
+	v.unruled = unruled
 	claims, common := map[string]map[string]*claim{}, map[string]int{}
 	for store := range s.DataStores() {
 		name := s.Name(store).Normalized()
@@ -59,7 +60,8 @@ func (v *Survey) AddBorders(unruled map[string][]string, isMember func(graph.Nam
 		regions = slices.DeleteFunc(slices.Clone(regions), func(region string) bool {
 			name.Region = region
 			twin := s.Find(name.ID())
-			return twin == snapshot.None || twin == store || s.Deleted(twin)
+			return twin == snapshot.None || twin == store || s.Deleted(twin) ||
+				slices.Contains(s.Inputs(nil, store), twin) || slices.Contains(s.Inputs(nil, twin), store) // by traces
 		})
 		if len(regions) > 0 && c.region < regions[0] {
 			common[name.Namespace]++

@@ -53,6 +53,9 @@ var (
 
 // A Survey collects what the sources say about one snapshot. It is not safe for concurrent use.
 type Survey struct {
+	// unruled is the argument of AddBorders.
+	unruled map[string][]string
+
 	snapshot *snapshot.Snapshot
 	rows     []report.Row
 	// columns has the hashes of the columns of each table that a catalog lists, and schemas the schemas that have such a table.

@@ -205,7 +205,11 @@ func (v *Survey) Connections() *report.Report {
 		if c.tables == 0 || platform.Dialect == "" {
 			continue
 		}
-		add(at, server, fmt.Sprintf("%s, %d of them in its catalog. %s: %d defined, %d with runs, %d in its log.",
+		var where string
+		if v.unruled[at.namespace] != nil {
+			where, split[at] = "In "+at.region+": ", true
+		}
+		add(at, server, where+fmt.Sprintf("%s, %d of them in its catalog. %s: %d defined, %d with runs, %d in its log.",
 			report.Plural(c.tables, "table"), c.listed, report.Plural(c.jobs, "job"), c.defined, c.run, c.logged), "")
 		if split[at] { // its sources may be those of its other name
 			continue

@@ -134,6 +134,10 @@ func TestDeploymentsOfAJobStayApart(t *testing.T) {
 		}
 	}
 	g.expectJobs("eu collects", "eu dag", "eu logs", "us collects", "us dag", "us logs")
+
+	// A report that fits both is neither.
+	g.addRegion("ap").send(batch(ran("logs", 9, east.tables("app.rates"), east.tables("ops.log"))))
+	g.expectJobs("ap logs", "eu collects", "eu dag", "eu logs", "us collects", "us dag", "us logs")
 }
 
 func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
@@ -161,12 +165,18 @@ func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
 func TestJobMovesToAnotherRegion(t *testing.T) {
 	g, eu, us, east, _ := twoRegions(t)
 	for day := 60; day > 30; day-- {
-		eu.send(batch(ran("same", day, east.tables("app.trips", "app.old"), east.tables("mart.fares")),
+		eu.send(batch(ran("dag", day, nil, nil),
+			ran("same", day, east.tables("app.trips", "app.old"), east.tables("mart.fares")),
 			ran("former", day, east.tables("app.trips"), east.tables("mart.tolls"))))
-		us.send(batch(ran("same", day-30, east.tables("app.trips"), east.tables("mart.fares")),
+		us.send(batch(ran("dag", day-30, nil, nil),
+			ran("same", day-30, east.tables("app.trips"), east.tables("mart.fares")),
 			ran("renamed", day-30, east.tables("app.trips"), east.tables("mart.tolls"))))
 	}
-	g.expectJobs("eu same", "us renamed")
+	failed := ran("same", 0, east.tables("app.trips"), east.tables("mart.fares"))
+	failed["eventType"] = "FAIL"
+	us.send(batch(failed))
+	g.expectJobs("us dag", "us renamed", "us same")
+	g.expectAt(g.url, "FAILED_RUN", `{ rootCause(of: {name: "ferry.mart.fares"}) { suspects { cause { kind } } } }`)
 	g.expectAt(g.url, "consumers:[]", `{ node(of: %s) { ... on DataStore { consumers { name } } } }`,
 		refTo(east.namespace, "ferry.app.old"))
 }
@@ -178,4 +188,16 @@ func TestApplicationIsOneButItsServicesAreNot(t *testing.T) {
 	eu.send(batch(api))
 	us.send(batch(api))
 	g.expectJobs("eu desk", "eu ferry", "us desk")
+}
+
+func TestDeadlinesFollowAJobIntoAnotherRegion(t *testing.T) {
+	g, eu, us, _, west := twoRegions(t)
+	task := west.sqlTask("fares.sql", loadFares)
+	task["task"].(object)["deadline"] = "06:00"
+	eu.send(batch(task, west.sqlTask("tolls.sql", "insert into mart.tolls (total) select toll from app.trips")))
+	mutate(t, g.url, `setDeadline(name: "tolls", of: %s, at: "06:00")`, refTo("repo", "tolls.sql"))
+	for _, table := range []string{"fares", "tolls"} {
+		us.send(batch(ran("nightly."+table, 1, west.tables("app.trips"), west.tables("mart."+table))))
+		g.expectAt(g.url, "name:nightly."+table, `{ deadlines { deadlines { node { name } } } }`)
+	}
 }

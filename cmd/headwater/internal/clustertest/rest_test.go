@@ -19,7 +19,8 @@ func mustSettle(t *testing.T, base string, event int) {
 		t.Fatalf("after event %d: %v", event, err)
 	}
 	defer res.Body.Close()
-	if body, _ := io.ReadAll(res.Body); res.StatusCode != http.StatusOK {
+	body, _ := io.ReadAll(res.Body)
+	if res.StatusCode != http.StatusOK {
 		t.Fatalf("after event %d: %s", event, body)
 	}
 }
