@@ -1,65 +1,61 @@
 package gateway
 
 import (
-	"cmp"
 	"context"
-	"slices"
 
 	"headwater/gateway/border"
+	"headwater/gateway/internal/crossaliases"
 	"headwater/graph"
 	"headwater/internal/shared"
+	"headwater/region/bus"
 )
 
-// addRivals sets Schema.Rivals in the schemas of all regions, which have all names of their nodes.
-//
-// A region merges a name into the one table that its symlinks lead to. Only if it learns of the tables that other
-// regions' symlinks lead to can it keep them apart, as one server would.
-func (s *sharer) addRivals(ctx context.Context, index *border.Index, schemas map[string][]shared.Schema) error {
-	names := map[string][]graph.ID{}
-	for region, list := range schemas {
-		for _, schema := range list {
-			names[region] = append(names[region], schema.Name)
+// shareAliases makes regions agree on the aliases that are connected with some of their names; see package
+// crossaliases. It returns the nodes on the border that must be shared once more.
+func (s *sharer) shareAliases(
+	ctx context.Context, index *border.Index, names map[string][]graph.ID,
+) (again []graph.ID, _ error) {
+	// The aliases of one region lead to names that have further aliases in others.
+	stored, asked := map[graph.ID]shared.Aliases{}, map[graph.ID]bool{}
+	for len(names) > 0 {
+		answers, err := callEach(ctx, s.g, shared.AliasesAround, names)
+		if err != nil {
+			return nil, err
 		}
-	}
-	answers, err := callEach(ctx, s.g, shared.AliasTargets, names)
-	if err != nil {
-		return err
-	}
-	own, all := map[graph.ID][]graph.Name{}, map[graph.ID][]graph.Name{}
-	for _, a := range answers {
-		for name, targets := range a.value {
-			own[name], all[index.Node(name)] = targets, append(all[index.Node(name)], targets...)
-		}
-	}
-
-	// Different names may be one table.
-	var contested []graph.ID
-	for _, targets := range all {
-		slices.SortFunc(targets, graph.Name.Compare)
-		for i := 0; i < len(targets) && len(targets) > 1; i++ {
-			contested = append(contested, targets[i].ID())
-		}
-	}
-	if len(contested) == 0 {
-		return nil
-	}
-	nodes, err := s.read(ctx, graph.SortedSet(contested))
-	if err != nil {
-		return err
-	}
-	nodeOf := func(n graph.Name) graph.ID { return cmp.Or(nodes[n.ID()].ID, index.Node(n.ID())) }
-
-	for region, list := range schemas {
-		for i := range list {
-			name := list[i].Name
-			known := slices.Clone(own[name])
-			for _, target := range all[index.Node(name)] {
-				isKnown := slices.ContainsFunc(known, func(n graph.Name) bool { return nodeOf(n) == nodeOf(target) })
-				if len(known) > 0 && !isKnown && target.Region != region && nodeOf(target) != index.Node(name) {
-					known, list[i].Rivals = append(known, target), append(list[i].Rivals, target)
+		names = map[string][]graph.ID{}
+		for _, answer := range answers {
+			for _, a := range answer.value {
+				stored[a.From.ID()] = a
+				for _, end := range append(append(a.Own, a.Learned...), a.From) {
+					asked[end.ID()] = asked[end.ID()] || end.Region == answer.region
+					for region, name := range regionalNames(index, index.Node(end.ID())) {
+						if !asked[name] {
+							asked[name], names[region] = true, append(names[region], name)
+						}
+					}
 				}
 			}
 		}
 	}
-	return nil
+	_, err := callEach(ctx, s.g, shared.LearnAliases, crossaliases.Lessons(stored, index.Resolve))
+	return s.watchAliases(stored), err
+}
+
+// watchAliases makes the changes of names that are not on the border concern a node that their aliases connect them
+// with. It returns the nodes for which that is new: a name may have changed since it was read.
+func (s *sharer) watchAliases(stored map[graph.ID]shared.Aliases) (nodes []graph.ID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	extend := func(from, to graph.ID) {
+		if node, ok := s.nodes[bus.ShortID(from)]; ok && s.nodes[bus.ShortID(to)].IsZero() {
+			s.nodes[bus.ShortID(to)], nodes = node, append(nodes, node)
+		}
+	}
+	for from, a := range stored {
+		for _, to := range a.Own {
+			extend(from, to.ID())
+			extend(to.ID(), from)
+		}
+	}
+	return nodes
 }

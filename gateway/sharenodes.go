@@ -26,10 +26,16 @@ func regionalNames(index *border.Index, node graph.ID) iter.Seq2[string, graph.I
 // share tells regions the schemas of some nodes, and whether they exist. It returns those that must be
 // shared once more.
 func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
+	names := map[string][]graph.ID{}
 	for _, node := range nodes {
-		for _, name := range regionalNames(index, node) {
+		for region, name := range regionalNames(index, node) {
 			s.watch(name, node)
+			names[region] = append(names[region], name)
 		}
+	}
+	again, err := s.shareAliases(ctx, index, names)
+	if err != nil {
+		return nil, err
 	}
 	if err := s.shareSeries(ctx, index, nodes); err != nil {
 		return nil, err
@@ -63,9 +69,6 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 				again = append(again, node)
 			}
 		}
-	}
-	if err := s.addRivals(ctx, index, schemas); err != nil {
-		return nil, err
 	}
 	answers, err := callEach(ctx, s.g, shared.Learn, schemas)
 	var dropped []graph.ID

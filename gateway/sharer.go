@@ -171,7 +171,7 @@ func (s *sharer) watch(name, node graph.ID) bool {
 	return !known
 }
 
-// forget makes some regions forget the schemas of names that are not on the border. It returns those that have not answered.
+// forget makes some regions forget the schemas and aliases of names that are not on the border. It returns those that have not answered.
 func (s *sharer) forget(ctx context.Context, index *border.Index, regions []string) (rest []string, _ error) {
 	_, gaps := askRegions(ctx, s.g, regions, s.g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
 		if reason := f.Missing(); reason != "" {
@@ -179,13 +179,18 @@ func (s *sharer) forget(ctx context.Context, index *border.Index, regions []stri
 		}
 		names, err := shared.Learned.Call(ctx, f.link.Calls, true)
 		var gone []shared.Schema
+		var unshared []graph.ID
 		for _, name := range names {
 			if _, onBorder := index.Region(name); !onBorder {
 				gone = append(gone, shared.Schema{Name: name, Since: time.Now().UnixNano()})
+				unshared = append(unshared, name)
 			}
 		}
 		if len(gone) > 0 {
 			_, err = shared.Learn.Call(ctx, f.link.Calls, gone)
+		}
+		if len(gone) > 0 && err == nil {
+			_, err = s.shareAliases(ctx, index, map[string][]graph.ID{f.region.Name: unshared})
 		}
 		return true, ignoreOlder(err)
 	})

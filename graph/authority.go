@@ -36,6 +36,9 @@ const RuleOrigin = "rule"
 // SharedOrigin is that of the drops and writes of a data store that a region has learned from another one.
 const SharedOrigin = "region"
 
+// CycleOrigin is that of an alias from a name to itself, which makes it the name of a cycle of aliases.
+const CycleOrigin = SharedOrigin + "/cycle"
+
 // AuthorityOf returns the authority of a contribution, given its origin and the kind that it reports for its subject.
 func AuthorityOf(origin, kind string) Authority {
 	_, origin = splitMember(origin)

@@ -19,7 +19,7 @@ import (
 // Repeating a call changes nothing.
 func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Receipt, error) {
 	var targets []graph.ID // of flows
-	delegated := map[graph.ID]bool{}
+	delegated := map[graph.ID]shared.Standing{}
 	for i := range list {
 		d := &list[i]
 		if err := declared.Check(d); err != nil {
@@ -27,7 +27,7 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 		}
 		crosses := !d.From.IsZero() && d.From.Region != n.options.Region
 		if crosses && d.Kind == graph.JobDeclaration && n.reconciler.Delegation != nil {
-			crosses, delegated[d.Of.ID()] = false, true
+			crosses, delegated[d.Of.ID()] = false, shared.Delegated
 		}
 		if d.Of.Region != n.options.Region || crosses {
 			return ingest.Receipt{}, &graph.BadInputError{What: fmt.Sprintf("region: must be %q", n.options.Region)}
@@ -37,7 +37,7 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 		}
 	}
 	if len(delegated) > 0 {
-		if _, err := n.concludeJobs(ctx, shared.JobConclusions{Delegated: delegated}); err != nil {
+		if _, err := n.concludeJobs(ctx, shared.JobConclusions{Standings: delegated}); err != nil {
 			return ingest.Receipt{}, err
 		}
 	}

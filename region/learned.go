@@ -39,8 +39,8 @@ type learnedSchemas struct {
 	History []learnedSchema `json:"history"`
 	// Same is the ID of another node of the region that is the same data store, if any.
 	Same string `json:"same,omitempty"`
-	// Rivals are those of shared.Schema. They are stored under the name itself, which then resolves to no other.
-	Rivals []graph.Name `json:"rivals,omitempty"`
+	// Aliases are the targets that the name has in other regions. They are stored under the name itself.
+	Aliases []graph.Name `json:"aliases,omitempty"`
 }
 
 // A learnedSchema counts from a time on. Without columns, the region's own do.
@@ -82,7 +82,8 @@ func (n *Node) Share(s *call.Server) {
 	shared.Learned.Handle(s, n.learnedNames)
 	shared.FindSeries.Handle(s, n.findSeries)
 	shared.LearnSeries.Handle(s, n.learnSeries)
-	shared.AliasTargets.Handle(s, n.aliasTargets)
+	shared.AliasesAround.Handle(s, n.aliasesAround)
+	shared.LearnAliases.Handle(s, n.learnAliases)
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)
@@ -167,9 +168,6 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		if err != nil {
 			return nil, err
 		}
-		if err := learnRivals(ctx, v, &d, s); err != nil {
-			return nil, err
-		}
 		if isJoined {
 			joined = append(joined, node)
 		}
@@ -184,11 +182,16 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 			dropped = append(dropped, s.Name)
 		}
 	}
+	return dropped, n.appendLearned(ctx, d)
+}
+
+// appendLearned appends what has been learned, if anything.
+func (n *Node) appendLearned(ctx context.Context, d log.Delivery) error {
 	if len(d.Events) == 0 {
-		return dropped, nil
+		return nil
 	}
 	if err := n.CanAppend(); err != nil {
-		return nil, err
+		return err
 	}
 	n.learning.any.Store(true)
 	write := func() (uint64, error) {
@@ -198,7 +201,7 @@ func (n *Node) learn(ctx context.Context, schemas []shared.Schema) (dropped []gr
 		}
 		return offset, err
 	}
-	return dropped, n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
+	return n.reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
 }
 
 // learnSchema adds a schema of a node to the state, unless derivations have it already or do not need it.
@@ -280,7 +283,7 @@ func (n *Node) learnedNames(context.Context, bool) (names []graph.ID, err error)
 		}
 		if err != nil {
 			err = fmt.Errorf("%s: %w", key, err)
-		} else if l.current() != nil || l.Same != "" || l.Rivals != nil {
+		} else if l.current() != nil || l.Same != "" || l.Aliases != nil {
 			names = append(names, name)
 		}
 		return err == nil

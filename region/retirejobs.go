@@ -25,7 +25,8 @@ func (n *Node) RetireJobs(ctx context.Context, q undo.Retirement, apply bool) (r
 		if err != nil {
 			return result, err
 		}
-		if record.Activity != graph.Active && record.DeletedAt() == 0 {
+		if record.Activity != graph.Active && record.DeletedAt() == 0 &&
+			!n.reconciler.Delegation.IsActiveElsewhere(record.Subject.ID()) {
 			idle = append(idle, record.Subject.ID())
 		}
 	}

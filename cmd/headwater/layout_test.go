@@ -128,11 +128,12 @@ var layout = map[string][]string{
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
-	"internal/retry":             {},
-	"internal/call":              {},
-	"internal/cachefile":         {},
-	"gateway/internal/crossjobs": {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/shared"},
-	"internal/shared":            {"graph/plan", "graph", "internal/call", "internal/doubt"},
+	"internal/retry":                {},
+	"internal/call":                 {},
+	"internal/cachefile":            {},
+	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/shared"},
+	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/shared"},
+	"internal/shared":               {"graph/plan", "graph", "internal/call", "internal/doubt"},
 	// Previews and retractions.
 	"internal/undo":           {"graph", "internal/call"},
 	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/undo"},
@@ -199,7 +200,7 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
+	"gateway":              {"gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/remote"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},

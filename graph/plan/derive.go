@@ -185,7 +185,7 @@ func (d *deriver) addDataset(ds *graph.Dataset, rank uint8) {
 	}
 	d.addFacts(d.memory.ID(ds.Name), rank, f)
 	for _, a := range ds.Aliases {
-		if from, to := d.memory.ID(a.From), d.memory.ID(a.To); from != to {
+		if from, to := d.memory.ID(a.From), d.memory.ID(a.To); from != to || d.origin == graph.CycleOrigin {
 			d.aliases = append(d.aliases, [2]graph.ID{from, to})
 		}
 	}

@@ -62,8 +62,8 @@ const timeless = 1
 // sameListing is how many nanoseconds apart the items of one scan may be dated, which keeps their order.
 const sameListing = 1_000_000
 
-// concludedOrigins are those of what a region concludes from reports, which is no further change.
-var concludedOrigins = []string{graph.JoinOrigin, graph.RuleOrigin, graph.SeriesOrigin, graph.SharedOrigin}
+// concludedOrigins are the systems of what a region concludes from reports, which is no further change.
+var concludedOrigins = []string{graph.JoinOrigin, graph.RuleOrigin, graph.SharedOrigin}
 
 // lastChange returns the latest change of what is reported under any name of a node. It returns false if there is nothing
 // left of it.
@@ -76,7 +76,7 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	}
 	err = v.rows.Contributions(ctx, keys, func(contribution *plan.Contribution) error {
 		began, changed, err := contribution.Changed()
-		if err != nil || changed <= timeless || slices.Contains(concludedOrigins, contribution.Record.Origin) {
+		if err != nil || changed <= timeless || slices.Contains(concludedOrigins, graph.System(contribution.Record.Origin)) {
 			return err
 		}
 		if !ok || began < first {

@@ -101,25 +101,26 @@ func StoredDeletions(v View, name graph.ID) (plan.Deletions, error) {
 	return own.rows.Deletions(name)
 }
 
-// StoredAliases returns a name and those that it is directly an alias of. If there are none, it returns no name either.
-func StoredAliases(ctx context.Context, v View, id graph.ID) (name graph.Name, targets []graph.Name, _ error) {
+// StoredAliases returns the aliases of a store as they were reported.
+func StoredAliases(v View) (AliasReader, error) {
 	own, ok := v.(*rowView)
 	if !ok {
-		return name, nil, ErrNoHistory
+		return nil, ErrNoHistory
 	}
-	ids, err := own.rows.AliasTargets(id)
-	if err != nil || len(ids) == 0 {
-		return name, nil, err
+	return own.rows, nil
+}
+
+// StoredNames returns the names with some IDs, whichever nodes they resolve to.
+func StoredNames(ctx context.Context, v View, ids []graph.ID) (map[graph.ID]graph.Name, error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return nil, ErrNoHistory
 	}
-	err = own.rows.Names(ctx, graph.SortedSet(append(slices.Clip(ids), id)), func(of graph.ID, n graph.Name) error {
-		if of == id {
-			name = n
-		} else {
-			targets = append(targets, n)
-		}
+	names := map[graph.ID]graph.Name{}
+	return names, own.rows.Names(ctx, graph.SortedSet(slices.Clone(ids)), func(id graph.ID, n graph.Name) error {
+		names[id] = n
 		return nil
 	})
-	return name, targets, err
 }
 
 // StoredFacet returns the latest facet of one name, whichever node that resolves to, or nil.

@@ -23,7 +23,7 @@ type AliasReader interface {
 //  1. A name without aliases resolves to itself.
 //  2. An alias resolves to whatever its target resolves to.
 //  3. The names in a cycle of aliases resolve to the same node: the one that aliases from the cycle to other names lead
-//     to, or the name with the smallest ID if there are none.
+//     to, or if there are none, the name with the smallest ID. Names that are aliases of themselves come first.
 //  4. A name whose aliases lead to several nodes is ambiguous and resolves to itself. In a cycle, this applies to all
 //     names.
 //
@@ -123,10 +123,14 @@ func (s *aliasSearch) closeCycle(from int) error {
 	names := s.stack[from:]
 	s.stack = s.stack[:from]
 	var outside []graph.ID // the nodes that aliases to names outside the cycle lead to
+	var marked []graph.ID
 	for _, n := range names {
 		targets, err := s.resolver.targets(n)
 		if err != nil {
 			return err
+		}
+		if slices.Contains(targets, n) {
+			marked = append(marked, n)
 		}
 		for _, t := range targets {
 			if node := s.resolver.nodes[t]; !slices.Contains(names, t) && !slices.Contains(outside, node) {
@@ -134,10 +138,13 @@ func (s *aliasSearch) closeCycle(from int) error {
 			}
 		}
 	}
+	if marked == nil {
+		marked = names
+	}
 	for _, n := range names {
 		switch len(outside) {
 		case 0:
-			s.resolver.nodes[n] = slices.MinFunc(names, graph.ID.Compare)
+			s.resolver.nodes[n] = slices.MinFunc(marked, graph.ID.Compare)
 		case 1:
 			s.resolver.nodes[n] = outside[0]
 		default:

@@ -96,7 +96,11 @@ func OfJob(names []*History) *History {
 			continue
 		}
 		last := &job.Runs[len(job.Runs)-1]
-		if p.End == 0 && last.isMoment() || p.End-p.Start > last.End-last.Start && last.End != 0 {
+		if p.ID == last.ID && (p.End == 0) != (last.End == 0) { // its start and its end have reached different regions
+			if last.End == 0 {
+				last.End, last.State = p.End, p.State
+			}
+		} else if p.End == 0 && last.isMoment() || p.End-p.Start > last.End-last.Start && last.End != 0 {
 			*last, p.Run = p.Run, *last
 		} else if last.isMoment() && p.isMoment() {
 			last.Start, last.End = p.End, p.End

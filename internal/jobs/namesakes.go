@@ -155,6 +155,19 @@ func (x *Examination) SpansRegions(id graph.ID) bool {
 	})
 }
 
+// IsActiveElsewhere reports whether another region than that of a process has an active report of its job.
+func (x *Examination) IsActiveElsewhere(id graph.ID) bool {
+	p := x.process(id)
+	isActive := func(r *report) bool {
+		own := r.records[0]
+		return own.Subject.Region != p.memberOf(id).name.Region && own.Activity == graph.Active && own.DeletedAt() == 0
+	}
+	return slices.ContainsFunc(x.Concerned(id), func(other graph.ID) bool {
+		q := x.process(other)
+		return x.jobOf(q) == x.jobOf(p) && slices.ContainsFunc(q.reports, isActive)
+	})
+}
+
 // Basis returns the data stores that a process has ever written, and the job of its stored alias, if it has one.
 func (x *Examination) Basis(id graph.ID) (written []graph.ID, job graph.Name) {
 	p := x.process(id)

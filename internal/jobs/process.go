@@ -114,6 +114,8 @@ type output struct {
 	// names has the last part of the table's name. If the report has filled a table and renamed it, it has that name too.
 	names   []string
 	creates bool
+	// spellings are the short names under which a report writes the table, and their aliases in it.
+	spellings []string
 }
 
 func compareNames(a, b *process) int {
@@ -392,6 +394,10 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 			r.outputs[table] = o
 		}
 		o.names, o.creates = append(o.names, shortName(w.Name.Name)), o.creates || w.Lifecycle == "CREATE"
+		o.spellings = append(o.spellings, shortName(w.Name.Name))
+		for _, a := range w.Aliases {
+			o.spellings = append(o.spellings, shortName(a.To.Name))
+		}
 		if !w.RenamedFrom.IsZero() {
 			o.names = append(o.names, shortName(w.RenamedFrom.Name))
 		}

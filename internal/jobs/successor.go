@@ -20,6 +20,9 @@ func (x *Examination) takenOver(p *process, old *report, q *process, next *repor
 	if len(old.runs) == 0 || next.authority != graph.ByRun || !next.beginsAfter(old) {
 		return 0
 	}
+	if len(old.aliases) > 0 && !old.outputs[table].isCalledLike(next.outputs[table]) {
+		return 0 // its end would withdraw aliases, which may be all that makes the two tables one
+	}
 	first, last := next.runs[0], next.runs[len(next.runs)-1]
 	if skipped.Last(x.graph.Facet(p.id, skipped.FacetName)) >= first {
 		return 0 // the two are branches of one DAG
@@ -44,6 +47,11 @@ func (x *Examination) takenOver(p *process, old *report, q *process, next *repor
 		return 0
 	}
 	return first
+}
+
+// isCalledLike reports whether two reports have the same short name for a table.
+func (o *output) isCalledLike(other *output) bool {
+	return slices.ContainsFunc(o.spellings, func(name string) bool { return slices.Contains(other.spellings, name) })
 }
 
 // beginsAfter reports whether all runs of a report, also those that have expired, are later than those of another.

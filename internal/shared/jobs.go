@@ -52,7 +52,7 @@ type JobAnswer struct {
 type JobReports struct {
 	Contributions []*plan.Contribution
 	Facets        map[string][]byte
-	Delegated     bool
+	Standing      Standing
 }
 
 // A StoreUse has the processes that have ever written a data store, and whether another one reads it.
@@ -63,7 +63,18 @@ type StoreUse struct {
 
 // JobConclusions are about the processes of one region.
 type JobConclusions struct {
-	Deltas []graph.Delta
-	// Delegated has the processes that gateways decide about from now on (true), or no longer (false).
-	Delegated map[graph.ID]bool
+	Deltas    []graph.Delta
+	Standings map[graph.ID]Standing
 }
+
+// A Standing is what a region knows about the relation of a process to other regions. It is stored.
+type Standing uint8
+
+// The standings.
+const (
+	// Local is for a process that its region decides about, and Delegated for one that gateways decide about.
+	Local Standing = iota
+	Delegated
+	// ActiveElsewhere is Delegated for a job that another region has an active report of. It must not be retired.
+	ActiveElsewhere
+)

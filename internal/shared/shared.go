@@ -17,8 +17,6 @@ const (
 	Learn call.Method[[]Schema, []graph.ID] = "learn"
 	// Learned returns the names whose schemas it has from other regions.
 	Learned call.Method[bool, []graph.ID] = "learned"
-	// AliasTargets returns the names that its own reports make some names aliases of.
-	AliasTargets call.Method[[]graph.ID, map[graph.ID][]graph.Name] = "alias-targets"
 	// Lives returns what it has itself seen of some names, in their order.
 	Lives call.Method[[]graph.ID, []Life] = "lives"
 	// Settle tells it what all regions together have seen of some names.
@@ -49,8 +47,6 @@ type Schema struct {
 	Since int64
 	// Same, unless zero, is another name that the region has for it. Only a second region may know that the two are one.
 	Same graph.ID
-	// Rivals are the data stores that other regions make it an alias of, if the region makes it one of another.
-	Rivals []graph.Name
 }
 
 // A Life says when a data store was last dropped and last written, in nanoseconds since 1970. 0 is never.

@@ -93,23 +93,33 @@ func (g *remoteGraph) conclude(nodes []graph.ID) Result {
 		if x.Err != nil {
 			x = jobs.NewExamination(g)
 		}
-		spans, deltas := x.SpansRegions(id), x.Deltas(id)
+		standing, deltas := standingOf(x, id), x.Deltas(id)
 		written, job := x.Basis(id)
-		wasDelegated := g.reports[id].Delegated
-		isCurrent := spans == wasDelegated && (!spans || len(deltas) == 0)
+		wasDelegated := g.reports[id].Standing != shared.Local
+		isCurrent := standing == g.reports[id].Standing && (!wasDelegated || len(deltas) == 0)
 		if x.Err != nil || isCurrent || wasDelegated && g.needsMissing(append(slices.Clip(written), id, job.ID())) {
 			continue
 		}
 
 		c := result.Conclusions[g.regionOf[id]]
-		if c.Delegated == nil {
-			c.Delegated = map[graph.ID]bool{}
+		if c.Standings == nil {
+			c.Standings = map[graph.ID]shared.Standing{}
 		}
-		c.Deltas, c.Delegated[id] = append(c.Deltas, deltas...), spans
+		c.Deltas, c.Standings[id] = append(c.Deltas, deltas...), standing
 		result.Conclusions[g.regionOf[id]], result.Stores = c, append(result.Stores, written...)
 	}
 	result.Stores = graph.SortedSet(result.Stores)
 	return result
+}
+
+func standingOf(x *jobs.Examination, process graph.ID) shared.Standing {
+	switch {
+	case !x.SpansRegions(process):
+		return shared.Local
+	case x.IsActiveElsewhere(process):
+		return shared.ActiveElsewhere
+	}
+	return shared.Delegated
 }
 
 // needsMissing reports whether a missing region has a part of one of some nodes.

@@ -36,8 +36,8 @@ func clusterOf(stored map[string][]shared.Job) (*Cluster, *[]shared.JobQuery) {
 				if slices.Contains(q.Find, j.ID) {
 					a.Found = append(a.Found, j)
 				}
-				if slices.Contains(q.Read, j.ID) {
-					a.Reports[j.ID] = shared.JobReports{Delegated: j.Delegated}
+				if slices.Contains(q.Read, j.ID) && j.Delegated {
+					a.Reports[j.ID] = shared.JobReports{Standing: shared.Delegated}
 				}
 			}
 			asked, answers[region] = append(asked, q), a
@@ -70,8 +70,8 @@ func TestJobIsHandedBackUnlessItsOtherRegionIsMissing(t *testing.T) {
 		c.Missing = missing
 		c.Index.AddFrom("ap", lonely.Name)
 		result, err := c.Examine(t.Context(), nil, stored)
-		delegated, changes := result.Conclusions["eu"].Delegated[lonely.ID]
-		if err != nil || delegated || changes != (missing == nil) {
+		standing, changes := result.Conclusions["eu"].Standings[lonely.ID]
+		if err != nil || standing != shared.Local || changes != (missing == nil) {
 			t.Errorf("without %v: %v, %v", missing, result, err)
 		}
 	}

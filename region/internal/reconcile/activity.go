@@ -129,7 +129,7 @@ func (a *activities) conclude(g *jobGraph, job graph.ID) (deltas []graph.Delta) 
 		d := graph.Delta{Task: graph.SetActivity, Subject: r.Subject, Origin: r.Origin}
 		if state != graph.Active && r.DeletedAt() == 0 {
 			d.Activity, d.Time = state, since
-			if retires && reported-since >= after {
+			if retires && reported-since >= after && !a.reconciler.Delegation.IsActiveElsewhere(r.Subject.ID()) {
 				d = graph.Delta{Subject: r.Subject, Origin: r.Origin, State: graph.Deleting, Time: since + after}
 			} else if retires {
 				a.agenda.Postpone(r, calendar.DayOf(since)+calendar.DayOf(after), false)

@@ -16,7 +16,7 @@ import (
 	"headwater/region/log"
 )
 
-// The state of the log has a key for each delegated process: this prefix and its ID.
+// The state of the log has a key for each delegated process: this prefix and its ID. The value is its standing.
 const delegatedPrefix, delegatedEnd = "delegated/", "delegated0"
 
 // maxChangedJobs is how many changes are kept for a gateway that has stopped asking.
@@ -28,25 +28,32 @@ type Delegation struct {
 	reconciler *Reconciler
 
 	mu        sync.Mutex // guards the fields below
-	delegated map[graph.ID]bool
+	delegated map[graph.ID]shared.Standing
 	// changed has the processes for the call that has cursor. It is nil while no gateway asks.
 	changed map[graph.ID]bool
 	cursor  string
 }
 
 func openDelegation(r *Reconciler) (_ *Delegation, err error) {
-	d := &Delegation{reconciler: r, delegated: map[graph.ID]bool{}}
+	d := &Delegation{reconciler: r, delegated: map[graph.ID]shared.Standing{}}
 	state := r.options.Log.BeginReading()
-	state.Scan(delegatedPrefix, delegatedEnd, func(key string, _ []byte) bool {
+	state.Scan(delegatedPrefix, delegatedEnd, func(key string, value []byte) bool {
 		var id graph.ID
 		id, err = graph.ParseID(strings.TrimPrefix(key, delegatedPrefix))
-		d.delegated[id] = true
+		d.delegated[id] = shared.Standing(value[0])
 		return err == nil
 	})
 	return d, cmp.Or(err, state.Err())
 }
 
-func (d *Delegation) has(process graph.ID) bool {
+func (d *Delegation) has(process graph.ID) bool { return d.standing(process) != shared.Local }
+
+// IsActiveElsewhere reports whether the job of a process is active in another region. d may be nil.
+func (d *Delegation) IsActiveElsewhere(process graph.ID) bool {
+	return d != nil && d.standing(process) == shared.ActiveElsewhere
+}
+
+func (d *Delegation) standing(process graph.ID) shared.Standing {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.delegated[process]
@@ -56,7 +63,7 @@ func (d *Delegation) has(process graph.ID) bool {
 func (d *Delegation) note(id graph.ID, why reason) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.changed != nil && id.Kind() == graph.ProcessKind && (why == reportsOther || d.delegated[id]) {
+	if d.changed != nil && id.Kind() == graph.ProcessKind && (why == reportsOther || d.delegated[id] != shared.Local) {
 		d.changed[id] = true
 	}
 	if len(d.changed) > maxChangedJobs {
@@ -84,7 +91,10 @@ func (d *Delegation) Changed(ctx context.Context, c shared.JobCursor) (a shared.
 	d.mu.Lock()
 	changed, isFirst := d.changed, c.Last == ""
 	if isFirst {
-		changed = maps.Clone(d.delegated)
+		changed = map[graph.ID]bool{}
+		for id := range d.delegated {
+			changed[id] = true
+		}
 	}
 	a.Lost = !isFirst && c.Last != d.cursor
 	d.changed, d.cursor = map[graph.ID]bool{}, c.Next
@@ -153,7 +163,9 @@ func (d *Delegation) Read(ctx context.Context, q shared.JobQuery) (a shared.JobA
 			for _, name := range jobs.Facets {
 				facets[name] = g.Facet(id, name)
 			}
-			a.Reports[id] = shared.JobReports{Contributions: g.Contributions(id), Facets: facets, Delegated: d.has(id)}
+			a.Reports[id] = shared.JobReports{
+				Contributions: g.Contributions(id), Facets: facets, Standing: d.standing(id),
+			}
 		}
 		for _, name := range q.Stores {
 			node := g.resolve(name)
@@ -170,10 +182,10 @@ func (d *Delegation) Read(ctx context.Context, q shared.JobQuery) (a shared.JobA
 func (d *Delegation) Conclude(ctx context.Context, c shared.JobConclusions) (offset uint64, _ error) {
 	r := d.reconciler
 	state := r.options.Log.BeginBeside()
-	for id, isDelegated := range c.Delegated {
+	for id, standing := range c.Standings {
 		key := delegatedPrefix + id.String()
-		if isDelegated {
-			state.Set(key, []byte{1})
+		if standing != shared.Local {
+			state.Set(key, []byte{byte(standing)})
 		} else {
 			state.Set(key, nil)
 		}
@@ -185,8 +197,8 @@ func (d *Delegation) Conclude(ctx context.Context, c shared.JobConclusions) (off
 		if offset, err = r.options.Log.AppendDelivery(ctx, log.Delivery{Events: events, State: state}); err != nil {
 			return 0, err
 		}
-		for id, isDelegated := range c.Delegated {
-			d.set(id, isDelegated)
+		for id, standing := range c.Standings {
+			d.set(id, standing)
 		}
 		return offset, nil
 	}
@@ -195,17 +207,17 @@ func (d *Delegation) Conclude(ctx context.Context, c shared.JobConclusions) (off
 }
 
 // set changes who decides about a process. Whoever that is examines it again: it may have changed since it was read.
-func (d *Delegation) set(process graph.ID, isDelegated bool) {
+func (d *Delegation) set(process graph.ID, standing shared.Standing) {
 	d.mu.Lock()
 	was := d.delegated[process]
-	d.delegated[process] = true
-	if !isDelegated {
+	d.delegated[process] = standing
+	if standing == shared.Local {
 		delete(d.delegated, process)
 	}
 	d.mu.Unlock()
-	if !isDelegated {
+	if standing == shared.Local {
 		d.reconciler.mark(d.reconciler.jobs, item{process, reportsOther}, Now)
-	} else if !was {
+	} else if was == shared.Local {
 		d.note(process, reportsOther)
 	}
 }

@@ -96,6 +96,7 @@ func (r *Reconciler) append(added []followUp, write func() (uint64, error)) (las
 	for i := range added {
 		added[i].offset, added[i].cause = last-uint64(len(added)-1-i), r.causeLocked(added[i].cause)
 	}
+	r.appended.Add(uint64(len(added)))
 	r.followUps.list = append(r.followUps.list, added...)
 	return last, nil
 }

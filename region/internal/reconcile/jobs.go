@@ -112,7 +112,7 @@ func (r *Reconciler) examineJobs(ctx context.Context, b *batch) error {
 	if err != nil {
 		return err
 	}
-	return b.conclude(ctx, b.withoutCycles(deltas), nil)
+	return b.conclude(ctx, b.withoutRepeats(deltas), nil)
 }
 
 // jobMatters implements stage.matters.

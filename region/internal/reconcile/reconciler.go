@@ -6,6 +6,7 @@
 //
 //	recovery    finds the pending nodes again after a restart           recovery.go
 //	rules       gives stored names the aliases of changed naming rules  Options.ApplyRules
+//	cycles      chooses the name of a cycle of aliases                  aliascycles.go
 //	renamed     deletes jobs that now report under another name         renamed.go
 //	variants    decides which earlier runs of a job still count         variants.go
 //	jobs        joins the processes that are one job                    jobs.go
@@ -26,7 +27,7 @@
 //     been applied. It takes its nodes in the order of their IDs.
 //  5. The log is not trimmed beyond the saved settled offset (checkpoint.go), so it has all entries from which pending
 //     work can follow. If it has not, everything is examined again.
-//  6. One cause leads to the same conclusion only a few times, so its work ends (cycles.go).
+//  6. One cause leads to the same conclusion only a few times, so its work ends (repeats.go).
 package reconcile
 
 import (
@@ -140,6 +141,8 @@ type Reconciler struct {
 	// appending is held while follow-ups are appended and registered, so that none is planned before its cause is
 	// known.
 	appending sync.Mutex
+	// appended counts the follow-ups.
+	appended atomic.Uint64
 
 	mu               sync.Mutex // guards the fields below
 	applied, settled uint64
@@ -160,6 +163,7 @@ func New(o Options) (*Reconciler, error) {
 	}
 	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})
 	r.rules = r.addStage(&stage{doing: "joining the names of a server", examine: r.applyRules})
+	r.addStage(&stage{doing: "naming cycles", dirty: dirtyAliases, examine: r.examineCycles, matters: r.cycleMatters})
 	r.renamer = newRenamer(r)
 	if o.Jobs {
 		r.variants = r.addStage(&stage{

@@ -110,21 +110,34 @@ func (r *Reconciler) firstDue(target uint64, skipped []*stage) (first *stage, du
 // pass examines nodes of one stage, a batch at a time.
 func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error {
 	for ids := range slices.Chunk(nodes, batchSize) {
-		began, before := time.Now(), r.logEnd()
+		began, before := time.Now(), r.eventCount()
 		b := r.take(s, ids)
 		err := s.examine(ctx, b)
-		applied := r.finish(s, err != nil)
+		r.finish(s, err != nil)
 		if err != nil {
 			return err
 		}
 
 		// Only the pace depends on the clock. The time in which the batch waited for its conclusions does not count.
-		last := r.logEnd()
-		if applied < last || last >= before+busyIntake {
+		if r.hasUnappliedEvents() || r.eventCount() >= before+busyIntake {
 			r.pause(ctx, pauseFactor*(time.Since(began)-b.waited))
 		}
 	}
 	return nil
+}
+
+// eventCount grows with each entry of the log that is not a follow-up.
+func (r *Reconciler) eventCount() uint64 {
+	appended := r.appended.Load()
+	return r.logEnd() - appended
+}
+
+// hasUnappliedEvents reports whether such entries wait to be applied.
+func (r *Reconciler) hasUnappliedEvents() bool {
+	last := r.logEnd()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return last > r.applied+uint64(len(r.followUps.after(r.applied)))
 }
 
 // pause leaves the cores to intake for a while, unless somebody waits for the reconciler.
@@ -162,8 +175,8 @@ func (r *Reconciler) take(s *stage, ids []graph.ID) *batch {
 	return b
 }
 
-// finish ends the examination that take has begun, and returns the position that has been applied.
-func (r *Reconciler) finish(s *stage, failed bool) (applied uint64) {
+// finish ends the examination that take has begun.
+func (r *Reconciler) finish(s *stage, failed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if failed {
@@ -175,7 +188,6 @@ func (r *Reconciler) finish(s *stage, failed bool) (applied uint64) {
 	if len(s.pending) == 0 { // a map does not shrink, and iterating over it takes as long as when it was full
 		s.pending = map[graph.ID]work{}
 	}
-	return r.applied
 }
 
 // A batch has nodes that a stage examines together.

@@ -1,7 +1,6 @@
 package reconcile
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -70,7 +69,7 @@ func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
 	if err != nil {
 		return err
 	}
-	return b.conclude(ctx, b.withoutCycles(deltas), nil)
+	return b.conclude(ctx, b.withoutRepeats(deltas), nil)
 }
 
 // variantsMatter implements stage.matters.
@@ -161,49 +160,69 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 	return deltas, nil
 }
 
-// aliasesIn returns the aliases that some contents report, with a zero name for one that has several targets. The graph
-// has them only while their variant counts, so a conclusion that relied on the graph would undo its own evidence.
-func aliasesIn(contents map[uint64]*graph.Content) map[graph.Name]graph.Name {
-	targets := map[graph.Name]graph.Name{}
-	for _, c := range contents {
-		for _, d := range slices.Concat(c.Reads, c.Writes) {
-			for _, a := range d.Aliases {
-				if other, known := targets[a.From]; known && other != a.To {
-					a.To = graph.Name{}
-				}
-				targets[a.From] = a.To
-			}
-		}
-	}
-	return targets
+// ownAliases are those that the runs of a job report, with a zero name for one that has several targets.
+//
+// The graph has an alias only while its variant counts, so a conclusion that relied on the graph could undo its own
+// evidence, or that of another job. A job whose runs differ in their aliases is therefore judged by these alone.
+type ownAliases struct {
+	targets map[graph.Name]graph.Name
+	differ  bool
 }
 
-// nodeOf returns the data store that a name in a run is, given the result of aliasesIn.
-func (g *jobGraph) nodeOf(name graph.Name, aliases map[graph.Name]graph.Name) graph.ID {
-	for range len(aliases) + 1 { // they may form a cycle
-		target, isAlias := aliases[name]
-		if !isAlias {
-			return g.Resolve(name)
+func aliasesIn(contents map[uint64]*graph.Content) ownAliases {
+	own, shapes := ownAliases{targets: map[graph.Name]graph.Name{}}, map[graph.Alias]int{}
+	for _, c := range contents {
+		reported := map[graph.Alias]bool{}
+		for _, d := range slices.Concat(c.Reads, c.Writes) {
+			for _, a := range d.Aliases {
+				reported[a] = true
+			}
 		}
-		name = cmp.Or(target, name)
+		for a := range reported {
+			shapes[a]++
+		}
 	}
-	return name.ID()
+	for a, n := range shapes {
+		if _, known := own.targets[a.From]; known {
+			a.To = graph.Name{}
+		}
+		own.targets[a.From], own.differ = a.To, own.differ || n < len(contents)
+	}
+	return own
+}
+
+// follow returns the name that the aliases of a name lead to. It returns the name itself if they form a cycle.
+func (own ownAliases) follow(name graph.Name) graph.Name {
+	at := name
+	for range len(own.targets) + 1 {
+		if own.targets[at].IsZero() {
+			return at
+		}
+		at = own.targets[at]
+	}
+	return name
+}
+
+// nodeOf returns the data store that a name in a run is.
+func (r *Reconciler) nodeOf(g *jobGraph, name graph.Name, own ownAliases) graph.ID {
+	name = own.follow(name)
+	if own.differ {
+		return name.ID()
+	}
+	if r.options.SameAs == nil {
+		return g.Resolve(name)
+	}
+	node, err := r.options.SameAs(g.Resolve(name))
+	g.fail(err)
+	return node
 }
 
 // shapeOf returns the data stores of a content. If it lacks inputs or outputs, those of its SQL are added.
-func (r *Reconciler) shapeOf(
-	g *jobGraph, subject graph.Name, c *graph.Content, aliases map[graph.Name]graph.Name,
-) *variants.Shape {
+func (r *Reconciler) shapeOf(g *jobGraph, subject graph.Name, c *graph.Content, aliases ownAliases) *variants.Shape {
 	shape := &variants.Shape{Detailed: c.SQL != ""}
 	read, written := map[graph.Name]bool{}, map[graph.Name]bool{}
 	storeOf := func(name graph.Name) variants.Store {
-		s := variants.Store{Name: name, Node: g.nodeOf(name, aliases)}
-		if r.options.SameAs != nil {
-			var err error
-			s.Node, err = r.options.SameAs(s.Node)
-			g.fail(err)
-		}
-		return s
+		return variants.Store{Name: name, Node: r.nodeOf(g, name, aliases)}
 	}
 	addInput := func(name graph.Name) {
 		if !read[name] {
@@ -220,7 +239,7 @@ func (r *Reconciler) shapeOf(
 			shape.Detailed = shape.Detailed || w.Lineage != nil && (w.Lineage.Complete || len(w.Lineage.Columns) > 0)
 			if w.Lifecycle != graph.LifecycleDrop && !written[w.Name] {
 				out := storeOf(w.Name)
-				out.Dropped = g.Dropped(g.nodeOf(w.Name, aliases))
+				out.Dropped = g.Dropped(g.Resolve(aliases.follow(w.Name)))
 				shape.Writes, written[w.Name] = append(shape.Writes, out), true
 			}
 		}
@@ -248,7 +267,7 @@ func (r *Reconciler) editsOf(g *jobGraph, contributions []*plan.Contribution) (e
 			return nil, err
 		}
 		nodesOf := func(report plan.Report) (nodes []graph.ID) {
-			shape := r.shapeOf(g, c.Record.Subject, report.Content, nil)
+			shape := r.shapeOf(g, c.Record.Subject, report.Content, ownAliases{})
 			for _, s := range slices.Concat(shape.Reads, shape.Writes) {
 				nodes = append(nodes, s.Node)
 			}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"headwater/internal/longtest"
 )
 
 func TestBorderWithoutARuleIsNotSilent(t *testing.T) {
@@ -68,4 +70,31 @@ func TestProducerCannotReachAnotherRegionsTableWithoutARule(t *testing.T) {
 	eu.send(batch(ran("other", 0, nil, platform{namespace: "region://us/" + p.namespace}.tables("mart.fares"))))
 	g.expectAt(g.url, "producers:[map[name:own]]", `{ node(of: %s) { ... on DataStore { producers { name } } } }`,
 		refTo(p.namespace, "ferry.mart.fares"))
+}
+
+// Jobs report random symlinks among a few tables, which form chains, forks and cycles, and then others.
+func TestTangledSymlinksResolveAsOnOneServer(t *testing.T) {
+	t.Parallel()
+	p := newPlatform("db")
+	s := newSpread(t, 2, p.namespace)
+	for day := 8; day > 0; day-- {
+		var events []any
+		for schema := range longtest.Size(150, 30) {
+			table := func() object { return p.table(fmt.Sprintf("s%d.t%d", schema, s.random.IntN(5))) }
+			output := table()
+			output["facets"] = object{"symlinks": object{"identifiers": []object{table()}}}
+			job := fmt.Sprintf("s%d.j%d", schema, s.random.IntN(6))
+			events = append(events, ran(job, day, []object{table()}, []object{output}))
+		}
+		s.send(batch(events...), jobOf)
+	}
+	s.settle()
+	s.alone.settle()
+	const query = `{ search(query: "", kinds: [DATASTORE], first: 1000) { nodes { name
+		... on DataStore { producers { name } consumers { name } } } } }`
+	want, got := newRespondent(t, s.alone.url).answer(query), newRespondent(t, s.url).answer(query)
+	if want.(object)["errors"] != nil {
+		t.Fatal(want)
+	}
+	differences("", want, got, func(path string, want, got any) { t.Errorf("%s: got %v, want %v", path, got, want) })
 }

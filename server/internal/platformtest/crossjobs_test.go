@@ -201,3 +201,23 @@ func TestDeadlinesFollowAJobIntoAnotherRegion(t *testing.T) {
 		g.expectAt(g.url, "name:nightly."+table, `{ deadlines { deadlines { node { name } } } }`)
 	}
 }
+
+func TestJobThatIsActiveInAnotherRegionIsNotRetired(t *testing.T) {
+	g, eu, us, _, west := twoRegions(t)
+	var events []any
+	for day := range 30 {
+		events = append(events, ran("nightly.fares", day+30, west.tables("app.trips"), west.tables("mart.fares")),
+			ran("other", day, nil, west.tables("mart.tolls")))
+	}
+	eu.send(batch(events...))
+	g.expectAt(g.url, "count:1", `mutation { retireJobs { count } }`)
+	us.send(batch(west.sqlTask("fares.sql", loadFares)))
+	g.expectAt(g.url, "count:0", `mutation { retireJobs { count } }`)
+}
+
+func TestRunBeginsInOneRegionAndEndsInAnother(t *testing.T) {
+	g, eu, us, east, _ := twoRegions(t)
+	eu.send(batch(east.event(0, 1, "START", "test", east.start)))
+	us.send(batch(east.event(0, 1, "COMPLETE", "test", east.start.Add(time.Minute))))
+	g.expectAt(g.url, "runs:[map[state:COMPLETE]]", `{ runs(of: {name: "ferry.mart.line.fares"}) { runs { state } } }`)
+}

@@ -24,9 +24,9 @@ func (d drawn) forget(settled uint64) {
 	maps.DeleteFunc(d, func(cause uint64, _ map[uint64]uint8) bool { return cause <= settled })
 }
 
-// withoutCycles removes the conclusions that have been drawn and undone too often. Their jobs stay as they are until
+// withoutRepeats removes the conclusions that have been drawn and undone too often. Their jobs stay as they are until
 // something else makes them pending.
-func (b *batch) withoutCycles(deltas []graph.Delta) []graph.Delta {
+func (b *batch) withoutRepeats(deltas []graph.Delta) []graph.Delta {
 	r := b.reconciler
 	if r.drawn[b.cause] == nil && len(deltas) > 0 {
 		r.drawn[b.cause] = map[uint64]uint8{}
