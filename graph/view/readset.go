@@ -2,6 +2,7 @@ package view
 
 import (
 	"context"
+	"sync"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -9,7 +10,7 @@ import (
 
 // A ReadSet records what was read from a state of the graph, so that an answer computed from it can be reused as long
 // as newer states agree on all of that. Facets that change with every run, partitions and the runs themselves are not
-// covered. A ReadSet belongs to one reader until that has finished.
+// covered. A ReadSet belongs to its view, which several goroutines may read, until that is closed.
 type ReadSet struct {
 	// Source and Version identify the state. Source is nil if the view cannot tell what has changed since.
 	Source  any
@@ -25,6 +26,17 @@ type ReadSet struct {
 	Nodes   []uint64
 	// Incomplete is set if something else was read, so that an answer must not be reused.
 	Incomplete bool
+	// Observer, unless nil, takes over the reads that its methods name. They then do not set Incomplete.
+	Observer ReadObserver
+}
+
+// A ReadObserver is called for reads whose results can change while a ReadSet stays valid, with the context of the
+// read. It may be called concurrently.
+type ReadObserver interface {
+	// Searched is called for each search.
+	Searched(ctx context.Context, q SearchQuery)
+	// Observed is called for each node that is read with WantObserved or WantPartitions.
+	Observed(ctx context.Context, n *Node, want Want)
 }
 
 // A RegionRead is the state of a region that was read: the generation of its change stream, and the revision.
@@ -75,83 +87,122 @@ func Track(v View, t *ReadSet) View {
 		return v
 	}
 	numbers.MarkVersion(t)
-	return &trackedView{View: v, t: t, numbers: trackedNumbers{numbers, t}}
+	return &trackedView{View: v, numbers: trackedNumbers{HandleGraph: numbers, t: t}}
 }
 
 type trackedView struct {
 	View
-	t       *ReadSet
 	numbers trackedNumbers
 }
 
 func (v *trackedView) Handles() HandleGraph { return &v.numbers }
 
+func (v *trackedView) Resolve(ctx context.Context, id graph.ID) (graph.ID, error) {
+	v.numbers.addIDs(id)
+	return v.View.Resolve(ctx, id)
+}
+
 func (v *trackedView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) ([]Gap, error) {
-	v.t.said(ids)
-	v.t.Incomplete = v.t.Incomplete || want&(WantPartitions|WantObserved) != 0
-	return v.View.Nodes(ctx, ids, want, emit)
+	v.numbers.addIDs(ids...)
+	if want&(WantPartitions|WantObserved) == 0 {
+		return v.View.Nodes(ctx, ids, want, emit)
+	}
+	observer := v.observer()
+	return v.View.Nodes(ctx, ids, want, func(n Node) error {
+		if observer != nil {
+			observer.Observed(ctx, &n, want)
+		}
+		return emit(n)
+	})
 }
 
 func (v *trackedView) Contributions(ctx context.Context, subjects []graph.ID, emit func(plan.Version) error) ([]Gap, error) {
-	v.t.said(subjects)
+	v.numbers.addIDs(subjects...)
 	return v.View.Contributions(ctx, subjects, emit)
 }
 
 func (v *trackedView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, emit func([]Flow) error) ([]Gap, error) {
 	for _, id := range frontier {
 		if h, ok := v.numbers.Handle(id); ok {
-			v.t.Lists = append(v.t.Lists, ListRead{h, f.Layer, f.Dir, f.IncludeColumns})
+			v.numbers.addLists(&f, h)
 		}
 	}
 	return v.View.Flows(ctx, frontier, f, emit)
 }
 
 func (v *trackedView) Search(ctx context.Context, q SearchQuery) (SearchPage, error) {
-	v.t.Incomplete = true
-	return v.View.Search(ctx, q)
+	if observer := v.observer(); observer != nil {
+		observer.Searched(ctx, q)
+	}
+	page, err := v.View.Search(ctx, q)
+	v.numbers.addIDs(page.IDs...)
+	return page, err
 }
 
 func (v *trackedView) Conflicts(ctx context.Context, after graph.ID, limit int) ([]Conflict, []Gap, error) {
-	v.t.Incomplete = true
+	v.markIncomplete()
 	return v.View.Conflicts(ctx, after, limit)
 }
 
 func (v *trackedView) Changes(ctx context.Context, limit int) ([]Change, []Gap, error) {
-	v.t.Incomplete = true
+	v.markIncomplete()
 	return v.View.Changes(ctx, limit)
 }
 
 func (v *trackedView) Overview(ctx context.Context) (*Overview, error) {
-	v.t.Incomplete = true
+	v.markIncomplete()
 	return v.View.Overview(ctx)
 }
 
-func (t *ReadSet) said(ids []graph.ID) {
-	var last graph.ID
-	for _, id := range ids {
-		if id = id.Base(); id != last {
-			t.IDs = append(t.IDs, id)
-			last = id
-		}
+// observer returns the observer for a read that needs one. Without one, the set becomes incomplete.
+func (v *trackedView) observer() ReadObserver {
+	if v.numbers.t.Observer == nil {
+		v.markIncomplete()
 	}
+	return v.numbers.t.Observer
+}
+
+func (v *trackedView) markIncomplete() {
+	v.numbers.mu.Lock()
+	defer v.numbers.mu.Unlock()
+	v.numbers.t.Incomplete = true
 }
 
 type trackedNumbers struct {
 	HandleGraph
-	t *ReadSet
+	mu sync.Mutex // guards the lists of t, and Incomplete
+	t  *ReadSet
+}
+
+func (n *trackedNumbers) addIDs(ids ...graph.ID) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, id := range ids {
+		if last := len(n.t.IDs) - 1; last < 0 || n.t.IDs[last] != id.Base() {
+			n.t.IDs = append(n.t.IDs, id.Base())
+		}
+	}
+}
+
+func (n *trackedNumbers) addLists(f *FlowQuery, nodes ...Handle) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, h := range nodes {
+		n.t.Lists = append(n.t.Lists, ListRead{h, f.Layer, f.Dir, f.IncludeColumns})
+	}
 }
 
 func (n *trackedNumbers) Handle(id graph.ID) (Handle, bool) {
 	h, ok := n.HandleGraph.Handle(id)
 	if !ok {
+		n.mu.Lock()
+		defer n.mu.Unlock()
 		n.t.Absent = append(n.t.Absent, id)
 	}
 	return h, ok
 }
 
 func (n *trackedNumbers) Hops(ctx context.Context, frontier []Handle, f *FlowQuery, bound *Bound, emit Emit) ([]Gap, error) {
-	for _, h := range frontier {
-		n.t.Lists = append(n.t.Lists, ListRead{h, f.Layer, f.Dir, f.IncludeColumns})
-	}
+	n.addLists(f, frontier...)
 	return n.HandleGraph.Hops(ctx, frontier, f, bound, emit)
 }
