@@ -49,7 +49,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/graph/walk"
 )
 
 // A Region is one region of a federation.
@@ -153,11 +152,7 @@ func (f *Federation) View(ctx context.Context, at view.At) (view.View, error) {
 		awaited = append(awaited, r)
 	}
 	if len(awaited) > 0 {
-		open := func(ctx context.Context, _ *region, opened walk.PartialWalker) error {
-			_, err := opened.Nodes(ctx, nil, 0, func(view.Node) error { return nil })
-			return err
-		}
-		if _, err := v.askRegions(ctx, regionDeadline(ctx), awaited, open); err != nil {
+		if err := v.pin(ctx, awaited); err != nil {
 			return nil, errors.Join(err, v.Close())
 		}
 	}

@@ -20,8 +20,9 @@ const maxDetailRounds = 8
 func (v *federatedView) Nodes(
 	ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error,
 ) ([]view.Gap, error) {
+	var observer view.ReadObserver
 	if want&(view.WantPartitions|view.WantObserved) != 0 {
-		v.markUntracked()
+		observer = v.observer()
 	}
 	deadline := regionDeadline(ctx)
 	var nodes []*view.Node
@@ -56,6 +57,9 @@ func (v *federatedView) Nodes(
 		}
 	}
 	for _, n := range nodes {
+		if observer != nil {
+			observer.Observed(ctx, n, want)
+		}
 		if err := emit(*n); err != nil {
 			return gaps, err
 		}

@@ -1,8 +1,11 @@
 package federation
 
 import (
+	"context"
 	"encoding/binary"
+	"slices"
 
+	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -14,6 +17,12 @@ import (
 type readTracker struct {
 	*view.ReadSet
 	seen map[uint64]bool
+}
+
+// A readSource identifies what the positions and revisions of a ReadSet belong to.
+type readSource struct {
+	index   border.Identity
+	changes []ChangeTracker // of each region
 }
 
 // borderIndexRead is the name, in ReadSet.Regions, under which the position of the border index is noted. No region is
@@ -32,6 +41,7 @@ func (t *readTracker) add(ids ...graph.ID) {
 
 // addWalk adds all IDs in a partial walk.
 func (t *readTracker) addWalk(requested []graph.ID, partial *walk.PartialWalk) {
+	t.Incomplete = t.Incomplete || partial.TimedOut
 	t.add(requested...)
 	t.add(partial.IDs...)
 	t.add(partial.Resolved...)
@@ -52,7 +62,11 @@ func (v *federatedView) Track(t *view.ReadSet) view.View {
 		t.Incomplete = true
 		return v
 	}
-	t.Source = v.index
+	source := &readSource{index: v.index.Identity()}
+	for _, r := range v.regions {
+		source.changes = append(source.changes, r.Changes)
+	}
+	t.Source = source
 	v.reads = &readTracker{t, map[uint64]bool{}}
 	t.Regions = append(t.Regions, view.RegionRead{Name: borderIndexRead, Revision: v.indexPosition})
 	return v
@@ -65,6 +79,35 @@ func (v *federatedView) markUntracked() {
 	if v.reads != nil {
 		v.reads.Incomplete = true
 	}
+}
+
+// observer returns the observer for a read that needs one, or nil. Without one, the read is untracked.
+func (v *federatedView) observer() view.ReadObserver {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.reads == nil {
+		return nil
+	}
+	v.reads.Incomplete = v.reads.Incomplete || v.reads.Observer == nil
+	return v.reads.Observer
+}
+
+// hasGaps reports whether a region is known to be missing or incomplete.
+func (v *federatedView) hasGaps() bool {
+	isGap := func(r *region) bool { return r.failure != "" || len(r.reportedGaps) > 0 }
+	return len(v.commonGaps) > 0 || slices.ContainsFunc(v.regions, isGap)
+}
+
+// Pin fixes the state of all regions, so that Marks is final and StillValid knows of all changes up to there.
+func (v *federatedView) Pin(ctx context.Context) error { return v.pin(ctx, v.regions) }
+
+func (v *federatedView) pin(ctx context.Context, regions []*region) error {
+	open := func(ctx context.Context, _ *region, opened walk.PartialWalker) error {
+		_, err := opened.Nodes(ctx, nil, 0, func(view.Node) error { return nil })
+		return err
+	}
+	_, err := v.askRegions(ctx, regionDeadline(ctx), regions, open)
+	return err
 }
 
 // trackRegion notes which state of a region is read.
@@ -85,10 +128,15 @@ func (v *federatedView) trackRegion(r *region) {
 	v.reads.Regions = append(v.reads.Regions, read)
 }
 
-// StillValid implements view.TrackingView. An answer is still valid if the catalog is the same, and none of the nodes
-// that were read has changed in any of the regions or got another name in the border index.
+// StillValid implements view.TrackingView. An answer is still valid if no region is missing, the catalog names nodes
+// as before, and none of the nodes that were read has changed in a region or got another name in the border index.
 func (v *federatedView) StillValid(t *view.ReadSet) bool {
-	if t.Source != v.index {
+	v.mu.Lock()
+	hasGaps := v.hasGaps()
+	v.mu.Unlock()
+	source, ok := t.Source.(*readSource)
+	if !ok || hasGaps || source.index != v.index.Identity() ||
+		!slices.EqualFunc(source.changes, v.regions, func(c ChangeTracker, r *region) bool { return c == r.Changes }) {
 		return false
 	}
 	for _, read := range t.Regions {

@@ -304,5 +304,14 @@ func TestUnindexedRegionIsGapOfEveryWalk(t *testing.T) {
 		if a, _ := c.lineage(t, c.names[0], walk.LineageQuery{Depth: 2}); !a.Complete() {
 			t.Errorf("once it is indexed: gaps %v", a.Gaps)
 		}
+
+		// An answer from before the gap is not valid during it, even if it has not read the region.
+		reads = view.ReadSet{}
+		c.open(t, t.Context()).(view.TrackingView).Track(&reads)
+		for _, names.missing = range []string{"silent", ""} {
+			if valid := c.open(t, t.Context()).(view.TrackingView).StillValid(&reads); valid != (names.missing == "") {
+				t.Errorf("with the gap %q, the answer is valid: %v", names.missing, valid)
+			}
+		}
 	})
 }

@@ -25,7 +25,9 @@ const filteredPage = 1000
 // which some region has more matches, since those may come before what other regions have behind it. A node that
 // several regions have is found once, so filling a page may take several rounds.
 func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page view.SearchPage, err error) {
-	v.markUntracked()
+	if observer := v.observer(); observer != nil {
+		observer.Searched(ctx, q)
+	}
 	after, err := view.ParseRank(q.After)
 	if err != nil {
 		return page, err

@@ -145,6 +145,9 @@ func (v *federatedView) Close() error {
 		<-p.done
 		v.mu.Lock()
 	}
+	if v.reads != nil && v.hasGaps() {
+		v.reads.Incomplete = true
+	}
 	var errs []error
 	for _, r := range v.regions {
 		if r.view != nil { // a view that is being opened is closed by openRegion
