@@ -97,6 +97,8 @@ type finder struct {
 	busy  []Backlog
 	names []scopeName
 	stale map[string][]graph.ID
+	// tables, unless nil, collects those of a Footprint.
+	tables *[]mention.Word
 }
 
 // A need is a node of the scope, with the uses of it that would add to the answer.

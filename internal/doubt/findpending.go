@@ -26,6 +26,9 @@ func (f *finder) notePending(node, id graph.ID, name graph.Name, use mention.Use
 	if len(f.busy) > 0 {
 		f.names = append(f.names, scopeName{name.Region, id, node, use})
 	}
+	if f.tables != nil && id.Kind() == graph.DataStoreKind {
+		*f.tables = append(*f.tables, mention.Named(name.Name, use).Name)
+	}
 	for _, s := range f.Stale {
 		_, changed := slices.BinarySearchFunc(s.Nodes, id, graph.ID.Compare)
 		if !changed && id.Kind() == graph.DataStoreKind {

@@ -83,6 +83,20 @@ func TestPendingDoubts(t *testing.T) {
 			if err != nil || len(got) != min(1, len(c.want)) {
 				t.Fatalf("got %v, want %q; error: %v", got, c.want, err)
 			}
+
+			// A footprint notices the same without the graph. It also counts all work upstream.
+			p, err := FootprintOf(t.Context(), clusterView{}, Scope{Readers: []graph.ID{orders.ID()}})
+			isClear := err == nil && p.Stamp(&c.known) == p.Stamp(&Knowledge{}) &&
+				p.IsShared(t.Context(), &c.known, nil)
+			busy := c.known.busyBacklogs(clusterView{})
+			for _, b := range busy {
+				isClear = isClear && p.IsClearOf(t.Context(), b, clusterView{})
+			}
+			isUpstream := len(busy) > 0 && busy[0].Region == "ap"
+			if isClear != (len(got) == 0 && !isUpstream) {
+				t.Errorf("the footprint is clear: %v; error: %v", isClear, err)
+			}
+
 			for _, d := range got {
 				namesOrders := fmt.Sprint(d.Nodes) == fmt.Sprint([]graph.ID{orders.ID()})
 				if d.Kind != Pending || !strings.HasPrefix(d.Message, c.want) || len(d.Nodes) > 0 && !namesOrders {
