@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
+	"fmt"
+	"hash/fnv"
 	"math"
 	"slices"
 	"sort"
@@ -83,11 +85,25 @@ func (c *Count) Add(o *Count) {
 	}
 }
 
-// Cover records that a log covers a namespace at a time, so that a table without reads was not read.
+// Cover records that a log covers a namespace at a time, so that a table without reads was not read. It counts its
+// calls for the topic Version, so a transaction that calls Record must call it too.
 func Cover(s ingest.State, namespace string, at time.Time) {
-	if key := ingest.DayKey(logPrefix, at) + namespace; s.Get(key) == nil {
-		s.Set(key, []byte{1})
-	}
+	key := ingest.DayKey(logPrefix, at) + namespace
+	calls, _ := binary.Uvarint(s.Get(key))
+	s.Set(key, binary.AppendUvarint(nil, calls+1))
+}
+
+// version sets a hash of the days that counts are kept for, and of how much has been logged on each.
+func (s *Store) version(ctx context.Context, now time.Time, a *Answer) error {
+	h := fnv.New64a()
+	fmt.Fprint(h, FirstDay(now, s.Retention.Counts), FirstDay(now, 0))
+	err := s.scan(ctx, logPrefix, func(key string, calls []byte) error {
+		a.HasLogs = true
+		_, err := h.Write(append([]byte(key), calls...))
+		return err
+	})
+	a.Version = h.Sum64()
+	return err
 }
 
 // Record counts a read, and reports whether it is the table's first on that day.

@@ -58,6 +58,7 @@ const (
 	Views         Topic = "views"
 	Disagreements Topic = "disagreements"
 	Totals        Topic = "totals"
+	Version       Topic = "version"
 )
 
 // A Question asks a region about the time from From to before To. Only reads are selected by less than whole days.
@@ -95,6 +96,10 @@ type Answer struct {
 	Next   string  `json:",omitempty"`
 	// Covered comes with the first page of Totals.
 	Covered []Coverage `json:",omitempty"`
+
+	// Version differs whenever any counts do. HasLogs comes with it, and is set if there may be any.
+	Version uint64 `json:",omitempty"`
+	HasLogs bool   `json:",omitempty"`
 }
 
 // MaxList is the length of the longest list of an answer.
@@ -112,6 +117,7 @@ func (a *Answer) Add(o Answer) {
 	a.Reads, a.Readers, a.Views = append(a.Reads, o.Reads...), append(a.Readers, o.Readers...), append(a.Views, o.Views...)
 	a.Check.Jobs, a.Check.UnknownFolders = a.Check.Jobs+o.Check.Jobs, a.Check.UnknownFolders+o.Check.UnknownFolders
 	a.Check.Disagreements = append(a.Check.Disagreements, o.Check.Disagreements...)
+	a.Version, a.HasLogs = a.Version+o.Version, a.HasLogs || o.HasLogs
 	a.addTotals(o.Totals, o.Next)
 	a.Covered = append(a.Covered, o.Covered...)
 	a.sort()
@@ -175,6 +181,8 @@ func (s *Store) Answer(ctx context.Context, q Question, now time.Time) (a Answer
 		err = s.views(ctx, days, &a)
 	case Disagreements:
 		err = s.check(ctx, days, &a)
+	case Version:
+		err = s.version(ctx, now, &a)
 	case Totals:
 		err = s.totals(ctx, q.After, days, &a)
 	default:
