@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/gateway/federation"
+	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 )
@@ -14,14 +15,21 @@ import (
 // fail without a trace in the graph.
 const doubtsAge = time.Second
 
+// Under steady intake a region's position moves all the time, and its doubts hardly ever do unless its graph changes. After
+// steadyRequests in a row without news, the region is asked only every steadyInterval for that reason, and queries do not wait.
+const steadyRequests, steadyInterval = 20, 250 * time.Millisecond
+
 // regionDoubts is a copy of what a region knows to lack, so that a query mostly needs no request for it.
 type regionDoubts struct {
 	mu    sync.Mutex // guards the fields below
 	known *doubt.Knowledge
-	// err is why the last request failed. It was sent at asked, when the region was known to be at position.
-	err      error
-	asked    time.Time
-	position uint64
+	// err is why the last request failed. It was sent at asked, when the region was known to be at mark.
+	err   error
+	asked time.Time
+	mark  graph.Mark
+	// answered is the revision for which known was asked, and unchanged counts the requests without news.
+	answered  uint64
+	unchanged int
 	// pending is closed when the request in flight has ended. It is nil if there is none.
 	pending chan struct{}
 }
@@ -72,19 +80,32 @@ func (f *follower) refreshDoubts(since time.Time) <-chan struct{} {
 		return nil
 	}
 	f.mu.Lock()
-	position := f.lastMark.Position
+	mark := f.lastMark
 	f.mu.Unlock()
 	d := &f.doubts
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.pending == nil && d.asked.Before(since) && (time.Since(d.asked) > doubtsAge || d.err == nil && position > d.position) {
-		d.pending, d.asked, d.position = make(chan struct{}), time.Now(), position
+	age := time.Since(d.asked)
+	if age > doubtsAge {
+		d.unchanged = 0
+	}
+	steady := d.unchanged >= steadyRequests && mark.Revision == d.answered
+	moved := d.err == nil && mark.Position > d.mark.Position && (!steady || age > steadyInterval)
+	if d.pending == nil && d.asked.Before(since) && (age > doubtsAge || moved) {
+		d.pending, d.asked, d.mark = make(chan struct{}), time.Now(), mark
 		go f.askDoubts(d.known) // it ends with the timeout of regions
 	}
-	if d.err != nil { // queries do not wait for a region that is down
+	if d.err != nil || steady { // queries do not wait for a region that is down either
 		return nil
 	}
 	return d.pending
+}
+
+// expire makes the next query wait for a new copy.
+func (d *regionDoubts) expire() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.asked = time.Time{}
 }
 
 func (f *follower) askDoubts(last *doubt.Knowledge) {
@@ -101,7 +122,11 @@ func (f *follower) askDoubts(last *doubt.Knowledge) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.err = err; err == nil {
-		d.known = known
+		d.unchanged++
+		if known.Stamp() != last.Stamp() && d.answered == d.mark.Revision {
+			d.unchanged = 0
+		}
+		d.known, d.answered = known, d.mark.Revision
 	}
 	close(d.pending)
 	d.pending = nil
