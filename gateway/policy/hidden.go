@@ -5,6 +5,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
+	"hash/maphash"
 	"slices"
 
 	"headwater/analysis/tags"
@@ -27,12 +28,14 @@ type hiddenSet struct {
 	nodes, partly map[graph.ID]bool
 	// byPlaceholder has the data stores and processes of nodes.
 	byPlaceholder map[graph.ID]graph.ID
+	// sums has a hash of what is hidden of each data store and process, and behind each placeholder, by shortID.
+	sums map[uint64]uint64
 }
 
 // newHiddenSet returns what some tags hide. global may be nil.
 func newHiddenSet(index *tags.Index, denied []string, global *border.Index, key string) *hiddenSet {
 	s := &hiddenSet{
-		key: []byte(key), index: index, global: global,
+		key: []byte(key), index: index, global: global, sums: map[uint64]uint64{},
 		nodes: map[graph.ID]bool{}, partly: map[graph.ID]bool{}, byPlaceholder: map[graph.ID]graph.ID{},
 	}
 	for id, marks := range index.All() {
@@ -67,10 +70,17 @@ func anyOf(tags, denied []string) bool {
 }
 
 func (s *hiddenSet) add(id graph.ID) {
-	if s.nodes[id] = true; id.IsColumn() {
+	if s.nodes[id] {
+		return
+	}
+	s.nodes[id] = true
+	s.sums[shortID(id)] += maphash.Comparable(sumSeed, id)
+	if id.IsColumn() {
 		s.partly[id.Base()] = true
 	} else {
-		s.byPlaceholder[s.placeholder(id).ID()] = id
+		placeholder := s.placeholder(id).ID()
+		s.byPlaceholder[placeholder] = id
+		s.sums[shortID(placeholder)] += maphash.Comparable(sumSeed, placeholder)
 	}
 }
 
@@ -97,12 +107,10 @@ func (s *hiddenSet) byCatalog(n graph.Name) graph.ID {
 
 // hides reports whether a node is hidden. The caller has called learn for it.
 func (v *View) hides(node graph.ID) bool {
-	if v.set.nodes[node] || v.set.nodes[node.Base()] {
-		return true
-	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	return v.learnt[node] || v.learnt[node.Base()]
+	v.consulted[shortID(node)] = struct{}{}
+	return v.set.nodes[node] || v.set.nodes[node.Base()] || v.learnt[node] || v.learnt[node.Base()]
 }
 
 // conceal returns the ID under which the reader knows a node. The caller has called learn for it.
@@ -132,11 +140,12 @@ func (v *View) conceal(node graph.ID) graph.ID {
 
 // reveal returns the node behind a placeholder. It returns any other ID as it is, and false.
 func (v *View) reveal(id graph.ID) (graph.ID, bool) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.consulted[shortID(id)] = struct{}{}
 	if node, ok := v.set.byPlaceholder[id]; ok {
 		return node, true
 	}
-	v.mu.Lock()
-	defer v.mu.Unlock()
 	if node, ok := v.concealed[id]; ok {
 		return node, true
 	}
@@ -178,6 +187,7 @@ func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
 	v.mu.Lock()
 	for _, id := range nodes {
 		base := id.Base()
+		v.consulted[shortID(base)] = struct{}{}
 		mayBeNamesake := base.Kind() == graph.ProcessKind && len(v.set.byPlaceholder) > 0
 		if _, known := v.loaded[base]; !known && !base.IsZero() && (v.past || v.set.partly[base] || v.set.nodes[base] || mayBeNamesake) {
 			missing = append(missing, base)

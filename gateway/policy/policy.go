@@ -7,6 +7,7 @@
 //
 //	policy.go     who is restricted, and the reader
 //	hidden.go     which nodes are hidden, and their placeholders
+//	decisions.go  whether a later view hides the same of what an answer has read
 //	view.go       IDs in and out, flows, search
 //	nodes.go      the facts of nodes
 //	contents.go   what contributions report: SQL, expressions, declarations
@@ -116,7 +117,11 @@ func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
 func (g *Guard) hiddenIn(ctx context.Context, v view.View, denied []string) (*hiddenSet, error) {
 	// A federation reads each region at the state that it has at the first request. Asking all of them now fixes the marks, so
 	// that nothing in the view is newer than the index.
-	if _, remote := v.(walk.RemoteView); remote {
+	if federation, ok := v.(interface{ Pin(context.Context) error }); ok {
+		if err := federation.Pin(ctx); err != nil {
+			return nil, err
+		}
+	} else if _, remote := v.(walk.RemoteView); remote {
 		if _, _, err := v.Changes(ctx, 1); err != nil {
 			return nil, err
 		}

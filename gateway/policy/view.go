@@ -32,6 +32,8 @@ type View struct {
 	// placeholders has those that have been handed out, by node, and concealed is its inverse.
 	placeholders, concealed map[graph.ID]graph.ID
 	secrets                 map[graph.ID]*secrets
+	// consulted has the data stores and processes that have been looked up in set, by shortID. See Decisions.
+	consulted map[uint64]struct{}
 }
 
 func newView(inner view.View, set *hiddenSet, denied []string, past bool) *View {
@@ -39,7 +41,7 @@ func newView(inner view.View, set *hiddenSet, denied []string, past bool) *View 
 	return &View{
 		inner: inner, set: set, denied: denied, past: past, remote: remote,
 		loaded: map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{}, secrets: map[graph.ID]*secrets{},
-		placeholders: map[graph.ID]graph.ID{}, concealed: map[graph.ID]graph.ID{},
+		placeholders: map[graph.ID]graph.ID{}, concealed: map[graph.ID]graph.ID{}, consulted: map[uint64]struct{}{},
 	}
 }
 
