@@ -16,6 +16,7 @@ const largeIndex = 20_000
 type Tracker struct {
 	feed   *feed.Feed
 	runner *derived.Runner[trackedIndex]
+	recent recentChanges
 }
 
 // A trackedIndex is an Index as a derived.Index.
@@ -33,7 +34,7 @@ func (x trackedIndex) Outdated() bool { return x.garbage() > max(x.Len(), largeI
 
 // NewTracker returns a tracker, which works while Run does.
 func NewTracker(f *feed.Feed, log *slog.Logger) *Tracker {
-	return &Tracker{f, derived.NewRunner(derived.Options[trackedIndex]{
+	return &Tracker{feed: f, runner: derived.NewRunner(derived.Options[trackedIndex]{
 		Feed: f, New: func() trackedIndex { return trackedIndex{NewIndex()} }, Name: "words", Version: indexVersion, Log: log,
 	})}
 }
