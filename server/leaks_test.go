@@ -214,6 +214,9 @@ func TestNothingLeaks(t *testing.T) {
 		s.check(endangered, c.ask("reader", endangered))
 
 		seen := c.searchFields(s, g, "query", g.Schema.Query, "reader") + c.ask("admin", `{ tagSettings { rules { column } } }`)
+		if hits := c.answerCount("cached_total"); hits < 50 {
+			t.Errorf("only %d answers have come from the cache", hits)
+		}
 		seen += c.searchRoutes(s, hidden)
 		c.searchFields(s, g, "mutation", g.Schema.Mutation, "editor")
 		c.searchFields(s, g, "subscription", g.Schema.Subscription, "reader")
@@ -292,6 +295,9 @@ func (c *policyCluster) searchFields(s *leakSearch, g *querygen.Generator, kind 
 					seen.WriteString(c.ask("admin", operation))
 				}
 				answer := ask(call, operation)
+				if kind == "query" { // now with the reader's own answer in the cache
+					ask(call, operation)
+				}
 				field := submatches(refusedField, answer)
 				if answered = answered || !strings.Contains(answer, `"errors"`); len(field) == 0 {
 					break

@@ -23,6 +23,8 @@ type metrics struct {
 	// cut counts incomplete answers by cause.
 	cut     *prometheus.CounterVec
 	refused *prometheus.CounterVec
+	// computed counts the queries that the cache did not answer, by reason.
+	computed *prometheus.CounterVec
 	// publishing is whether the last attempt to publish the change stream to Kafka worked.
 	publishing atomic.Bool
 }
@@ -37,6 +39,9 @@ func queryMetrics() *metrics {
 		refused: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "headwater_requests_refused_total", Help: "Requests refused and clients disconnected, by reason: limit, overload, slow_client, origin, host, media_type."}, []string{"reason"}),
 		cut: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "headwater_answers_incomplete_total",
 			Help: "Answers that lack something, by cause: a region that is a gap, the time limit (DEADLINE), or too many edges (EDGES)."}, []string{"cause"}),
+		computed: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "headwater_answers_computed_total",
+			Help: "GraphQL queries that the cache did not answer, by reason: new, what had changed (such as graph_changed), " +
+				"or why the answer can't be cached (such as error)."}, []string{"reason"}),
 	}
 	m.registry.MustRegister(m.queries, m.failed, m.cut, m.refused, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return m
@@ -63,7 +68,13 @@ func (m *metrics) addCache(a *cache.Cache) {
 	add("headwater_answers_cached_total", "headwater_answers_given_again_total", "GraphQL answers served from the cache.", &a.Hits)
 	add("headwater_answers_invalidated_total", "headwater_answers_outdated_total", "Cached GraphQL answers that were no longer valid.", &a.Stale)
 	add("headwater_answers_uncached_total", "headwater_answers_not_kept_total", "GraphQL requests without a cached answer.", &a.Misses)
+	m.counter("headwater_answers_rechecked_total", "GraphQL answers served from the cache after a part was read again and found unchanged.",
+		func() float64 { return float64(a.Rechecked.Load()) })
+	m.registry.MustRegister(m.computed)
 }
+
+// uncached implements api.Options.Uncached.
+func (m *metrics) uncached(reason string) { m.computed.WithLabelValues(reason).Inc() }
 
 // A regionsCollector collects a gateway's view of the regions.
 type regionsCollector struct {

@@ -38,8 +38,10 @@ paths:
         - {name: extensions, in: query, description: "A JSON object, for persisted queries.", schema: {type: string}}
         - $ref: "#/components/parameters/waitSettled"
         - $ref: "#/components/parameters/settleTimeout"
+        - {name: If-None-Match, in: header, description: The ETag of an earlier answer., schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/GraphQL"}
+        "304": {description: The answer has the ETag in If-None-Match.}
         default: {$ref: "#/components/responses/GraphQL"}
     post:
       operationId: operate

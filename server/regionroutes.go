@@ -50,7 +50,7 @@ func (s *Region) routes() (http.Handler, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
 		},
-		Undo:    s.undoForClient,
+		Undo: s.undoForClient, Uncached: m.uncached,
 		Declare: s.declareForClient, Usage: s.usageForClient, Runs: s.runsWithLineage, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
 	})
 	if err != nil {

@@ -26,6 +26,8 @@ type Cache struct {
 	seed      maphash.Seed
 	// Hits, Stale and Misses count the results of Get: a valid response, one that is no longer valid, and none.
 	Hits, Stale, Misses atomic.Uint64
+	// Rechecked is for the caller of Find, to count the hits for which it has read something again.
+	Rechecked atomic.Uint64
 	// inFlight has a channel for each request that is being answered, by key. It is closed when the response is ready.
 	inFlight sync.Map
 	// putting keeps another Put from coming between the two steps of one.
@@ -41,6 +43,9 @@ type Response struct {
 	MediaType string
 	// Reads is everything that was read from the graph to compute the response.
 	Reads view.ReadSet
+	// Extra is what else the caller of Find needs to validate and to send the response, and ExtraSize its size in bytes.
+	Extra     any
+	ExtraSize int
 }
 
 // New returns a cache that holds at most size bytes. If size is 0 or less it returns nil, which callers must check for;
@@ -82,12 +87,17 @@ type Validator interface {
 // Get returns the response to an equal request if it is still valid in the current state of the graph, and nil
 // otherwise.
 func (c *Cache) Get(request []byte, mediaType string, current Validator) *Response {
+	return c.Find(request, mediaType, func(r *Response) bool { return current.StillValid(&r.Reads) })
+}
+
+// Find is like Get, but a function decides whether the response is still valid.
+func (c *Cache) Find(request []byte, mediaType string, isValid func(*Response) bool) *Response {
 	r, ok := c.responses.Get(c.key(request, mediaType))
 	switch {
 	case !ok || r.MediaType != mediaType || !bytes.Equal(r.Request, request):
 		c.Misses.Add(1)
 		return nil
-	case !current.StillValid(&r.Reads):
+	case !isValid(r):
 		c.Stale.Add(1)
 		return nil
 	}
@@ -120,7 +130,7 @@ func (c *Cache) Coalesce(ctx context.Context, request []byte, mediaType string) 
 func (c *Cache) Put(r *Response) {
 	reads := &r.Reads
 	size := len(r.Request) + len(r.Body) + len(reads.Lists)*int(unsafe.Sizeof(view.ListRead{})) +
-		(len(reads.IDs)+len(reads.Absent))*len(graph.ID{}) + 8*len(reads.Nodes) + 256
+		(len(reads.IDs)+len(reads.Absent))*len(graph.ID{}) + 8*len(reads.Nodes) + r.ExtraSize + 256
 	key := c.key(r.Request, r.MediaType)
 
 	// ristretto enforces its size only for new keys, so a stale response is removed and not replaced.

@@ -19,7 +19,6 @@ func (s *session) doubtOfAbsence(ctx context.Context, v *sharedView, root *view.
 	known, err := isReported(ctx, v.View, root.ID.Base())
 	switch {
 	case err != nil:
-		s.preventCaching()
 		return []doubt.Doubt{doubt.New(doubt.Cut, nil, "it could not be checked whether the node was known at that time")}
 	case known:
 		return nil

@@ -78,6 +78,9 @@ func (e *edgeList) loadJobs(ctx context.Context) ([]view.Gap, error) {
 	}
 	e.jobs = jobstate.NewIndex(e.view)
 	err := e.jobs.Load(ctx, ids)
+	if err == nil && e.selection.has("lastRunAt") {
+		e.session.dependOnInactiveJobs(ctx, e.view, e.jobs, ids)
+	}
 	return e.jobs.Gaps, err
 }
 
@@ -163,7 +166,7 @@ func (l *nodeList) dropOutlivedColumns(ctx context.Context, nodes []view.Node) (
 	if len(outlived) == 0 {
 		return gaps, err
 	}
-	l.session.preventCaching() // a run brings them back without a new revision
+	l.session.preventCaching(missUntracked) // a run brings them back without a new revision
 	for i := range nodes {
 		n := &nodes[i]
 		isOutlived := func(f graph.Field) bool { return f.Type == "" && outlived[n.ID.Column(f.Path)] }

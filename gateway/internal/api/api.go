@@ -12,6 +12,7 @@
 //	querylimits.go, complexity.go                   limits of a query, and its estimated cost
 //	emptystrings.go                                 variables of clients that send empty strings for null
 //	responsecache.go                                responses that are still valid are served again
+//	dependency.go, tracked*.go                      what an answer has read, and whether that has changed
 //	session.go, memory.go                           the state of one request: deadline, views, reused memory
 //	query.go, lineage.go, sqlchain.go               the fields of Query
 //	doubts.go, walkbasis.go                         why an answer may be short or wrong
@@ -37,7 +38,7 @@
 // bindings_generated.go and writers_generated.go. A new field needs no more than the method or struct field that it is
 // bound to, and its directives.
 //
-// A field may be @filtered if all that it says about nodes comes from the session's views, or from its options Reader, Runs
+// A field may be @filtered if all that it says about nodes comes from the session's views, or from its sources Reader, Runs
 // and Usage. IDs from elsewhere must pass policy.View.Conceal, and texts from elsewhere must not name nodes. TestNothingLeaks
 // in package server searches these fields for hidden names, and fails for one that is neither @filtered nor @unfiltered.
 package api
@@ -121,8 +122,7 @@ type Options struct {
 	// change the catalog. It is required if Catalog is set.
 	Who func(ctx context.Context) (string, error)
 	// Authorize returns an access.ErrForbidden if the client may not use a field of Query or Mutation, such as
-	// Mutation.setRegion. If it is nil, all may be used. Who may send requests at all is for the server to decide: cached
-	// responses are served without a call of Authorize.
+	// Mutation.setRegion. If it is nil, all may be used. It is called for cached responses too.
 	Authorize func(ctx context.Context, field string) error
 	// Policy restricts what clients see by the tags of nodes. If it is nil, nobody is restricted.
 	Policy *policy.Guard
@@ -150,6 +150,9 @@ type Options struct {
 	// Refused, if set, is called for each query that is refused because of its size or the server's load, with "limit" or
 	// "overload".
 	Refused func(reason string)
+	// Uncached, if set, is called for each query that is executed although there is a Cache, with the reason: "new", what
+	// had changed, such as "graph_changed", or why its answer can't be cached, such as "error".
+	Uncached func(reason string)
 }
 
 // A RegionStatus describes the current state of a region.
@@ -234,9 +237,10 @@ func New(o Options) (http.Handler, error) {
 
 // An api is the HTTP handler and the root of the resolvers.
 type api struct {
-	options Options
-	walk    walkFunc
-	server  *handler.Server
+	options  Options
+	settings *settings
+	walk     walkFunc
+	server   *handler.Server
 
 	small, large *admission // of queries, by their complexity
 	watches      watchCount // of subscriptions
@@ -245,11 +249,13 @@ type api struct {
 
 	details   detailsCache
 	curations curationCache
+	backlogs  backlogChecks
 	memory    sync.Pool // of *requestMemory
 }
 
 func newAPI(o Options, walk walkFunc) *api {
 	a := &api{options: o, walk: walk, checkInterval: checkInterval, large: newAdmission(o.Concurrency), small: newAdmission(smallPerLarge * o.Concurrency)}
+	a.settings = settingsFrom(&o)
 	a.memory.New = func() any { return &requestMemory{} }
 	schema := costedSchema{NewExecutableSchema(Config{Resolvers: a})}
 	srv := handler.New(schema)
@@ -308,7 +314,7 @@ const (
 )
 
 // Query implements ResolverRoot.
-func (a *api) Query() QueryResolver { return &query{options: &a.options, walk: a.walk} }
+func (a *api) Query() QueryResolver { return &query{options: a.settings, walk: a.walk} }
 
 // Mutation implements ResolverRoot.
 func (a *api) Mutation() MutationResolver { return &mutation{options: &a.options} }

@@ -10,7 +10,7 @@ import (
 
 // authorize asks Options.Authorize about all fields of Query or Mutation in an operation, before any of them is executed.
 func (a *api) authorize(ctx context.Context, next graphql.OperationHandler) graphql.ResponseHandler {
-	op := graphql.GetOperationContext(ctx)
+	s, op := sessionOf(ctx), graphql.GetOperationContext(ctx)
 	root := "Query"
 	switch op.Operation.Operation {
 	case ast.Mutation:
@@ -19,7 +19,9 @@ func (a *api) authorize(ctx context.Context, next graphql.OperationHandler) grap
 		root = "Subscription"
 	}
 	for _, field := range graphql.CollectFields(op, op.Operation.SelectionSet, []string{root}) {
-		if err := a.options.Authorize(ctx, root+"."+field.Name); err != nil {
+		name := root + "." + field.Name
+		s.authorized = append(s.authorized, name)
+		if err := a.options.Authorize(ctx, name); err != nil {
 			shown := a.presentError(ctx, err)
 			shown.Path = ast.Path{ast.PathName(field.Alias)}
 			return graphql.OneShot(&graphql.Response{Errors: gqlerror.List{shown}})

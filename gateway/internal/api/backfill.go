@@ -37,12 +37,13 @@ type backfillStep struct {
 	Doubt                     *string
 }
 
-// Backfill implements the GraphQL field Query.backfill. Its response is never cached (see trackReads).
+// Backfill implements the GraphQL field Query.backfill.
 func (q *query) Backfill(ctx context.Context, of []*NodeRef, from, to, partitionColumn *string, first, last []*NodeRef,
 	filter *BackfillFilter, dependencies []graph.Kinds, limit int, runID *string) (*backfillPlan, error) {
 	if err := q.checkBounds(0, limit); err != nil {
 		return nil, err
 	}
+	sessionOf(ctx).preventCaching(missUntracked) // its texts have the last runs of jobs
 	o := backfill.Options{Column: deref(partitionColumn), Limit: limit, SQL: q.options.SQL}
 	var err error
 	if o.Days.From, err = parseDay("from", from, backfill.Earliest); err != nil {

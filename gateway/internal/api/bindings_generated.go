@@ -1783,7 +1783,7 @@ schema {
 
 "The right that a client needs for a field of Query, Mutation or Subscription. A field without it is refused."
 directive @requires(
-  "A query whose answers are cached can need no more than READ, since the cache serves them to all who may read."
+  "It is checked for cached answers too."
   right: Right!
 ) on FIELD_DEFINITION
 

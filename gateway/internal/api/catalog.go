@@ -26,12 +26,13 @@ var errNoCatalog = &clientError{
 }
 
 // Catalog implements the GraphQL field Query.catalog.
-func (q *query) Catalog(context.Context) (*catalogState, error) {
-	if q.options.Catalog == nil {
+func (q *query) Catalog(ctx context.Context) (*catalogState, error) {
+	o := sessionOf(ctx).untracked()
+	if o.Catalog == nil {
 		return nil, errNoCatalog
 	}
-	state, age := q.options.Catalog.Now()
-	return &catalogState{state, age, q.options.Catalog, q.options.Namespaces}, nil
+	state, age := o.Catalog.Now()
+	return &catalogState{state, age, o.Catalog, o.Namespaces}, nil
 }
 
 // A catalogState implements the GraphQL type Catalog. All its fields are read from one version of the catalog, so that

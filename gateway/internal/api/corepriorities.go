@@ -15,30 +15,59 @@ import (
 
 // corePriorities returns the priorities of the core nodes in a result; 0 is the highest. A node is core if the catalog marks it, and
 // so is a task whose definition has a priority.
-func (s *session) corePriorities(ctx context.Context, v view.View, r *affected.Result) (map[graph.ID]int, []view.Gap, error) {
-	var tasks []graph.ID
+func (s *session) corePriorities(ctx context.Context, v *sharedView, r *affected.Result) (map[graph.ID]int, []view.Gap, error) {
+	tasks := tasksOf(r)
+	found, err := memoize(ctx, s, v, len(tasks)*idSize, func(ctx context.Context, s *session, v *sharedView) (coreNodes, error) {
+		return s.findCores(ctx, v, tasks)
+	})
+	priorities := map[graph.ID]int{}
+	for _, c := range found.Nodes {
+		priorities[c.ID] = c.Priority
+	}
+	return priorities, found.Gaps, err
+}
+
+// tasksOf returns the processes that make the flows of a result, sorted.
+func tasksOf(r *affected.Result) (tasks []graph.ID) {
 	for _, f := range r.Flows {
 		if f.Task.Kind() == graph.ProcessKind {
 			tasks = append(tasks, f.Task)
 		}
 	}
-	priorities := map[graph.ID]int{}
-	gaps, err := v.Nodes(ctx, graph.SortedSet(tasks), view.WantObserved, func(n view.Node) error {
+	return slices.Clone(graph.SortedSet(tasks))
+}
+
+// coreNodes lists nodes with a priority. Of several for one node, the last counts.
+type coreNodes struct {
+	Nodes []coreNode
+	Gaps  []view.Gap
+}
+
+type coreNode struct {
+	ID       graph.ID
+	Priority int
+}
+
+// findCores returns those among some tasks, and then those of the catalog.
+func (s *session) findCores(ctx context.Context, v view.View, tasks []graph.ID) (found coreNodes, err error) {
+	found.Gaps, err = v.Nodes(ctx, slices.Clone(tasks), view.WantObserved, func(n view.Node) error {
 		var plan runs.Plan
 		if facet := n.Observed["task"]; facet != nil && json.Unmarshal(facet, &plan) == nil {
 			if p, ok := core.TaskPriority(plan); ok {
-				priorities[n.ID] = p
+				found.Nodes = append(found.Nodes, coreNode{n.ID, p})
 			}
 		}
 		return nil
 	})
 	if err != nil {
-		return nil, nil, err
+		return found, err
 	}
-	declared, err := core.Declared(ctx, v, s.catalogState())
+	slices.SortFunc(found.Nodes, func(a, b coreNode) int { return a.ID.Compare(b.ID) })
+
+	declared, err := core.Declared(ctx, v, s.catalogState(ctx))
 	slices.SortFunc(declared, func(a, b deadline.Core) int { return b.Priority - a.Priority })
 	for _, c := range declared {
-		priorities[c.Node] = c.Priority
+		found.Nodes = append(found.Nodes, coreNode{c.Node, c.Priority})
 	}
-	return priorities, gaps, err
+	return found, err
 }

@@ -4,20 +4,17 @@ import (
 	"fmt"
 	"hash/fnv"
 	"slices"
-	"strconv"
 	"sync/atomic"
 	"time"
 
-	"headwater/analysis/tags"
 	"headwater/gateway/catalog"
 	"headwater/gateway/internal/pattern"
-	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
 )
 
-// A curation has the filters and notices of the catalog that apply to one request, and the propagated tags. It is immutable.
+// A curation has the filters and notices of the catalog that apply to one request. It is immutable.
 type curation struct {
 	filters []catalogFilter
 	notices []catalog.Notice // those that have not expired
@@ -26,9 +23,8 @@ type curation struct {
 	// filterVersion is a hash of the patterns of the filters, and filtersByTag is set if one of them has a tag.
 	filterVersion uint64
 	filtersByTag  bool
-	tags          *tags.Index
-	// stamp differs whenever the rest does. It is empty if that is.
-	stamp string
+	// version differs whenever the rest does.
+	version uint64
 }
 
 // A curationCache has the curation of the newest state of the catalog, so that patterns are not prepared for each request.
@@ -41,7 +37,7 @@ type cachedCuration struct {
 	state *catalog.State
 }
 
-// get returns a new curation without tags for a catalog, which may be nil.
+// get returns the curation of a catalog, which may be nil.
 func (cache *curationCache) get(from Catalog, now time.Time) *curation {
 	if from == nil {
 		return &curation{}
@@ -53,7 +49,7 @@ func (cache *curationCache) get(from Catalog, now time.Time) *curation {
 		c = &cachedCuration{newCuration(state, expired), state}
 		cache.last.Store(c)
 	}
-	return new(c.curation)
+	return &c.curation
 }
 
 func newCuration(state *catalog.State, expired func(catalog.Notice) bool) (c curation) {
@@ -71,31 +67,19 @@ func newCuration(state *catalog.State, expired func(catalog.Notice) bool) (c cur
 			c.notices, notices = append(c.notices, n), append(notices, pattern.Pattern(n.Match))
 		}
 	}
-	if len(c.filters)+len(c.notices) > 0 {
+	if !c.isEmpty() {
 		c.filterSet, c.noticeSet = pattern.NewSet(filters...), pattern.NewSet(notices...)
-		// The notices of a version expire in a fixed order, so their number tells which are left.
-		c.stamp = fmt.Sprint(state.Key(), len(c.notices))
+		c.version = hashOf(slices.Collect(state.Filters()), c.notices)
 	}
 	return c
 }
 
-// withTags adds the present index of a tracker, which may be nil, to a new curation.
-func (c *curation) withTags(t *tagging.Tracker) *curation {
-	if t.Governs() {
-		c.tags = t.Current()
-		c.stamp += " " + strconv.FormatUint(c.tags.Version(), 36)
-	}
-	return c
-}
+// isEmpty reports whether there are neither filters nor notices.
+func (c *curation) isEmpty() bool { return len(c.filters)+len(c.notices) == 0 }
 
-// cacheKey returns what the response to a request is cached under.
-func (c *curation) cacheKey(request []byte) []byte {
-	return slices.Concat([]byte(c.stamp), []byte{'\n'}, request)
-}
-
-// hiding returns what a lineage with a filter, which may be nil, leaves out. It returns nil if that is nothing.
-func (c *curation) hiding(filter *LineageFilter) *walk.Hiding {
-	if len(c.filters) == 0 || filter != nil && filter.ShowUnimportant != nil && *filter.ShowUnimportant {
+// hiding returns what the filters leave out of a lineage, or nil.
+func (c *curation) hiding() *walk.Hiding {
+	if len(c.filters) == 0 {
 		return nil
 	}
 	h := &walk.Hiding{Want: view.WantBrief, Version: c.filterVersion, Hides: func(n *view.Node) bool { return c.hiddenBy(n) != nil }}
@@ -150,7 +134,7 @@ func (n listedNode) Notices() []*catalogNotice {
 	if base == nil {
 		return nil // there are no notices, or the node's region is a gap
 	}
-	return n.list.session.curation.noticesOf(base.Name, append(tagNames(base), tagNames(n.Node)...))
+	return n.list.curated.noticesOf(base.Name, append(tagNames(base), tagNames(n.Node)...))
 }
 
 // HiddenBy implements the GraphQL field Node.hiddenBy.
@@ -159,5 +143,5 @@ func (n listedNode) HiddenBy() *catalogFilter {
 	if base == nil {
 		return nil
 	}
-	return n.list.session.curation.hiddenBy(base)
+	return n.list.curated.hiddenBy(base)
 }

@@ -80,7 +80,7 @@ func TestNotices(t *testing.T) {
 
 	end := time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC)
 	var cache curationCache
-	if string(cache.get(o.Catalog, end.Add(-1)).cacheKey(nil)) == string(cache.get(o.Catalog, end).cacheKey(nil)) {
+	if cache.get(o.Catalog, end.Add(-1)).version == cache.get(o.Catalog, end).version {
 		t.Error("a cached response outlives its notice")
 	}
 }

@@ -95,7 +95,7 @@ func (d dataStore) Columns(first *int, after *string) (*ColumnConnection, error)
 func (l *nodeList) columnsOn(p page) *nodeList {
 	cols := &nodeList{
 		session: l.session, view: l.view, selection: l.selection.at("columns").elements(), nodes: newNodeTable(0),
-		related: map[string]*relatedNodes{}, columns: map[graph.ID][]view.Node{}, tags: l.tags,
+		related: map[string]*relatedNodes{}, columns: map[graph.ID][]view.Node{}, tags: l.tags, curated: l.curated,
 	}
 	needIDs := cols.selection.hasOtherThan("__typename", "region", "namespace", "name", "description", "owners", "tags",
 		"updatedAt", "deletedAt", "facets", "path", "type", "ordinal")

@@ -20,7 +20,7 @@ import (
 func (a *runAnalysis) predict(ctx context.Context, name *string, limit int) (deadline.Answer, error) {
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
-	list, err := core.All(ctx, a.view, a.catalogState(), a.options.Runs)
+	list, err := core.All(ctx, a.view, a.catalogState(ctx), a.untracked().Runs)
 	if err != nil {
 		return deadline.Answer{}, err
 	}
@@ -28,7 +28,7 @@ func (a *runAnalysis) predict(ctx context.Context, name *string, limit int) (dea
 		return deadline.Answer{}, err
 	}
 	// All are predicted, since the priority of a task comes from every core that needs it.
-	answer, err := deadline.Predict(ctx, a.view.View, a.options.Runs, list.Cores, a.at, limit)
+	answer, err := deadline.Predict(ctx, a.view.View, a.untracked().Runs, list.Cores, a.at, limit)
 	answer.Cut, answer.Gaps = answer.Cut || list.Cut, append(answer.Gaps, list.Gaps...)
 	if err != nil || name == nil {
 		return answer, err

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -60,9 +59,6 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	if err != nil {
 		return nil, false, fmt.Errorf("doubts: %w", err)
 	}
-	if slices.ContainsFunc(found, func(d doubt.Doubt) bool { return d.Kind == doubt.Gap || d.Kind == doubt.Cut || d.Kind == doubt.Pending }) {
-		s.preventCaching()
-	}
 	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness(), s.doubtOfStaleTags(ctx, v, &b)))
 	list, err = convertDoubts(readCtx, v, selected(ctx).at("doubts"), found)
 	return list, len(found) == 0, err
@@ -99,52 +95,20 @@ func (s *session) findDoubts(ctx context.Context, v *sharedView, b *basis) (foun
 			return nil, err
 		}
 	}
-	scope, whole := b.Scope, v.View
-	if !s.doubtsInKey {
-		s.preventCaching()
-	}
+	scope := b.Scope
 	if v.restricted != nil {
 		var root []graph.ID
 		_, scope.Readers = v.restricted.Unrestricted(scope.Readers...)
 		_, scope.Writers = v.restricted.Unrestricted(scope.Writers...)
 		_, scope.OtherRoots = v.restricted.Unrestricted(scope.OtherRoots...)
-		whole, root = v.restricted.Unrestricted(scope.Root)
+		_, root = v.restricted.Unrestricted(scope.Root)
 		scope.Root = root[0]
 	}
-	known := v.knowledge
-	if known == nil {
-		known = s.knowledge(ctx)
-	}
-	leads, err := known.Find(ctx, whole, scope, len(s.denied) > 0)
+	leads, err := s.findLeads(ctx, v, scope)
 	for i := 0; i < len(leads) && err == nil; i++ {
 		leads[i].Nodes, err = v.restricted.Conceal(ctx, leads[i].Nodes...)
 	}
 	return append(found, leads...), err
-}
-
-// knowledge returns what the regions know to lack. All fields of a request get the same.
-func (s *session) knowledge(ctx context.Context) *doubt.Knowledge {
-	s.knowledgeOnce.Do(func() { s.knownDoubts = s.readKnowledge(ctx) })
-	return s.knownDoubts
-}
-
-func (s *session) readKnowledge(ctx context.Context) *doubt.Knowledge {
-	if s.options.Doubts == nil {
-		return nil
-	}
-	ctx, cancel := s.readContextFor(ctx, walkShare)
-	defer cancel()
-	return s.options.Doubts(ctx)
-}
-
-// cacheKey returns what the response to a request is cached under. Leads change without the nodes that they concern, so a request
-// that may ask for doubts has their version in its key.
-func (s *session) cacheKey(ctx context.Context, request []byte) []byte {
-	key := s.curation.cacheKey(request)
-	if s.doubtsInKey = bytes.Contains(request, []byte("doubts")) || bytes.Contains(request, []byte("certain")); s.doubtsInKey {
-		return slices.Concat([]byte(s.knowledge(ctx).Stamp()+" "), key)
-	}
-	return key
 }
 
 // convertDoubts converts doubts, with the names of their nodes if these are selected.

@@ -56,7 +56,8 @@ func TestEqualRequestsWaitOnlyForCacheableResponse(t *testing.T) {
 		cached       bool
 	}{
 		{"cacheable", lineage + `) { complete }`, true},
-		{"two fields", lineage + `) { complete } regions { name }`, false},
+		{"two fields", lineage + `) { complete } __typename`, true},
+		{"an untracked field", lineage + `) { complete } regions { name }`, false},
 		{"the past", lineage + `, asOf: "2026-03-03T00:00:00Z") { complete }`, false},
 		{"a position", lineage + `, atLeast: "eu@1") { complete }`, false},
 	} {

@@ -12,7 +12,7 @@ import (
 
 // FlowFlags implements the GraphQL field Query.flowFlags.
 func (q *query) FlowFlags(ctx context.Context, of *NodeRef, resolved bool) (list []*FlowFlag, _ error) {
-	state := sessionOf(ctx).catalogState()
+	state := sessionOf(ctx).catalogState(ctx)
 	if state == nil {
 		return nil, errNoCatalog
 	}
@@ -120,7 +120,7 @@ func (s *session) checkClaim(ctx context.Context, v view.View, from, to graph.ID
 
 // ResolveFlag implements the GraphQL field Mutation.resolveFlag.
 func (m *mutation) ResolveFlag(ctx context.Context, number int, accept bool, note, id *string) (*CatalogChange, error) {
-	state := sessionOf(ctx).catalogState()
+	state := sessionOf(ctx).catalogState(ctx)
 	if state == nil {
 		return nil, errNoCatalog
 	}

@@ -7,14 +7,12 @@ import (
 	"slices"
 	"strconv"
 
-	"golang.org/x/sync/errgroup"
-
 	"headwater/analysis/affected"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/jobstate"
 )
 
 const (
@@ -53,8 +51,7 @@ type affectedOwner struct {
 	Nodes           []NodeID
 }
 
-// Impact implements the GraphQL field Query.impact. Its response is never cached (see trackReads): usage and priorities change
-// without a new revision.
+// Impact implements the GraphQL field Query.impact.
 func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds,
 	scope []*RowCondition, asOf *string, limit int) (*impact, error) {
 	if err := q.checkBounds(0, limit); err != nil {
@@ -192,6 +189,11 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 	for _, x := range m.result.Excluded {
 		m.Excluded = append(m.Excluded, &excludedFlow{others.typed(x.From), others.typed(x.To), x.Reason})
 	}
+	if each.has("lastRunAt", "doubt") {
+		if err := m.dependOnLastRuns(ctx, s, v); err != nil {
+			return nil, err
+		}
+	}
 	if each.has("priority") {
 		priorities, gaps, err := s.corePriorities(ctx, v, m.result)
 		if err != nil {
@@ -200,49 +202,23 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 		m.result.Prioritize(priorities)
 		l.gaps = append(l.gaps, gaps...)
 	}
-	if each.has("usage") && s.options.Usage != nil {
+	if each.has("usage") && s.options.hasUsage {
 		gaps, err := m.loadUsage(ctx, s, v, ids[:min(len(ids), maxUsages)])
 		return append(l.gaps, gaps...), err
 	}
 	return l.gaps, nil
 }
 
-// loadUsage asks the regions how often the first entries are read.
-func (m *impact) loadUsage(ctx context.Context, s *session, v *sharedView, ids []graph.ID) ([]view.Gap, error) {
-	names := make(map[graph.ID][]graph.Name, len(ids))
-	unnamed, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
-		if n.ID.Kind() == graph.DataStoreKind {
-			names[n.ID] = append([]graph.Name{n.Name}, n.Aliases...)
-		}
+// dependOnLastRuns records that the entries behind inactive flows show when these last ran.
+func (m *impact) dependOnLastRuns(ctx context.Context, s *session, v *sharedView) error {
+	isInactive := func(e *affected.Entry) bool { return e.Activity != graph.Active }
+	if !s.isTracking() || !slices.ContainsFunc(m.result.Entries, isInactive) {
 		return nil
-	})
-	if err != nil {
-		return nil, err
 	}
-	m.usages = make([]*AffectedUsage, len(ids))
-	gaps := make([][]view.Gap, len(ids))
-	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(usageRequests)
-	for i, id := range ids {
-		g.Go(func() error {
-			question, err := lastDays(usage.Counts, usageDays)
-			if question.Names = names[id]; err != nil || question.Names == nil {
-				return err
-			}
-			var answer usage.Answer
-			if answer, gaps[i], err = s.options.Usage(ctx, question); err != nil || len(answer.Days) == 0 {
-				return err
-			}
-			var all usage.Count
-			for _, day := range answer.Days {
-				all.Add(day)
-			}
-			m.usages[i] = &AffectedUsage{Reads: all.Reads, Users: all.Users()}
-			return nil
-		})
-	}
-	err = g.Wait()
-	return append(unnamed, slices.Concat(gaps...)...), err
+	jobs, tasks := jobstate.NewIndex(v), tasksOf(m.result)
+	err := jobs.Load(ctx, tasks)
+	s.dependOnInactiveJobs(ctx, v, jobs, tasks)
+	return err
 }
 
 // Affected implements the GraphQL field Impact.affected.

@@ -181,7 +181,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all inventory, declared
 	if err := a.addGlobalNames(ctx, watched); err != nil {
 		return nil, err
 	}
-	problems, gaps, err := a.options.Runs.OpenProblems(ctx, a.view, watched, declared, a.at, a.at)
+	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, watched, declared, a.at, a.at)
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +202,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all inventory, declared
 
 // addGlobalNames gives the members of global tables the names of these, under which a part of their history is kept.
 func (a *runAnalysis) addGlobalNames(ctx context.Context, nodes []*view.Node) error {
-	state := a.catalogState()
+	state := a.catalogState(ctx)
 	if state == nil {
 		return nil
 	}

@@ -16,12 +16,12 @@ type inventory struct{ *snapshot.Snapshot }
 
 // inventory returns the snapshot that the reports share.
 func (a *runAnalysis) inventory(ctx context.Context) (inventory, error) {
-	if a.options.Reports == nil {
+	if a.untracked().Reports == nil {
 		return inventory{}, badInput("this server can't list all of its nodes")
 	}
 	ctx, cancel := a.readContextFor(ctx, reportShare)
 	defer cancel()
-	s, err := a.options.Reports.Snapshot(ctx)
+	s, err := a.untracked().Reports.Snapshot(ctx)
 	return inventory{s}, err
 }
 

@@ -160,7 +160,7 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 	if sel.at("edges").hasOtherThan("__typename", "from", "to", "kinds", "coarse") || walkQuery.ListPassed {
 		want &^= view.WantBrief
 	}
-	if walkQuery.Hiding = s.curation.hiding(filter); walkQuery.Hiding != nil {
+	if walkQuery.Hiding = s.hiding(ctx, filter); walkQuery.Hiding != nil {
 		want = want.Union(walkQuery.Hiding.Want)
 	}
 	roots, gaps, err := s.findRoots(ctx, v, of, &walkQuery, want)
@@ -171,7 +171,7 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 		return nil, err
 	}
 	root := roots[0]
-	walkQuery.Root, walkQuery.Filter.MoreTags = root.ID, v.markedTags(&walkQuery.Filter, s.curation.tags)
+	walkQuery.Root, walkQuery.Filter.MoreTags = root.ID, s.markedTags(ctx, v, &walkQuery.Filter)
 	walkCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	tasksCut, taskGaps, err := setRoots(walkCtx, v, &walkQuery, roots)
@@ -184,14 +184,11 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 	}
 	l := &lineage{Changed: answer.Changed, Revision: formatRevisions(answer.Marks),
 		Hidden: &Hidden{Filtered: answer.Filtered, Temporary: answer.Temporary, Unimportant: answer.Unimportant}}
-	if sel.has("revision") {
-		s.preventCaching()
+	if sel.has("revision") || sel.has("changed") && (after != nil || answer.Truncated != nil) { // cursors have the revisions
+		s.dependOnRevisions(ctx, answer.Marks)
 	}
 	if t := answer.Truncated; t != nil {
 		l.Truncated = &Truncation{Reason: t.Reason, After: optional(t.After)}
-		if t.Reason == walk.CutDeadline {
-			s.preventCaching()
-		}
 		if t.Reason != walk.CutLimit {
 			s.noteIncomplete(t.Reason)
 		}
@@ -201,9 +198,6 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 		return nil, fmt.Errorf("details of the lineage of %s: %w", root.Name, err)
 	}
 	l.Gaps = s.allGaps(v.gaps, gaps, taskGaps, answer.Gaps, more)
-	if len(l.Gaps) > 0 {
-		s.preventCaching()
-	}
 	l.Complete = answer.Truncated == nil && len(l.Gaps) == 0 && !tasksCut
 	if !walkQuery.ListPassed {
 		return l, nil

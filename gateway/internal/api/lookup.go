@@ -62,9 +62,6 @@ func (q *query) Nodes(ctx context.Context, refs []*NodeRef, asOf, atLeast *strin
 		return nil, fmt.Errorf("details of %d nodes: %w", len(of), err)
 	}
 	answer := &nodeResults{Results: make([]nodeResult, len(of)), Gaps: s.allGaps(gaps, more)}
-	if len(answer.Gaps) > 0 {
-		s.preventCaching()
-	}
 	for i, f := range found {
 		if f.err != nil {
 			answer.Results[i].Error = newLookupFailure(f.err)
@@ -173,9 +170,7 @@ func (s *session) findShortNames(
 	}
 	for _, same := range indexes {
 		n, more, err := s.findShortName(ctx, v, argument(same[0]), refs[same[0]], want)
-		if _, ok := err.(*clientError); ok {
-			s.preventCaching() // the error may be about a gap, or list the results of a search by words
-		} else if err != nil {
+		if _, ok := err.(*clientError); !ok && err != nil {
 			return nil, err
 		}
 		gaps = append(gaps, more...)

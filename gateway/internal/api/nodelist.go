@@ -40,6 +40,8 @@ type nodeList struct {
 	partitions map[graph.ID]map[string]Partition
 	// tags has the propagated tags, if tags are selected.
 	tags *tags.Index
+	// curated has the filters and notices, if they are selected.
+	curated *curation
 	// columns has the nodes by data store, if this is a list of columns (see DataStore.columns).
 	columns map[graph.ID][]view.Node
 
@@ -63,7 +65,10 @@ type relatedIDs map[graph.ID][]graph.ID
 func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, ids []graph.ID,
 	extra ...graph.ID) (*nodeList, []view.Gap, error) {
 	l := &nodeList{session: s, view: v, selection: sel, ids: ids, related: map[string]*relatedNodes{}}
-	if s.curation.stamp != "" && sel.has("notices", "hiddenBy") || sel.has("declarations") {
+	if sel.has("notices", "hiddenBy") || sel.at("columns").elements().has("notices", "hiddenBy") {
+		l.curated = s.filtersAndNotices(ctx)
+	}
+	if sel.has("notices", "hiddenBy") && !l.curated.isEmpty() || sel.has("declarations") {
 		extra = append(dataStoresOf(ids), extra...)
 	}
 	needed := extra
@@ -94,17 +99,17 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 				return nil, nil, err
 			}
 		}
-		if gaps = append(gaps, g...); len(nodes) < len(needed) && s.options.Tags.Governs() {
+		if gaps = append(gaps, g...); len(nodes) < len(needed) && s.governsTags(ctx) {
 			if err := l.loadDroppedColumns(ctx, needed); err != nil {
 				return nil, nil, err
 			}
 		}
 	}
-	if s.options.Tags != nil && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
+	if s.options.hasTags && (sel.has("tags", "columnTags") || sel.at("columns").elements().has("tags")) {
 		gaps = append(gaps, l.loadTags(ctx)...)
 	}
-	if sel.has("lastRun", "partitions", "facets", "tests", "variants") {
-		s.preventCaching() // runs change them without a new revision
+	if sel.has("lastRun", "variants") {
+		s.dependOnRuns(ctx, v, ids)
 	}
 	if sel.has("sql", "dialect", "plan", "unresolved", "overruled", "parent", "lastRun", "provisional") {
 		g, err := l.loadProcessDetails(ctx)

@@ -142,14 +142,14 @@ func (m *mutation) AnnounceChange(ctx context.Context, of NodeRef, text string, 
 
 // NotificationRules implements the GraphQL field Query.notificationRules.
 func (q *query) NotificationRules(ctx context.Context, of *NodeRef) (list []*NotificationRule, _ error) {
-	if q.options.Catalog == nil {
+	if sessionOf(ctx).untracked().Catalog == nil {
 		return nil, errNoCatalog
 	}
 	selects, err := sameNode(ctx, of)
 	if err != nil {
 		return nil, err
 	}
-	state, _ := q.options.Catalog.Now()
+	state, _ := sessionOf(ctx).untracked().Catalog.Now()
 	for r := range state.NotificationRules() {
 		if !selects(r.Of) {
 			continue
@@ -172,14 +172,14 @@ func (q *query) NotificationRules(ctx context.Context, of *NodeRef) (list []*Not
 
 // Announcements implements the GraphQL field Query.announcements.
 func (q *query) Announcements(ctx context.Context, of *NodeRef) (list []*Announcement, _ error) {
-	if q.options.Catalog == nil {
+	if sessionOf(ctx).untracked().Catalog == nil {
 		return nil, errNoCatalog
 	}
 	selects, err := sameNode(ctx, of)
 	if err != nil {
 		return nil, err
 	}
-	state, _ := q.options.Catalog.Now()
+	state, _ := sessionOf(ctx).untracked().Catalog.Now()
 	for a := range state.Announcements() {
 		if selects(a.Of) {
 			list = append(list, &Announcement{Of: newReportedName(a.Of.Graph()), Text: a.Text, Due: Time(a.Due).text(), Who: a.Who,
@@ -191,8 +191,8 @@ func (q *query) Announcements(ctx context.Context, of *NodeRef) (list []*Announc
 }
 
 // NotificationReceivers implements the GraphQL field Query.notificationReceivers.
-func (q *query) NotificationReceivers(context.Context) (list []*NotificationReceiver, _ error) {
-	n, err := q.options.notifier()
+func (q *query) NotificationReceivers(ctx context.Context) (list []*NotificationReceiver, _ error) {
+	n, err := sessionOf(ctx).untracked().notifier()
 	if err != nil {
 		return nil, err
 	}
@@ -221,8 +221,8 @@ func checkMessageCount(first int) error {
 }
 
 // Notifications implements the GraphQL field Query.notifications.
-func (q *query) Notifications(_ context.Context, receiver *string, first int) (list []*NotificationDelivery, _ error) {
-	n, err := q.options.notifier()
+func (q *query) Notifications(ctx context.Context, receiver *string, first int) (list []*NotificationDelivery, _ error) {
+	n, err := sessionOf(ctx).untracked().notifier()
 	if err = cmp.Or(err, checkMessageCount(first)); err != nil {
 		return nil, err
 	}
@@ -249,7 +249,7 @@ func newNotification(m notify.Message) *Notification {
 
 // NotificationDryRun implements the GraphQL field Query.notificationDryRun.
 func (q *query) NotificationDryRun(ctx context.Context, name *string, rule *NotificationRuleInput, days, first int) (*NotificationDryRun, error) {
-	n, err := q.options.notifier()
+	n, err := sessionOf(ctx).untracked().notifier()
 	if err = cmp.Or(err, checkMessageCount(first)); err != nil {
 		return nil, err
 	}
@@ -260,7 +260,7 @@ func (q *query) NotificationDryRun(ctx context.Context, name *string, rule *Noti
 	case (name == nil) == (rule == nil):
 		return nil, badInput("set either name or rule")
 	case name != nil:
-		state, _ := q.options.Catalog.Now()
+		state, _ := sessionOf(ctx).untracked().Catalog.Now()
 		var ok bool
 		if r, ok = state.NotificationRule(*name); !ok {
 			return nil, &clientError{code: codeNotFound, message: fmt.Sprintf("name: there is no rule %q", truncate(*name))}
@@ -277,7 +277,7 @@ func (q *query) NotificationDryRun(ctx context.Context, name *string, rule *Noti
 	s := sessionOf(ctx)
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
-	from := time.Now().AddDate(0, 0, -days)
+	from := sessionOf(ctx).now().AddDate(0, 0, -days)
 	run, err := n.DryRun(ctx, r, from)
 	if err != nil {
 		return nil, fmt.Errorf("dry run: %w", err)

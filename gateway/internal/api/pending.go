@@ -2,29 +2,18 @@ package api
 
 import (
 	"context"
-	"time"
 
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 )
 
-// staleTagsWait is how long an answer waits to learn whether the tags that it shows are current.
-const staleTagsWait = 250 * time.Millisecond
-
 // doubtOfStaleTags returns a doubt if an answer shows or uses propagated tags that are older than its view, and have
 // changed since or may have.
 func (s *session) doubtOfStaleTags(ctx context.Context, v *sharedView, b *basis) []doubt.Doubt {
-	shown := s.curation.tags
-	if shown == nil || !b.usesTags && !selected(ctx).hasAtAnyDepth("tags") {
+	if !b.usesTags && !selected(ctx).hasAtAnyDepth("tags") || s.tagsAreCurrent(ctx, v) {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, staleTagsWait)
-	defer cancel()
-	current, err := s.options.Tags.Await(ctx, v.Marks())
-	if err == nil && current.Version() == shown.Version() {
-		return nil
-	}
-	s.preventCaching()
+	s.preventCaching(missPending)
 	return []doubt.Doubt{doubt.Unsettled(nil, "tags are still following the latest changes")}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // A query has the resolvers of the fields of Query.
 type query struct {
-	options *Options
+	options *settings
 	walk    walkFunc
 }
 
@@ -139,9 +139,7 @@ func (q *query) Paths(ctx context.Context, from, to NodeRef, granularity graph.G
 			p.Paths[i][j] = NodeID{id, v.asOf}
 		}
 	}
-	if p.Complete = found.Complete && len(p.Gaps) == 0; !p.Complete {
-		s.preventCaching() // the walk may have run out of time
-	}
+	p.Complete = found.Complete && len(p.Gaps) == 0
 	if !wantsDoubts(ctx) {
 		return p, nil
 	}
@@ -179,10 +177,10 @@ func (q *query) basisOfPaths(ctx context.Context, v *sharedView, p *walk.PathQue
 func (q *query) Regions(ctx context.Context) ([]*Region, error) {
 	s := sessionOf(ctx)
 	var regions []*Region
-	if q.options.Regions != nil {
+	if s.untracked().Regions != nil {
 		readCtx, cancel := s.readContext(ctx)
 		defer cancel()
-		for _, status := range q.options.Regions(readCtx) {
+		for _, status := range s.untracked().Regions(readCtx) {
 			r := newRegion(status.Name, graph.Mark{Position: status.Position, Revision: status.Revision})
 			if r.Healthy = status.Problem == ""; !r.Healthy {
 				r.Problem = &status.Problem

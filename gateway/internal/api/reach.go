@@ -86,9 +86,7 @@ func (q *query) Reaches(
 	if err != nil {
 		return nil, fmt.Errorf("search between %d pairs: %w", len(pairs), err)
 	}
-	if len(s.allGaps(b.gaps)) > 0 {
-		s.preventCaching()
-	}
+	s.allGaps(b.gaps) // counts them
 	return results, nil
 }
 
@@ -238,7 +236,7 @@ func (b *reachBatch) search(ctx context.Context, pairs []*reachPair, o walk.Walk
 	for i, a := range answers {
 		searches[i].ReachAnswer = a
 		if a.Cut == walk.CutDeadline || len(a.Gaps) > 0 {
-			b.session.preventCaching()
+			b.session.preventCaching(missIncomplete)
 		}
 	}
 	return searches, err

@@ -112,9 +112,7 @@ func (b *reachBatch) findDoubts(
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		found = []doubt.Doubt{doubt.New(doubt.Cut, nil, "there was no time left to look for what is missing")}
 		err = nil
-	}
-	if slices.ContainsFunc(found, isTransient) {
-		b.session.preventCaching()
+		b.session.preventCaching(missIncomplete)
 	}
 	return found, err
 }

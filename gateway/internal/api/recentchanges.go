@@ -41,7 +41,7 @@ func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (
 	if err == nil && meaningful {
 		var more []view.Gap
 		if len(s.denied) == 0 { // the past is read without the policy
-			changes, more, err = change.Meaningful(readCtx, s.options.Reader, changes)
+			changes, more, err = change.Meaningful(readCtx, s.untracked().Reader, changes)
 		}
 		changes, others = change.Together(changes)
 		changes, gaps = changes[:min(len(changes), first)], append(gaps, more...)

@@ -20,11 +20,11 @@ import (
 const reportShare = 0.5
 
 // Reports implements the GraphQL field Query.reports.
-func (q *query) Reports(context.Context) (all []*ReportInfo, _ error) {
-	if q.options.Reports == nil {
+func (q *query) Reports(ctx context.Context) (all []*ReportInfo, _ error) {
+	if sessionOf(ctx).untracked().Reports == nil {
 		return nil, nil
 	}
-	for _, d := range q.options.Reports.Definitions() {
+	for _, d := range sessionOf(ctx).untracked().Reports.Definitions() {
 		info := &ReportInfo{Name: d.Name, Title: d.Title, Description: d.Description}
 		for _, o := range d.Options {
 			info.Options = append(info.Options, &ReportOption{Name: o.Name, Description: o.Description, Default: o.Default, Choices: o.Choices})
@@ -37,7 +37,7 @@ func (q *query) Reports(context.Context) (all []*ReportInfo, _ error) {
 // Report implements the GraphQL field Query.report.
 func (q *query) Report(ctx context.Context, name string, options []*ReportOptionInput, kinds []string, namespace, owner, tag, sort *string,
 	descending bool, first int, after *string) (*Report, error) {
-	service := q.options.Reports
+	service := sessionOf(ctx).untracked().Reports
 	if service == nil {
 		return nil, badInput("name: this server has no reports")
 	}
@@ -83,7 +83,7 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	selection := report.Query{
 		Kinds: kinds, Namespace: deref(namespace), Owner: deref(owner), Sort: deref(sort), Descending: descending, Offset: offset, Limit: first,
 	}
-	if selection.Tag, err = a.definedTag(tag); err != nil {
+	if selection.Tag, err = a.definedTag(ctx, tag); err != nil {
 		return nil, err
 	}
 	page, err := a.view.restricted.Select(readCtx, result.Report, selection)

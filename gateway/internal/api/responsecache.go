@@ -1,93 +1,87 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"time"
 
 	"github.com/99designs/gqlgen/graphql"
-	"github.com/vektah/gqlparser/v2/ast"
 
 	"headwater/gateway/cache"
 	"headwater/gateway/internal/transport"
-	"headwater/graph/view"
 )
 
 // maxCachedResponse is the size of the largest response that is cached, in bytes.
 const maxCachedResponse = 8 << 20
 
+// maxCachedTime is the time after which the analysis of SQL gives up, which not every answer shows.
+const maxCachedTime = 5 * time.Second
+
+// A cachedAnswer is what the cache keeps for a request.
+type cachedAnswer struct {
+	response     *transport.Response
+	dependencies dependencies
+	// fields are those of Query that a client must be authorized for.
+	fields []string
+}
+
+// cacheKey returns what the response to a request is cached under. Readers share answers if they are denied the same
+// tags.
+func (s *session) cacheKey(r transport.Request) []byte {
+	return append(fmt.Appendf(make([]byte, 0, 32+len(r.Body)), "%t %t %q\n", r.Get, r.Gzip, s.denied), r.Body...)
+}
+
 // Cached implements transport.Session. A response is returned only if it is still valid.
 func (s *session) Cached(ctx context.Context, r transport.Request) *transport.Response {
-	if s.options.Cache == nil {
+	responses := s.sources.Cache
+	if responses == nil {
 		return nil
 	}
-	current := s.validator(ctx)
-	if current == nil {
+	s.tracks = true
+	reread := false
+	found := responses.Find(s.cacheKey(r), r.MediaType, func(r *cache.Response) bool {
+		answer := r.Extra.(*cachedAnswer)
+		for _, field := range answer.fields {
+			if s.sources.Authorize != nil && s.sources.Authorize(ctx, field) != nil {
+				return false
+			}
+		}
+		s.missed, reread = s.whatChanged(ctx, answer.dependencies)
+		return s.missed == ""
+	})
+	if found == nil {
 		return nil
 	}
-	cached := s.options.Cache.Get(s.cacheKey(ctx, r.Body), r.MediaType, current)
-	if cached == nil {
-		return nil
+	if reread {
+		responses.Rechecked.Add(1)
 	}
 	s.close() // the client may read slowly
-	return transport.EncodedResponse(cached.Body)
+	return found.Extra.(*cachedAnswer).response
 }
 
-// validator returns a validator for the current state of the graph, which decides whether cached responses are still
-// valid. It returns nil if the reader does not support that.
-func (s *session) validator(ctx context.Context) cache.Validator {
-	v, err := s.view(ctx, view.At{})
-	if err != nil {
-		return nil
+// cacheResponse closes the views, and adds the response to a query to the cache if it can be reused. It returns the
+// response to send.
+func (s *session) cacheResponse(r transport.Request, result *graphql.Response,
+	response *transport.Response) *transport.Response {
+	all, prevented := s.finish()
+	switch took := s.sources.Timeout - time.Until(s.deadline); {
+	case result == nil || len(result.Errors)+len(result.Extensions) > 0:
+		prevented = missError
+	case prevented != "":
+	case response.Size() > maxCachedResponse:
+		prevented = missSize
+	case took > min(s.sources.Timeout/2, maxCachedTime): // a step may have used up its share of the time
+		prevented = missSlow
+	default:
+		response = response.Reusable(r)
+		s.sources.Cache.Put(&cache.Response{
+			Request: s.cacheKey(r), MediaType: r.MediaType, Extra: &cachedAnswer{response, all, s.authorized},
+			ExtraSize: response.Size() + int(s.retained.Load()),
+		})
 	}
-	if v, ok := v.View.(view.TrackingView); ok {
-		return v
+	if s.sources.Uncached != nil {
+		s.sources.Uncached(string(cmp.Or(prevented, s.missed, missNew)))
 	}
-	if handles, ok := v.Handles().(view.Validator); ok {
-		return handles
-	}
-	return nil
-}
-
-// mayCache reports whether the response to an operation may be cached, as far as is known before it runs. This is
-// limited to queries with a single field of a type that one goroutine resolves and writes, because a view.ReadSet is
-// not safe for concurrent use.
-func (s *session) mayCache(ctx context.Context, r transport.Request, op *ast.OperationDefinition) bool {
-	if s.options.Cache == nil || r.Body == nil || op.Operation != ast.Query || len(op.SelectionSet) != 1 {
-		return false
-	}
-	f, ok := op.SelectionSet[0].(*ast.Field)
-	return ok && (f.Name == "lineage" || f.Name == "paths" || f.Name == "node") && s.validator(ctx) != nil
-}
-
-// trackReads starts to record what the operation reads.
-func (s *session) trackReads() {
-	s.reads = &view.ReadSet{}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, v := range s.views { // the view that Cached has opened
-		if v.View != nil {
-			v.View = view.Track(v.View, s.reads)
-		}
-	}
-}
-
-// preventCaching excludes the response from the cache, and so ends the wait of equal requests. Call it when the
-// response contains something that can change without a new revision of the graph.
-func (s *session) preventCaching() {
-	if s.reads != nil {
-		s.reads.Incomplete = true // cacheResponse checks this
-	}
-	if s.releaseWaiters != nil {
-		s.releaseWaiters()
-	}
-}
-
-// cacheResponse adds a response to the cache if its reads were tracked and it has no errors.
-func (s *session) cacheResponse(ctx context.Context, r transport.Request, resp *graphql.Response, body *transport.Response) {
-	reads := s.reads
-	if reads == nil || reads.Incomplete || reads.Source == nil || resp == nil || len(resp.Errors) > 0 ||
-		len(resp.Extensions) > 0 || body.Size() > maxCachedResponse {
-		return
-	}
-	key := s.cacheKey(ctx, r.Body)
-	s.options.Cache.Put(&cache.Response{Request: key, Body: body.Bytes(), MediaType: r.MediaType, Reads: *reads})
+	return response
 }

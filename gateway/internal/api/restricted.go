@@ -17,13 +17,13 @@ import (
 )
 
 // restrict makes the session one of a restricted reader, if a policy keeps a tag from the client in a context. It then reads the
-// graph, runs and usage only through package policy, and neither reads nor fills the cache, whose keys have no identity.
+// graph, runs and usage only through package policy.
 func (s *session) restrict(ctx context.Context) {
-	if s.denied = s.options.Policy.Denied(ctx); len(s.denied) == 0 {
+	if s.denied = s.sources.Policy.Denied(ctx); len(s.denied) == 0 {
 		return
 	}
-	all, o := s.options, *s.options
-	o.Cache, o.Reader = nil, all.Policy.Reader(all.Reader)
+	all, o := s.sources, *s.sources
+	o.Reader = all.Policy.Reader(all.Reader)
 	o.Runs = func(ctx context.Context, q health.Question) (health.Answer, []view.Gap, error) {
 		switch v, err := s.view(ctx, view.At{}); {
 		case err != nil:
@@ -44,7 +44,7 @@ func (s *session) restrict(ctx context.Context) {
 			return all.Usage(ctx, q)
 		}
 	}
-	s.options = &o
+	s.sources = &o
 }
 
 // refuseRestricted returns an error if the client is restricted.

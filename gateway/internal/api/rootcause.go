@@ -97,7 +97,7 @@ func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answ
 
 // causeSources returns what a search for causes reads, including the jobs that have only failed.
 func (a *runAnalysis) causeSources(ctx context.Context, declared health.Declarations) (cause.Sources, error) {
-	s := cause.Sources{View: a.view.View, Reader: a.options.Reader, Runs: a.options.Runs, Declared: declared}
+	s := cause.Sources{View: a.view.View, Reader: a.untracked().Reader, Runs: a.untracked().Runs, Declared: declared}
 	inputs := upstream.Attempts{}
 	for _, lead := range a.knowledge(ctx).FailedJobs() {
 		ids, err := a.view.restricted.Conceal(ctx, slices.Concat([]graph.ID{lead.Job}, lead.Writes, lead.TriedReads)...)

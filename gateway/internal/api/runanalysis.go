@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"headwater/analysis/health"
-	"headwater/gateway/catalog"
 	"headwater/gateway/core"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -25,7 +24,7 @@ type runAnalysis struct {
 
 // newRunAnalysis begins an analysis for the time in the argument at, or for now.
 func newRunAnalysis(ctx context.Context, at *string) (a *runAnalysis, err error) {
-	a = &runAnalysis{session: sessionOf(ctx), at: time.Now()}
+	a = &runAnalysis{session: sessionOf(ctx), at: sessionOf(ctx).now()}
 	if at != nil {
 		if a.at, err = parseTime("at", *at); err != nil {
 			return nil, err
@@ -37,18 +36,9 @@ func newRunAnalysis(ctx context.Context, at *string) (a *runAnalysis, err error)
 	return a, nil
 }
 
-// catalogState returns the state of the catalog, or nil if there is none.
-func (s *session) catalogState() *catalog.State {
-	if s.options.Catalog == nil {
-		return nil
-	}
-	state, _ := s.options.Catalog.Now()
-	return state
-}
-
 // declaredDeadlines returns when the catalog says that nodes are due.
 func (s *session) declaredDeadlines(ctx context.Context, v view.View) (health.Declarations, error) {
-	cores, err := core.Declared(ctx, v, s.catalogState())
+	cores, err := core.Declared(ctx, v, s.catalogState(ctx))
 	return core.Declarations(cores), err
 }
 

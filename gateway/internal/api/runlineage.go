@@ -76,7 +76,7 @@ func (s *session) findRun(ctx context.Context, v *sharedView, q runlineage.Query
 	}
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
-	sources := runlineage.Sources{View: v.View, Reader: s.options.Reader, Runs: s.options.Runs}
+	sources := runlineage.Sources{View: v.View, Reader: s.untracked().Reader, Runs: s.untracked().Runs}
 	sources.Failed = s.knowledge(ctx).FailedJobs()
 	found, err := runlineage.Find(ctx, sources, q)
 	switch {

@@ -27,7 +27,7 @@ func (s *session) reports(ctx context.Context, v view.View, ids []graph.ID, at t
 	if err != nil {
 		return nil, nil, err
 	}
-	reports, more, err := s.options.Runs.Reports(ctx, v, nodes, declared, at)
+	reports, more, err := s.untracked().Runs.Reports(ctx, v, nodes, declared, at)
 	return reports, append(gaps, more...), err
 }
 
@@ -136,7 +136,10 @@ func (l *nodeList) loadPartitionHistories(ctx context.Context) ([]view.Gap, erro
 		n := l.nodes.get(id)
 		return n == nil || id.IsColumn() || len(n.Partitions) == 0
 	})
-	reports, gaps, err := l.session.reports(ctx, l.view, partitioned, time.Now())
+	if len(partitioned) == 0 {
+		return nil, nil
+	}
+	reports, gaps, err := l.session.reports(ctx, l.view, partitioned, l.session.now())
 	l.partitions = map[graph.ID]map[string]Partition{}
 	for id, r := range reports {
 		l.partitions[id] = map[string]Partition{}
@@ -218,7 +221,7 @@ func (a *runAnalysis) problemsOf(ctx context.Context, ids []graph.ID) (g *upstre
 	if g, err = upstream.Load(ctx, a.view, ids, upstream.Options{WritersOnly: true}); err != nil {
 		return nil, nil, err
 	}
-	problems, gaps, err := a.options.Runs.OpenProblems(ctx, a.view, g.Existing(), declared, a.at, a.at)
+	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, g.Existing(), declared, a.at, a.at)
 	a.gaps = slices.Concat(a.gaps, g.Gaps, gaps)
 	return g, problems, err
 }

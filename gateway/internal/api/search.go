@@ -69,57 +69,81 @@ const maxSimilar = 5
 // page returns the page that the query asks for, with what the request selects of it.
 func (f *searcher) page(ctx context.Context, v *sharedView, hasPrevious bool) (*NodeConnection, error) {
 	s, sel := f.session, selected(ctx)
-	s.preventCaching()
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
-	f.named, f.namedQuery = s.withPropagatedTags(ctx, v, f.query.Tag), f.query
-	if tagged, ok := f.named.(taggedView); ok {
-		f.hasTag = tagged.hasTag(f.query.Tag)
-	}
-	var found view.SearchPage
-	var byName func(int) string
-	var err error
-	after, pastNames := search.ParseRank(f.query.After)
-	if !pastNames {
-		if found, byName, err = f.byName(readCtx, s.options.Reports.HeatIndex()); err != nil {
-			return nil, err
-		}
-	}
-	ids, byWords := found.IDs, search.Page{More: true}
-	if found.Next == "" {
-		if byWords, err = f.byWords(readCtx, search.NewQuery(f.query.Text), after, f.query.Limit-len(ids)); err != nil {
-			return nil, err
-		}
-		ids = append(ids, byWords.IDs()...)
-	}
-	page := &NodeConnection{hasPrevious: hasPrevious, hasNext: byWords.More, cursor: func(i int) string {
-		if i < len(found.IDs) {
-			return byName(i)
-		}
-		return byWords.Ranks[i-len(found.IDs)].String()
-	}}
-
-	var similar []graph.ID
-	if len(ids) == 0 && !hasPrevious && sel.has("similar") {
-		if similar, err = f.similar(readCtx); err != nil {
-			return nil, err
-		}
-	}
-	switch {
-	case !sel.has("totalCount") || len(f.gaps) > 0 || f.indexing:
-	case !hasPrevious && !page.hasNext:
-		page.TotalCount = new(len(ids))
-	default:
-		if page.TotalCount, err = f.count(readCtx); err != nil {
-			return nil, fmt.Errorf("count the matches: %w", err)
-		}
-	}
-	list, err := s.loadNodes(ctx, v, sel.elements().union(sel.at("similar")), slices.Concat(ids, similar), f.gaps)
+	query, quoted, withSimilar, withCount := f.query, f.quoted, sel.has("similar"), sel.has("totalCount")
+	found, err := memoize(readCtx, s, v, len(query.Text), func(ctx context.Context, s *session, v *sharedView) (searchResult, error) {
+		f := searcher{session: s, view: v, query: query, quoted: quoted}
+		return f.find(ctx, hasPrevious, withSimilar, withCount)
+	})
 	if err != nil {
 		return nil, err
 	}
-	page.Nodes, page.Similar, page.Indexing = list.allTyped(ids), list.allTyped(similar), f.indexing
+	list, err := s.loadNodes(ctx, v, sel.elements().union(sel.at("similar")), slices.Concat(found.IDs, found.Similar), found.Gaps)
+	if err != nil {
+		return nil, err
+	}
+	page := &NodeConnection{hasPrevious: hasPrevious, hasNext: found.HasNext, cursor: func(i int) string { return found.Cursors[i] }}
+	page.Nodes, page.Similar = list.allTyped(found.IDs), list.allTyped(found.Similar)
+	page.TotalCount, page.Indexing = found.Count, found.Indexing
 	return page, nil
+}
+
+// A searchResult is a page without the details of its nodes.
+type searchResult struct {
+	IDs, Similar      []graph.ID
+	Cursors           []string
+	HasNext, Indexing bool
+	Count             *int
+	Gaps              []view.Gap
+}
+
+// find runs the search.
+func (f *searcher) find(ctx context.Context, hasPrevious, withSimilar, withCount bool) (r searchResult, err error) {
+	f.named, f.namedQuery = f.session.withPropagatedTags(ctx, f.view, f.query.Tag), f.query
+	if tagged, ok := f.named.(taggedView); ok {
+		f.hasTag = tagged.hasTag(f.query.Tag)
+	}
+
+	// Names come first, and words fill the rest of the page.
+	after, pastNames := search.ParseRank(f.query.After)
+	if !pastNames {
+		found, cursor, err := f.byName(ctx, f.session.heatIndex(ctx))
+		if err != nil {
+			return r, err
+		}
+		r.IDs, r.HasNext = found.IDs, found.Next != ""
+		for i := range found.IDs {
+			r.Cursors = append(r.Cursors, cursor(i))
+		}
+	}
+	if !r.HasNext {
+		found, err := f.byWords(ctx, search.NewQuery(f.query.Text), after, f.query.Limit-len(r.IDs))
+		if err != nil {
+			return r, err
+		}
+		r.IDs, r.HasNext = append(r.IDs, found.IDs()...), found.More
+		for _, rank := range found.Ranks {
+			r.Cursors = append(r.Cursors, rank.String())
+		}
+	}
+
+	if len(r.IDs) == 0 && !hasPrevious && withSimilar {
+		if r.Similar, err = f.similar(ctx); err != nil {
+			return r, err
+		}
+	}
+	switch {
+	case !withCount || len(f.gaps) > 0 || f.indexing:
+	case !hasPrevious && !r.HasNext:
+		r.Count = new(len(r.IDs))
+	default:
+		if r.Count, err = f.count(ctx); err != nil {
+			return r, fmt.Errorf("count the matches: %w", err)
+		}
+	}
+	r.Gaps, r.Indexing = f.gaps, f.indexing
+	return r, nil
 }
 
 // byName returns a page of the names that contain the text, and a function for the cursor of each.
@@ -178,7 +202,7 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 	if r.Filter.Limit = limit; f.hasTag != nil {
 		r.Filter.Tag = ""
 	}
-	page, err := f.session.options.Words.Find(ctx, f.view, r, wait)
+	page, err := f.session.findWords(ctx, f.view, r, wait)
 	f.gaps, f.indexing = append(f.gaps, page.Gaps...), f.indexing || page.Behind
 	return page, err
 }

@@ -32,7 +32,7 @@ type serviceUse struct {
 
 // ServiceMap implements the GraphQL field Query.serviceMap.
 func (q *query) ServiceMap(ctx context.Context, of, from, to *string) (*ServiceMap, error) {
-	last := time.Now().UTC()
+	last := sessionOf(ctx).now().UTC()
 	var err error
 	if to != nil {
 		if last, err = parseTime("to", *to); err != nil {
@@ -51,7 +51,6 @@ func (q *query) ServiceMap(ctx context.Context, of, from, to *string) (*ServiceM
 	m := serviceMap{from: first.UTC().Format(time.DateOnly), to: last.UTC().Format(time.DateOnly),
 		handled: map[graph.ID]*application.Usage{}, edges: map[serviceUse]*application.Usage{}, names: map[graph.ID]string{}}
 	s := sessionOf(ctx)
-	s.preventCaching() // calls change the numbers without a new revision
 	v, err := s.view(ctx, view.At{})
 	if err != nil {
 		return nil, err

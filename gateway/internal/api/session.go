@@ -14,21 +14,29 @@ import (
 	"sync/atomic"
 	"time"
 
+	"headwater/analysis/tags"
 	"headwater/gateway/internal/transport"
 	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/graph/walk"
 	"headwater/internal/doubt"
 )
 
 // A session holds the state of one HTTP request: its deadline, its memory, and the views that its fields share.
 type session struct {
-	options  *Options
+	// Resolvers must not use these four fields; see dependency.go. sources are allSources as the client may read them.
+	sources, allSources *Options
+	curation            *curation
+	tagIndex            *tags.Index
+
+	options  *settings
+	small    *admission
+	backlogs *backlogChecks
 	details  *detailsCache
 	memory   *requestMemory
 	deadline time.Time // for reading
 	client   string    // see clientOf
-	curation *curation
 	// denied has the restricted tags that the client may not see; see restrict.
 	denied []string
 	// fields has an element for each field of Query that is being resolved.
@@ -38,10 +46,9 @@ type session struct {
 	// overloaded is set if the query was refused because of the server's load.
 	overloaded bool
 
-	// knownDoubts is set by knowledge. doubtsInKey is set if the key of the response in the cache has its version.
+	// knownDoubts is set by knowledge.
 	knowledgeOnce sync.Once
 	knownDoubts   *doubt.Knowledge
-	doubtsInKey   bool
 
 	mu    sync.Mutex // guards views
 	views map[string]*sharedView
@@ -54,17 +61,17 @@ type session struct {
 	// running are the subscriptions of the request.
 	running sync.WaitGroup
 
-	// reads records what is read from the graph. It is nil if the response will not be cached.
-	reads *view.ReadSet
-	// releaseWaiters wakes the equal requests that wait for this one's response. It is nil if none can be waiting.
-	releaseWaiters func()
+	tracking
+	// missed is why a cached answer was not valid, if there was one. authorized has the fields that were checked.
+	missed     missReason
+	authorized []string
 }
 
 func (a *api) newSession(memory *requestMemory) *session {
 	o := &a.options
-	return &session{options: o, details: &a.details, memory: memory, deadline: time.Now().Add(o.Timeout),
-		views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: a.curations.get(o.Catalog, time.Now()).withTags(o.Tags)}
+	return &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
+		memory: memory, deadline: time.Now().Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
+		curation: a.curations.get(o.Catalog, time.Now()), tagIndex: o.Tags.Current()}
 }
 
 type sessionKey struct{}
@@ -111,6 +118,15 @@ type sharedView struct {
 	cancel context.CancelFunc
 	// knowledge, unless nil, replaces that of the session, which may be from before the view has waited.
 	knowledge *doubt.Knowledge
+	// tracker is nil unless it is the current view of a session that tracks its reads.
+	tracker *viewTracker
+}
+
+// currentView returns the view of the latest state, or nil if it is not open.
+func (s *session) currentView() *sharedView {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.views[""]
 }
 
 // view returns the view at a state, and opens it for the first field that needs it. The session closes it.
@@ -121,7 +137,7 @@ func (s *session) view(ctx context.Context, at view.At) (*sharedView, error) {
 // viewAfter is view. If settled is set, the view is opened once the graph has settled.
 func (s *session) viewAfter(ctx context.Context, at view.At, settled bool) (*sharedView, error) {
 	key := formatPositions(at.AtLeast)
-	settled = settled && s.options.Settle != nil
+	settled = settled && s.sources.Settle != nil
 	if settled {
 		key += " settled"
 	}
@@ -148,10 +164,10 @@ func (s *session) viewAfter(ctx context.Context, at view.At, settled bool) (*sha
 
 // settle waits for half of the remaining time until the graph has settled, and lists the regions that have not as gaps.
 func (v *sharedView) settle(ctx context.Context, s *session) {
-	s.preventCaching()
+	s.preventCaching(missState)
 	waitCtx, cancel := s.readContextFor(ctx, 0.5)
 	defer cancel()
-	v.gaps = s.options.Settle(waitCtx)
+	v.gaps = s.sources.Settle(waitCtx)
 	v.knowledge = s.readKnowledge(ctx)
 }
 
@@ -168,35 +184,36 @@ func (v *sharedView) Handles() view.HandleGraph {
 func (v *sharedView) open(ctx context.Context, s *session, at view.At) error {
 	current := len(at.AtLeast) == 0 && at.AsOf.IsZero()
 	if !current {
-		s.preventCaching() // before waiting for positions, so that equal requests do not wait for that
+		s.preventCaching(missState) // before waiting for positions, so that equal requests do not wait for that
 	}
 	readCtx, cancel := s.readContext(ctx)
 	if len(at.AtLeast) > 0 {
 		cancel()
 		readCtx, cancel = s.readContextFor(ctx, 0.5)
 	}
-	opened, err := s.options.Reader.View(readCtx, at)
+	reader := s.readerFor(v, current)
+	opened, err := reader.View(readCtx, at)
 	if len(at.AtLeast) > 0 && errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		cancel()
 		readCtx, cancel = s.readContext(ctx)
-		opened, err = s.options.Reader.View(readCtx, view.At{AsOf: at.AsOf})
+		opened, err = reader.View(readCtx, view.At{AsOf: at.AsOf})
 	}
 	v.cancel = cancel
 	if err != nil {
 		return fmt.Errorf("read the graph: %w", err)
 	}
-	if len(s.denied) == 0 && len(s.options.Policy.Denied(ctx)) > 0 {
+	if len(s.denied) == 0 && len(s.sources.Policy.Denied(ctx)) > 0 {
 		return errors.Join(fmt.Errorf("%w: the policies have just changed; try again", graph.ErrUnavailable), opened.Close())
 	}
 	v.restricted, _ = opened.(*policy.View)
 	v.View = opened
-	if s.reads != nil && current {
-		v.View = view.Track(opened, s.reads)
-	}
 	if doubted, ok := opened.(interface{ Gaps() []view.Gap }); ok {
 		v.gaps = append(v.gaps, doubted.Gaps()...)
 	}
 	marks := opened.Marks()
+	if v.tracker != nil {
+		v.tracker.marks = marks
+	}
 	for _, region := range slices.Sorted(maps.Keys(at.AtLeast)) {
 		want := at.AtLeast[region]
 		switch mark, ok := marks[region]; {
@@ -217,7 +234,7 @@ func (s *session) close() {
 	for _, v := range s.views {
 		if v.View != nil {
 			if err := v.View.Close(); err != nil {
-				s.options.Log.Error("close a view", "err", err)
+				s.sources.Log.Error("close a view", "err", err)
 			}
 		}
 		if v.cancel != nil {
@@ -263,9 +280,13 @@ func (s *session) allGaps(lists ...[]view.Gap) []view.Gap {
 	return gaps
 }
 
+// noteIncomplete counts an answer that lacks something. Only if it has too many edges will the next one lack the same.
 func (s *session) noteIncomplete(cause string) {
-	if s.options.Incomplete != nil {
-		s.options.Incomplete(cause)
+	if cause != walk.CutEdges {
+		s.preventCaching(missIncomplete)
+	}
+	if s.sources.Incomplete != nil {
+		s.sources.Incomplete(cause)
 	}
 }
 

@@ -56,19 +56,15 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 	if ref.Column != nil {
 		text += "#" + *ref.Column
 	}
-	s.preventCaching() // any new node may have the name, too
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
 	n := shortName{view: v, regions: slices.Sorted(maps.Keys(v.Marks())), ref: ref}
 	if ref.Region != nil && !slices.Contains(n.regions, *ref.Region) {
 		return nil, nil, badInput("%s.region: there is no region %q, only %s", arg, truncate(*ref.Region), strings.Join(n.regions, ", "))
 	}
-	found, err := n.find(readCtx, text)
-	if pattern, _, ok := dated.Replace(text); ok && err == nil && len(found) == 0 { // it may be a partition
-		found, err = n.find(readCtx, pattern)
-		found = slices.DeleteFunc(found, func(node view.Node) bool { return !dated.IsPattern(node.Name) })
-	}
-	n.gaps = mergeGaps(n.gaps)
+	matches, err := s.matchShortName(readCtx, n, text)
+	found := matches.nodes
+	n.gaps, n.cut = matches.Gaps, matches.Cut
 	switch {
 	case err != nil:
 		return nil, nil, fmt.Errorf("find %q: %w", truncate(text), err)
@@ -105,6 +101,39 @@ func (s *session) findShortName(ctx context.Context, v view.View, arg string, re
 	return nil, nil, withChoices(codeNotFound, arg, problem, found)
 }
 
+// shortMatches are the nodes that a short name refers to. Gaps and Cut are those of the shortName.
+type shortMatches struct {
+	nodes []view.Node
+	IDs   []graph.ID
+	Gaps  []view.Gap
+	Cut   bool
+}
+
+// matchShortName finds the nodes for a text. The answer does not depend on new nodes whose names merely contain it.
+func (s *session) matchShortName(ctx context.Context, n shortName, text string) (shortMatches, error) {
+	regions, ref, base := n.regions, n.ref, n.view
+	wider, withFormer := base.(viewWithFormer)
+	if withFormer {
+		base = wider.View
+	}
+	return memoize(ctx, s, &sharedView{View: base}, len(text), func(ctx context.Context, _ *session, v *sharedView) (shortMatches, error) {
+		n := shortName{view: v.View, regions: regions, ref: ref}
+		if withFormer {
+			n.view = viewWithFormer{v.View}
+		}
+		found, err := n.find(ctx, text)
+		if pattern, _, ok := dated.Replace(text); ok && err == nil && len(found) == 0 { // it may be a partition
+			found, err = n.find(ctx, pattern)
+			found = slices.DeleteFunc(found, func(node view.Node) bool { return !dated.IsPattern(node.Name) })
+		}
+		matches := shortMatches{nodes: found, Gaps: mergeGaps(n.gaps), Cut: n.cut}
+		for i := range found {
+			matches.IDs = append(matches.IDs, found[i].ID)
+		}
+		return matches, err
+	})
+}
+
 // withChoices returns an error that lists nodes: in its message, and in its extensions for clients that list them their own way.
 func withChoices(code, arg, problem string, nodes []view.Node) error {
 	candidates, names := []map[string]any{}, []string{}
@@ -126,12 +155,14 @@ func withChoices(code, arg, problem string, nodes []view.Node) error {
 
 // nearNames returns the nodes that a search offers for a text, the best first.
 func (s *session) nearNames(ctx context.Context, v view.View, text string) ([]view.Node, error) {
-	f := searcher{session: s, view: v}
-	page, err := f.byWords(ctx, search.NewSimilarQuery(text), search.Rank{}, maxNear)
+	ids, err := memoize(ctx, s, &sharedView{View: v}, len(text), func(ctx context.Context, s *session, v *sharedView) ([]graph.ID, error) {
+		f := searcher{session: s, view: v.View}
+		page, err := f.byWords(ctx, search.NewSimilarQuery(text), search.Rank{}, maxNear)
+		return page.IDs(), err
+	})
 	if err != nil {
 		return nil, err
 	}
-	ids := page.IDs()
 	nodes, _, err := resolveNodes(ctx, v, ids, 0)
 	slices.SortFunc(nodes, func(a, b view.Node) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
 	return nodes, err

@@ -51,6 +51,9 @@ func (q *query) AnalyzeSQL(ctx context.Context, text, dialect string,
 	var trace *derive.Trace
 	s.scriptBudget.spend(readCtx, columns, func(ctx context.Context, columns derive.Columns) {
 		trace = d.TraceContext(ctx, subject, &graph.Content{SQL: text, Dialect: dialect}, nil, columns)
+		if ctx.Err() != nil {
+			s.preventCaching(missSlow)
+		}
 	})
 	var flows []*sql.Target
 	if selected(ctx).has("targets") {

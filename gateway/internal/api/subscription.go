@@ -31,7 +31,7 @@ type subscription struct{ api *api }
 // Changes implements the GraphQL field Subscription.changes.
 func (s *subscription) Changes(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity,
 	depth int, dependencies []graph.Kinds, filter *LineageFilter, limit int) (<-chan *Change, error) {
-	q := query{options: &s.api.options, walk: s.api.walk}
+	q := query{options: s.api.settings, walk: s.api.walk}
 	walkQuery, err := q.newWalk(direction, granularity, depth, dependencies, filter, limit)
 	if err != nil {
 		return nil, err
@@ -68,10 +68,8 @@ type watch struct {
 
 // A watchedState is a lineage as it was read at some time.
 type watchedState struct {
-	// reads is everything that was read. While it is unchanged, so is the lineage.
-	reads *view.ReadSet
-	// stamp is that of the filters and notices, which must be unchanged as well.
-	stamp string
+	// While dependencies hold, the lineage is unchanged. They are nil if they are not known.
+	dependencies dependencies
 	// sum is a hash of everything that an answer shows, except for what changes with every run.
 	sum      [sha256.Size]byte
 	revision string
@@ -112,19 +110,20 @@ func (w *watch) follow(ctx context.Context, state *watchedState, changes chan<- 
 // newSession returns a session for reading once, under the policies of that moment.
 func (w *watch) newSession(ctx context.Context) *session {
 	s := w.api.newSession(&requestMemory{})
+	s.client, s.tracks = w.client, true
 	s.restrict(ctx)
 	return s
 }
 
 // unchanged reports whether it is certain that nothing has changed since a state.
 func (w *watch) unchanged(ctx context.Context, state *watchedState) bool {
-	if state.reads.Incomplete || state.reads.Source == nil {
+	if state.dependencies == nil {
 		return false
 	}
 	s := w.newSession(ctx)
 	defer s.close()
-	current := s.validator(ctx)
-	return current != nil && s.curation.stamp == state.stamp && current.StillValid(state.reads)
+	changed, _ := s.whatChanged(ctx, state.dependencies)
+	return changed == ""
 }
 
 // read reads the lineage. If the node does not exist, or is ambiguous, it returns that as a state together with the error.
@@ -137,8 +136,7 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	defer w.api.large.release()
 	s := w.newSession(ctx)
 	defer s.close()
-	state := &watchedState{reads: &view.ReadSet{}, stamp: s.curation.stamp}
-	s.reads = state.reads
+	state := &watchedState{}
 	v, err := s.view(ctx, view.At{})
 	if err != nil {
 		return nil, err
@@ -146,7 +144,6 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	root, gaps, err := s.findNode(ctx, v, "of", w.of, 0)
 	var e *clientError
 	if errors.As(err, &e) && (e.code == codeNotFound || e.code == codeAmbiguous) {
-		state.reads.Incomplete = true
 		state.sum, state.revision = sha256.Sum256([]byte(e.code)), formatRevisions(v.Marks())
 		return state, err
 	}
@@ -156,13 +153,13 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
 	walkQuery := w.query
-	walkQuery.Root, walkQuery.Hiding = root.ID, s.curation.hiding(w.filter)
-	walkQuery.Filter.MoreTags = v.markedTags(&walkQuery.Filter, s.curation.tags)
+	walkQuery.Root, walkQuery.Hiding = root.ID, s.hiding(ctx, w.filter)
+	walkQuery.Filter.MoreTags = s.markedTags(ctx, v, &walkQuery.Filter)
 	answer, err := w.api.walk(readCtx, v.View, walkQuery)
 	if err != nil {
 		return nil, fmt.Errorf("lineage of %s: %w", root.Name, err)
 	}
-	details, more, err := readDetails(readCtx, v, s.curation, answer)
+	details, more, err := readDetails(readCtx, v, s.filtersAndNotices(ctx), answer)
 	if err != nil {
 		return nil, fmt.Errorf("details of the lineage of %s: %w", root.Name, err)
 	}
@@ -175,6 +172,7 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	_, _ = fmt.Fprintln(h, answer.Unimportant, details)
 	h.Sum(state.sum[:0])
 	state.revision = formatRevisions(answer.Marks)
+	state.dependencies, _ = s.finish()
 	return state, nil
 }
 

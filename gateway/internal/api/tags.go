@@ -22,8 +22,8 @@ const tagShare = 0.3
 // loadTags sets the index from which the nodes of a list get their propagated tags. It waits only for the first index.
 func (l *nodeList) loadTags(ctx context.Context) []view.Gap {
 	s := l.session
-	if l.tags = s.curation.tags; l.tags == nil && s.options.Tags.Governs() {
-		s.preventCaching()
+	if l.tags = s.tagsOf(ctx, l.ids); l.tags == nil && s.governsTags(ctx) {
+		s.preventCaching(missPending)
 		var gaps []view.Gap
 		if l.tags, gaps = s.awaitTags(ctx, l.view); l.tags == nil {
 			return gaps
@@ -32,7 +32,7 @@ func (l *nodeList) loadTags(ctx context.Context) []view.Gap {
 	if l.tags.Complete() {
 		return nil
 	}
-	s.preventCaching()
+	s.preventCaching(missIncomplete)
 	return tagGaps(l.view, l.tags)
 }
 
@@ -40,9 +40,10 @@ func (l *nodeList) loadTags(ctx context.Context) []view.Gap {
 func (s *session) awaitTags(ctx context.Context, v view.View) (*tags.Index, []view.Gap) {
 	ctx, cancel := s.readContextFor(ctx, tagShare)
 	defer cancel()
-	x, err := s.options.Tags.Await(ctx, v.Marks())
+	x, err := s.currentTags(ctx, v)
 	if err != nil {
-		return s.options.Tags.Current(), gapsEverywhere(v, "has changes that tags are still following; try again in a few seconds")
+		s.preventCaching(missPending)
+		return s.untracked().Tags.Current(), gapsEverywhere(v, "has changes that tags are still following; try again in a few seconds")
 	}
 	return x, tagGaps(v, x)
 }
@@ -173,8 +174,8 @@ func (l *nodeList) loadDroppedColumns(ctx context.Context, ids []graph.ID) error
 }
 
 // definedTag returns the name in an argument tag, or "" if there is none. It returns an error unless that is defined or a level.
-func (s *session) definedTag(tag *string) (string, error) {
-	name, state := strings.ToLower(deref(tag)), s.catalogState()
+func (s *session) definedTag(ctx context.Context, tag *string) (string, error) {
+	name, state := strings.ToLower(deref(tag)), s.catalogState(ctx)
 	if name == "" {
 		return "", nil
 	}
@@ -196,7 +197,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 	if err != nil || offset < 0 {
 		return nil, badInput("after: must be the `next` of an earlier page")
 	}
-	if q.options.Tags == nil {
+	if !q.options.hasTags {
 		return nil, errNoCatalog
 	}
 	a, err := newRunAnalysis(ctx, nil)
@@ -204,7 +205,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 		return nil, err
 	}
 	x, gaps := a.awaitTags(ctx, a.view)
-	name, err := a.definedTag(tag)
+	name, err := a.definedTag(ctx, tag)
 	if err != nil {
 		return nil, err
 	}
@@ -259,7 +260,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 		for _, p := range all {
 			b.Readers = append(b.Readers, p.shown)
 		}
-		b.own = reports.UnusedTags(a.catalogState(), x, name)
+		b.own = reports.UnusedTags(a.catalogState(ctx), x, name)
 	}
 	answer.Doubts, answer.Certain, err = a.doubts(ctx, a.view, b)
 	return answer, err

@@ -19,7 +19,7 @@ type taggedView struct {
 
 // withPropagatedTags returns the view in which to search for a tag, which may be empty.
 func (s *session) withPropagatedTags(ctx context.Context, v view.View, tag string) view.View {
-	if tag == "" || !s.options.Tags.Governs() {
+	if tag == "" || !s.governsTags(ctx) {
 		return v
 	}
 	x, gaps := s.awaitTags(ctx, v)
@@ -96,10 +96,14 @@ func (v taggedView) hasTag(tag string) func(graph.ID) bool {
 	return func(id graph.ID) bool { return v.anyPart(id, has) }
 }
 
-// markedTags returns the tags that an index has for a node and its columns, for the filter of a walk. It returns nil for a nil
-// index, and if the filter has no tags.
-func (v *sharedView) markedTags(filter *walk.NodeFilter, x *tags.Index) func(graph.ID) []graph.Tag {
-	if x == nil || len(filter.Tags) == 0 {
+// markedTags returns the propagated tags of a node and its columns, for the filter of a walk. It returns nil if there are
+// none, and if the filter has no tags.
+func (s *session) markedTags(ctx context.Context, v *sharedView, filter *walk.NodeFilter) func(graph.ID) []graph.Tag {
+	if len(filter.Tags) == 0 {
+		return nil
+	}
+	x := s.allTags(ctx)
+	if x == nil {
 		return nil
 	}
 	return func(id graph.ID) (list []graph.Tag) {

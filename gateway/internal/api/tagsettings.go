@@ -14,7 +14,7 @@ import (
 
 // TagSettings implements the GraphQL field Query.tagSettings.
 func (q *query) TagSettings(ctx context.Context) (*TagSettings, error) {
-	state := sessionOf(ctx).catalogState()
+	state := sessionOf(ctx).catalogState(ctx)
 	if state == nil {
 		return nil, errNoCatalog
 	}
@@ -70,12 +70,12 @@ func (q *query) TagRuleDryRun(ctx context.Context, inputs []*TagRuleInput, first
 	if err != nil {
 		return nil, err
 	}
-	if q.options.Tags == nil {
+	if sessionOf(ctx).untracked().Tags == nil {
 		return nil, errNoCatalog
 	}
 	scanCtx, cancel := sessionOf(ctx).readContextFor(ctx, walkShare)
 	defer cancel()
-	run, err := q.options.Tags.DryRun(scanCtx, rules, first)
+	run, err := sessionOf(ctx).untracked().Tags.DryRun(scanCtx, rules, first)
 	if err != nil {
 		return nil, fmt.Errorf("dry run: %w", err)
 	}
@@ -148,7 +148,7 @@ func (m *mutation) RemoveTagRule(ctx context.Context, name string, id *string) (
 // defineDeclaredTags defines the tags that some changes declare and that have no definition, so that they propagate.
 func (m *mutation) defineDeclaredTags(ctx context.Context, changes []declared.Change) error {
 	for _, c := range changes {
-		state := sessionOf(ctx).catalogState()
+		state := sessionOf(ctx).catalogState(ctx)
 		if state == nil || c.Kind != graph.TagDeclaration || c.Action != graph.Declare {
 			continue
 		}

@@ -20,11 +20,11 @@ import (
 const maxDays = 36500
 
 // lastDays returns a question about some days up to today.
-func lastDays(topic usage.Topic, days int) (usage.Question, error) {
+func lastDays(ctx context.Context, topic usage.Topic, days int) (usage.Question, error) {
 	if days < 1 || days > maxDays {
 		return usage.Question{}, badInput("days: must be between 1 and %d, not %d", maxDays, days)
 	}
-	tomorrow := time.Now().Truncate(24*time.Hour).UTC().AddDate(0, 0, 1)
+	tomorrow := sessionOf(ctx).today(ctx).AddDate(0, 0, 1)
 	return usage.Question{Topic: topic, From: tomorrow.AddDate(0, 0, -days), To: tomorrow}, nil
 }
 
@@ -53,10 +53,11 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 		}
 		question.Names = append([]graph.Name{a.node.Name}, a.node.Aliases...)
 	}
-	if s.options.Usage != nil {
+	if s.options.hasUsage {
 		ctx, cancel := s.readContext(ctx)
 		defer cancel()
-		if a.Answer, unanswered, err = s.options.Usage(ctx, question); err != nil {
+		ask, _ := s.usageSource(ctx, question.Topic)
+		if a.Answer, unanswered, err = ask(ctx, question); err != nil {
 			return a, fmt.Errorf("usage: %w", err)
 		}
 	}
@@ -84,7 +85,7 @@ func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }
 
 // Usage implements the GraphQL field Query.usage.
 func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error) {
-	question, err := lastDays(usage.Counts, days)
+	question, err := lastDays(ctx, usage.Counts, days)
 	if err != nil {
 		return nil, err
 	}
@@ -117,11 +118,11 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 
 // Reads implements the GraphQL field Query.reads.
 func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from, to *string, first int, after *string) (_ *Reads, err error) {
-	question := usage.Question{Topic: usage.Reads, To: time.Now().Add(time.Hour), User: deref(user), Tag: deref(tag), After: deref(after)}
+	question := usage.Question{Topic: usage.Reads, To: sessionOf(ctx).now().Add(time.Hour), User: deref(user), Tag: deref(tag), After: deref(after)}
 	if question.First, err = checkFirst(&first, 0); err != nil {
 		return nil, err
 	}
-	if question.From = time.Now().AddDate(0, 0, -7).Truncate(24 * time.Hour); to != nil {
+	if question.From = sessionOf(ctx).now().AddDate(0, 0, -7).Truncate(24 * time.Hour); to != nil {
 		if question.To, err = parseTime("to", *to); err != nil {
 			return nil, err
 		}
@@ -190,7 +191,7 @@ func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage
 
 // MaterializedViewUsage implements the GraphQL field Query.materializedViewUsage.
 func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*MaterializedViewUsage, error) {
-	question, err := lastDays(usage.Views, days)
+	question, err := lastDays(ctx, usage.Views, days)
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +213,7 @@ func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*Materiali
 
 // LineageCheck implements the GraphQL field Query.lineageCheck.
 func (q *query) LineageCheck(ctx context.Context, days int) (*LineageCheck, error) {
-	question, err := lastDays(usage.Disagreements, days)
+	question, err := lastDays(ctx, usage.Disagreements, days)
 	if err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func (s *session) basisOfWalk(ctx context.Context, v view.View, q *walk.LineageQ
 		}
 		for _, g := range gaps {
 			b.own = append(b.own, doubt.OfGap(g))
-			s.preventCaching()
+			s.preventCaching(missIncomplete)
 		}
 		if len(beyond) > 0 {
 			b.own = append(b.own, doubt.New(doubt.Depth, beyond, "the lineage goes on %s after %s", side, report.Plural(q.Depth, "hop")))

@@ -40,9 +40,9 @@ func (t postTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.G
 			gqlerror.List{gqlerror.Errorf("could not read request body: %+v", err)}))
 		return
 	}
-	s, request := t.sessionOf(r.Context()), Request{Body: body, MediaType: w.Header().Get("Content-Type")}
+	s, request := t.sessionOf(r.Context()), newRequest(w, r, body)
 	if cached := s.Cached(r.Context(), request); cached != nil {
-		cached.write(w)
+		cached.answer(w, r)
 		return
 	}
 	if err := decodeJSON(body, params); err != nil {
@@ -63,6 +63,11 @@ type getTransport struct {
 func (t getTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor) {
 	params := &graphql.RawParams{Headers: r.Header, ReadTime: graphql.TraceTiming{Start: graphql.Now()}}
 	w.Header().Set("Content-Type", responseType(r))
+	s, request := t.sessionOf(r.Context()), newRequest(w, r, []byte(r.URL.RawQuery))
+	if cached := s.Cached(r.Context(), request); cached != nil {
+		cached.answer(w, r)
+		return
+	}
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
 		respondError(w, http.StatusBadRequest, err.Error())
@@ -77,7 +82,13 @@ func (t getTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.Gr
 			}
 		}
 	}
-	execute(w, r, exec, params, t.sessionOf(r.Context()), Request{MediaType: w.Header().Get("Content-Type")})
+	execute(w, r, exec, params, s, request)
+}
+
+func newRequest(w http.ResponseWriter, r *http.Request, body []byte) Request {
+	return Request{
+		Body: body, Get: r.Method == http.MethodGet, Gzip: acceptsGzip(r), MediaType: w.Header().Get("Content-Type"),
+	}
 }
 
 func decodeJSON(b []byte, v any) error {
@@ -135,7 +146,7 @@ func execute(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor,
 	s.Execute(r.Context(), request, op, func() *graphql.Response {
 		responses, ctx := exec.DispatchOperation(r.Context(), op)
 		return responses(ctx)
-	}).write(w)
+	}).answer(w, r)
 }
 
 // maxErrors is how many errors in a query are reported.

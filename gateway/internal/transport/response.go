@@ -1,7 +1,6 @@
 package transport
 
 import (
-	"bytes"
 	"encoding/json"
 	"net/http"
 	"strconv"
@@ -17,6 +16,9 @@ type Response struct {
 	retryAfter time.Duration
 	chunks     [][]byte
 	size       int
+	// succeeded is set if it has data and no errors. etag may be empty until it is needed.
+	succeeded, gzipped bool
+	etag               string
 }
 
 // A Part is the JSON of a field that belongs at an offset of a response's data.
@@ -36,6 +38,7 @@ func NewResponse(resp *graphql.Response, parts ...Part) *Response {
 		r.add([]byte("null"))
 		return r
 	}
+	r.succeeded = len(resp.Errors) == 0
 	r.add([]byte("{"))
 	if len(resp.Errors) > 0 {
 		r.add([]byte(`"errors":`), mustMarshal(resp.Errors), []byte(","))
@@ -60,11 +63,6 @@ func NewResponse(resp *graphql.Response, parts ...Part) *Response {
 	return r
 }
 
-// EncodedResponse returns the response with a body that Response.Bytes has returned. It does not copy the body.
-func EncodedResponse(body []byte) *Response {
-	return &Response{status: http.StatusOK, chunks: [][]byte{body}, size: len(body)}
-}
-
 // SetUnavailable gives the response the status 503, and asks the client to try again after some whole seconds.
 func (r *Response) SetUnavailable(retryAfter time.Duration) {
 	r.status, r.retryAfter = http.StatusServiceUnavailable, retryAfter
@@ -73,12 +71,12 @@ func (r *Response) SetUnavailable(retryAfter time.Duration) {
 // Size returns the length of the body in bytes.
 func (r *Response) Size() int { return r.size }
 
-// Bytes returns a copy of the body.
-func (r *Response) Bytes() []byte { return bytes.Join(r.chunks, nil) }
-
 func (r *Response) write(w http.ResponseWriter) {
 	if r.retryAfter > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(int(r.retryAfter.Seconds())))
+	}
+	if r.gzipped {
+		w.Header().Set("Content-Encoding", "gzip")
 	}
 	w.Header().Set("Content-Length", strconv.Itoa(r.size))
 	w.WriteHeader(r.status)

@@ -15,15 +15,17 @@ import (
 
 // A Request has what makes two requests equal, so that one response answers both.
 type Request struct {
-	// Body is the body of a POST request, byte for byte. It is nil for GET.
+	// Body is the body of a POST request, or the query in the URL of a GET request, byte for byte.
 	Body []byte
+	// Get is set for a GET request, and Gzip if the client accepts that encoding.
+	Get, Gzip bool
 	// MediaType is the Content-Type of the response.
 	MediaType string
 }
 
 // A Session is the API's side of one HTTP request.
 type Session interface {
-	// Cached returns the response to a POST request that has not been parsed yet, or nil if there is none.
+	// Cached returns the response to a request that has not been parsed yet, or nil if there is none.
 	Cached(ctx context.Context, r Request) *Response
 	// Rejected is called with the errors, at least one, of an operation that is invalid or exceeds a limit.
 	Rejected(errs gqlerror.List)

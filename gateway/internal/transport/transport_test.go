@@ -1,7 +1,9 @@
 package transport
 
 import (
+	"compress/gzip"
 	"context"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -24,7 +26,7 @@ type testSession struct{ calls []string }
 func (s *testSession) Cached(_ context.Context, r Request) *Response {
 	s.calls = append(s.calls, "Cached")
 	if string(r.Body) == "cached" {
-		return EncodedResponse([]byte(`{"data":"cached"}`))
+		return NewResponse(&graphql.Response{Data: []byte(`"cached"`)}).Reusable(r)
 	}
 	return nil
 }
@@ -68,9 +70,9 @@ func TestRequests(t *testing.T) {
 		{"invalid", post, "", `{"query":"{m}"}`, 422, "Cannot query field", "Cached Rejected"},
 		{"invalid with the new media type", post, graphqlJSON, `{"query":"{m}"}`, 400, "Cannot", "Cached Rejected"},
 		{"overloaded", post, "", `{"query":"query busy {n}"}`, 503, data, "Cached Execute"},
-		{"get", get, "", `{n}`, 200, data, "Execute"},
-		{"mutation by get", get, "", `mutation {n}`, 406, "only allow query operations", ""},
-		{"subscription without events", get, "", `subscription {n}`, 406, "needs the header Accept", ""},
+		{"get", get, "", `{n}`, 200, data, "Cached Execute"},
+		{"mutation by get", get, "", `mutation {n}`, 406, "only allow query operations", "Cached"},
+		{"subscription without events", get, "", `subscription {n}`, 406, "needs the header Accept", "Cached"},
 		{"events", get, eventStream, `subscription {n}`, 200, "event: next\ndata: " + data, "Stream stop"},
 		{"mutation by get with events", get, eventStream, `mutation {n}`, 200, "only allow queries", "Stream stop"},
 	} {
@@ -108,8 +110,28 @@ func TestPartsAreInserted(t *testing.T) {
 		response.write(w)
 
 		want := `{"errors":[{"message":"m"}],"data":{"a":` + value + `,"b":2}}`
-		if w.Body.String() != want || string(response.Bytes()) != want || response.Size() != len(want) {
+		if w.Body.String() != want || response.Size() != len(want) {
 			t.Errorf("got %d bytes: %s\nwant %s", response.Size(), w.Body, want)
+		}
+	}
+}
+
+func TestReusableResponseHasTheSameBodyAndTag(t *testing.T) {
+	response := NewResponse(&graphql.Response{Data: []byte(strconv.Quote(strings.Repeat("x", minCompressed)))})
+	cases := map[string]bool{"": false, "br, gzip": true, "gzip; q=0.5": true, "gzip;q=0": false}
+	for accept, compressed := range cases {
+		r, want, got := httptest.NewRequest(http.MethodGet, "/", nil), httptest.NewRecorder(), httptest.NewRecorder()
+		r.Header.Set("Accept-Encoding", accept)
+		response.answer(want, r)
+		response.Reusable(newRequest(got, r, nil)).answer(got, r)
+
+		body := got.Body.Bytes()
+		if reader, err := gzip.NewReader(got.Body); err == nil && compressed {
+			body, _ = io.ReadAll(reader)
+		}
+		if string(body) != want.Body.String() || got.Header().Get("ETag") != want.Header().Get("ETag") ||
+			(got.Header().Get("Content-Encoding") == "gzip") != compressed {
+			t.Errorf("%q: got %v and %.40q", accept, got.Header(), body)
 		}
 	}
 }
