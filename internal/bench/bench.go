@@ -42,6 +42,10 @@ type Options struct {
 	Control string
 	// Marquez is the URL of a Marquez with an empty database, and MarquezPIDs has its processes, separated by commas.
 	Marquez, MarquezPIDs string
+	// Program is the command that frontend measures; by default it is built. Baseline is another to compare it with.
+	Program, Baseline string
+	// Roots is the number of tables that frontend asks about. Default: 500.
+	Roots int
 	// Results go to Out, progress to Log.
 	Out, Log io.Writer
 }
@@ -50,6 +54,7 @@ func (o *Options) defaults() {
 	o.Tasks, o.Hub = cmp.Or(o.Tasks, 100_000), cmp.Or(o.Hub, 1_000_000)
 	o.Runs, o.Seconds = cmp.Or(o.Runs, 5), cmp.Or(o.Seconds, 3)
 	o.Regions, o.Jobs = cmp.Or(o.Regions, 3), cmp.Or(o.Jobs, 300)
+	o.Roots = cmp.Or(o.Roots, 500)
 	if len(o.Sizes) == 0 {
 		o.Sizes = []int{10_000, 100_000}
 	}
@@ -90,6 +95,7 @@ var benchmarks = []benchmark{
 	{"gateway", "search, restricted readers, reports and memory at a gateway, also after a restart and an alias", (*suite).gateway},
 	{"sizing", "the p95 of lineage, impact and search at a gateway, and the memory of it and of a region", (*suite).sizing},
 	{"cache", "queries over regions with and without the answer cache", (*suite).cache},
+	{"frontend", "the web UI's queries and look-ups at a gateway while events arrive (try -seconds 60)", (*suite).frontend},
 	{"freshness", "delay until an event is visible in every gateway", (*suite).freshness},
 	{"history", "the size of the history of runs on disk, week by week (3 minutes)", (*suite).history},
 	{"aging", "disk, heap, start and queries after four months and after twelve (5 minutes)", (*suite).aging},
@@ -104,7 +110,7 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
+var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

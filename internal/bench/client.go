@@ -24,6 +24,8 @@ type client struct {
 	http *http.Client
 	// token is sent unless it is empty.
 	token string
+	// gzip is set to accept compressed responses, as browsers do. They are not decompressed.
+	gzip bool
 }
 
 func newClient(url string) *client {
@@ -49,6 +51,9 @@ func (c *client) send(ctx context.Context, method, path string, body []byte, buf
 	req.Header.Set("Content-Type", "application/json")
 	if c.token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.token)
+	}
+	if c.gzip {
+		req.Header.Set("Accept-Encoding", "gzip")
 	}
 	res, err := c.http.Do(req)
 	if err != nil {

@@ -45,6 +45,9 @@ func main() {
 	flag.StringVar(&o.Marquez, "marquez", "", "`URL` of a running Marquez with an empty database, which marquez fills")
 	flag.StringVar(&o.MarquezPIDs, "marquez-pids", "", "the `processes` of that Marquez and of its PostgreSQL, separated by commas, for their memory")
 	flag.StringVar(&o.Server, "server", "", "`URL` of an empty server of any release, which year fills in place of its own")
+	flag.StringVar(&o.Program, "program", "", "the headwater `binary` that frontend measures; by default it is built")
+	flag.StringVar(&o.Baseline, "baseline", "", "the `binary` of another release, which frontend compares it with")
+	flag.IntVar(&o.Roots, "roots", 500, "number of `tables` that frontend asks about")
 	against := flag.String("against", "",
 		"also run the benchmarks of this git `revision`, and fail if a rate, time or size is over 10% worse than there")
 	rounds := flag.Int("rounds", 3, "with -against: how many `times` each side runs")
@@ -65,8 +68,8 @@ func main() {
 		}
 		o.Sizes = append(o.Sizes, n)
 	}
-	if o.Tasks < 1000 || o.Hub < 2000 || o.Jobs < 100 || o.Regions < 2 || o.Runs < 1 || o.Seconds < 1 || *rounds < 1 {
-		fail(errors.New("-tasks must be at least 1000, -hub 2000, -jobs 100, -regions 2, -runs, -rounds and -seconds 1"))
+	if o.Tasks < 1000 || o.Hub < 2000 || o.Jobs < 100 || o.Regions < 2 || o.Roots < 1 || o.Runs < 1 || o.Seconds < 1 || *rounds < 1 {
+		fail(errors.New("-tasks must be at least 1000, -hub 2000, -jobs 100, -regions 2, -roots, -runs, -rounds and -seconds 1"))
 	}
 	run := func() error { return Run(ctx, o, flag.Args()...) }
 	if *against != "" {
