@@ -95,6 +95,8 @@ type Gateway struct {
 	relocated chan struct{}
 	// indexHasForgotten is set if index has names that a follower has pruned. That gives relocated a value too.
 	indexHasForgotten atomic.Bool
+	// linkRounds starts a round of linkTraces when it is read. The value is closed when that has ended.
+	linkRounds chan chan struct{}
 	// namespaceChanges counts those of all followers, so that lastUnruled can be reused.
 	namespaceChanges atomic.Uint64
 	lastUnruled      atomic.Pointer[unruledNamespaces]
@@ -139,6 +141,7 @@ func Open(o Options) (*Gateway, error) {
 		o.Catalog.Dir = filepath.Join(o.Dir, "catalog")
 	}
 	g := &Gateway{o: o, followers: map[string]*follower{}, locators: map[string]*locator{}, dials: dials, relocated: make(chan struct{}, 1)}
+	g.linkRounds = make(chan chan struct{})
 	g.sharer.g, g.sharer.next = g, &pass{done: make(chan struct{})}
 	var err error
 	if g.Catalog, err = catalog.Open(o.Catalog); err != nil {

@@ -117,6 +117,9 @@ func (s *sharer) answer(ctx context.Context, q sharingQuery) (sharingState, erro
 	if err := s.g.waitFollowed(ctx, q); err != nil {
 		return sharingState{}, err
 	}
+	if q.Wait {
+		s.g.waitLinked(ctx)
+	}
 	for s.g.Catalog.Leads() {
 		state := s.lookUp(q)
 		if !q.Wait { // otherwise the regions must be asked for their changed jobs

@@ -2,10 +2,10 @@ package gateway
 
 import (
 	"context"
+	"time"
 
 	"headwater/ingest/naming"
 	"headwater/internal/call"
-	"headwater/internal/retry"
 	"headwater/internal/tracelink"
 )
 
@@ -13,9 +13,17 @@ import (
 func (g *Gateway) linkTraces(ctx context.Context) {
 	var exchange tracelink.Exchange
 	failing := false
-	for retry.Sleep(ctx, exchange.Pause()) {
+	for {
+		done := make(chan struct{})
+		select {
+		case <-time.After(exchange.Pause()):
+		case g.linkRounds <- done:
+		case <-ctx.Done():
+			return
+		}
 		if !g.Catalog.Leads() {
 			exchange = tracelink.Exchange{}
+			close(done)
 			continue
 		}
 
@@ -34,9 +42,24 @@ func (g *Gateway) linkTraces(ctx context.Context) {
 		}
 
 		err := exchange.Round(ctx, regions, rules)
+		close(done)
 		if err != nil && !failing && ctx.Err() == nil {
 			g.o.Log.Info("can't link the traces of all regions for now; trying again", "why", err)
 		}
 		failing = err != nil
+	}
+}
+
+// waitLinked starts a round of linkTraces and waits for its end, but no longer than for a region.
+func (g *Gateway) waitLinked(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, g.o.RegionTimeout)
+	defer cancel()
+	select {
+	case done := <-g.linkRounds:
+		select {
+		case <-done:
+		case <-ctx.Done():
+		}
+	case <-ctx.Done():
 	}
 }

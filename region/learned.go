@@ -102,6 +102,9 @@ func (n *Node) Share(s *call.Server) {
 	})
 }
 
+// NoteLearned records that the latest events follow from what other regions know, so that gateways wait for them too.
+func (n *Node) NoteLearned() { n.learning.offset.Store(n.Receipt().Offset) }
+
 // concludeJobs implements shared.ConcludeJobs.
 func (n *Node) concludeJobs(ctx context.Context, c shared.JobConclusions) (bool, error) {
 	if err := n.CanAppend(); err != nil {

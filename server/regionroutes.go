@@ -112,7 +112,10 @@ func (s *Region) routeGateways() (err error) {
 	stream := embedded.Handler(checkedStream{embedded.New(embedded.Options{Store: s.Store, Head: s.Node.Head}), s}, s.logger)
 	calls := &call.Server{Region: s.config.Region}
 	s.Node.Share(calls)
-	s.Traces.Share(calls)
+	s.Traces.Share(calls, func(ctx context.Context) error {
+		defer s.Node.NoteLearned()
+		return s.Traces.Report(ctx)
+	})
 	undo.RetractShared.Handle(calls, s.Node.RetractShared)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })

@@ -26,7 +26,11 @@ type settlingSink struct {
 func (s settlingSink) WaitSettled(ctx context.Context, receipt ingest.Receipt) error {
 	starting := !s.region.readiness.hasCaughtUp()
 	return s.region.waitSettled(ctx, func(ctx context.Context) error {
-		if starting { // the aliases of the naming rules may be behind the receipt
+		if err := s.region.Traces.Report(ctx); err != nil {
+			return err
+		}
+		// The aliases of the naming rules, and the flows of trace logs, may be behind the receipt.
+		if starting || s.region.Traces.Stats.Reported.Load() > 0 {
 			receipt = s.Receipt()
 		}
 		return s.Node.WaitSettled(ctx, receipt)

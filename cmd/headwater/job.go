@@ -95,6 +95,9 @@ func (job jobSources) print(out io.Writer) error {
 		if !since.IsZero() {
 			when = since.UTC().Format(time.RFC3339)
 		}
+		if s.Name.Region != "" && s.Name.Region != job.Region {
+			s.Origin += " in " + s.Name.Region
+		}
 		rows = append(rows, []any{strings.ToLower(s.Authority), s.Origin, s.Name.Namespace, s.Name.Name, cmp.Or(facts, "-"), when, cmp.Or(s.Evidence, "-")})
 	}
 	err := printTable(out, "KIND\tORIGIN\tNAMESPACE\tNAME\tCOUNTS FOR\tSINCE\tEVIDENCE", rows)

@@ -18,8 +18,6 @@ type PathQuery struct {
 	MaxDepth    int
 	// First is the maximum number of paths.
 	First int
-	// Members are the data stores that count as that of To, if it is a global table.
-	Members []graph.ID
 }
 
 // Paths are the shortest paths between two nodes. A path that enters a data store as a whole and leaves it by a column
@@ -33,9 +31,20 @@ type Paths struct {
 
 // GetPaths runs a PathQuery over any view.
 func GetPaths(ctx context.Context, v view.View, q PathQuery) (p *Paths, err error) {
+	// The members of a global table count as the table.
+	var members []graph.ID
+	if _, err := v.Nodes(ctx, []graph.ID{q.To.Base()}, view.WantBrief, func(n view.Node) error { // the walk finds the gaps
+		if n.Global != nil && n.Global.Table == n.ID {
+			members = n.Global.Members
+		}
+		return nil
+	}); err != nil && ctx.Err() == nil {
+		return nil, err
+	}
+
 	request := PartialRequest{Granularity: q.Granularity, Depth: q.MaxDepth, Kinds: q.Kinds, Limit: pathPrefetch}
 	gaps, err := fetchAndWalk(ctx, v, request, func(v view.View) error {
-		p, err = paths(ctx, v, q)
+		p, err = paths(ctx, v, q, members)
 		return err
 	})
 	for _, gap := range gaps {
@@ -46,7 +55,7 @@ func GetPaths(ctx context.Context, v view.View, q PathQuery) (p *Paths, err erro
 	return p, err
 }
 
-func paths(ctx context.Context, v view.View, q PathQuery) (*Paths, error) {
+func paths(ctx context.Context, v view.View, q PathQuery, members []graph.ID) (*Paths, error) {
 	from, err := v.Resolve(ctx, q.From)
 	if err != nil {
 		return nil, err
@@ -59,7 +68,7 @@ func paths(ctx context.Context, v view.View, q PathQuery) (*Paths, error) {
 		from, to = from.Base(), to.Base()
 	}
 	targets := []graph.ID{to}
-	for _, member := range q.Members {
+	for _, member := range members {
 		target, err := v.Resolve(ctx, to.WithBase(member))
 		if err != nil {
 			return nil, err

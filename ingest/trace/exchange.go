@@ -13,11 +13,17 @@ import (
 )
 
 // Share lets gateways link the region's calls and messages with those of other regions. They get names and hashes of
-// span IDs, and no spans.
-func (r *Receiver) Share(s *call.Server) {
+// span IDs, and no spans. linked is called when links have changed, which the next report stores.
+func (r *Receiver) Share(s *call.Server, linked func(context.Context) error) {
 	tracelink.GetOffer.Handle(s, r.offer)
 	tracelink.Find.Handle(s, r.findSpans)
-	tracelink.Apply.Handle(s, r.applyLinks)
+	tracelink.Apply.Handle(s, func(ctx context.Context, updates []tracelink.Update) (bool, error) {
+		if !r.applyLinks(updates) {
+			return true, nil
+		}
+		r.unreported.Store(true)
+		return true, linked(ctx)
+	})
 }
 
 // A placedEnd is an end with the operation that has it.
@@ -143,8 +149,8 @@ func (r *Receiver) findSpans(_ context.Context, spans []tracelink.SpanHash) (fou
 	return found, nil
 }
 
-// applyLinks implements tracelink.Apply. The next tick reports the changes.
-func (r *Receiver) applyLinks(_ context.Context, updates []tracelink.Update) (bool, error) {
+// applyLinks replaces the links to other regions, and reports whether any has changed.
+func (r *Receiver) applyLinks(updates []tracelink.Update) (changed bool) {
 	wanted := make(map[tracelink.Key]tracelink.Connections, len(updates))
 	for _, u := range updates {
 		wanted[u.End] = u.Connections
@@ -162,9 +168,8 @@ func (r *Receiver) applyLinks(_ context.Context, updates []tracelink.Update) (bo
 		at.Links, at.Aliases = append(local, next.Links...), next.Aliases
 		at.expire(r.expired.Add(-r.options.Expiry))
 		if !at.Equal(&before) {
-			at.operation.changed = true
-			r.linked.Store(true)
+			at.operation.changed, changed = true, true
 		}
 	}
-	return true, nil
+	return changed
 }

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -30,7 +31,7 @@ type testRegion struct {
 
 func (r *testRegion) RoundTrip(request *http.Request) (*http.Response, error) {
 	w, calls := httptest.NewRecorder(), &call.Server{Region: r.options.Region}
-	r.Share(calls)
+	r.Share(calls, func(context.Context) error { return nil })
 	if r.status != 0 {
 		http.Error(w, http.StatusText(r.status), r.status)
 	} else {

@@ -91,6 +91,7 @@ func (r *Receiver) addLogLine(line []byte, now time.Time) error {
 	}
 	r.Stats.Spans.Add(uint64(len(spans)))
 	r.evaluate([]*pendingTrace{{spans: spans}}, now, true)
+	r.unreported.Store(true)
 	return nil
 }
 

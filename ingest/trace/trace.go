@@ -82,8 +82,9 @@ type Receiver struct {
 	expired   time.Time // when old flows were last removed
 
 	reported time.Time // when Tick last reported; only used by Tick
-	// linked is set if a gateway has changed links since then.
-	linked atomic.Bool
+	// unreported is set if Report has something to do, and reporting is held while it does.
+	unreported atomic.Bool
+	reporting  sync.Mutex
 }
 
 // NewReceiver returns a receiver. It accepts spans at once, and evaluates them while Run runs.
@@ -211,11 +212,28 @@ func (r *Receiver) Run(ctx context.Context) error {
 // second.
 func (r *Receiver) Tick(ctx context.Context, now time.Time) error {
 	r.evaluate(r.pending.due(now, false), now, false)
-	if !r.linked.Swap(false) && now.Sub(r.reported) < r.options.Interval {
+	if now.Sub(r.reported) < r.options.Interval {
 		return nil
 	}
 	r.reported = now
 	return r.report(ctx, now)
+}
+
+// Report reports new lines of trace logs and new links at once. Unlike Flush, it lets traces wait for their other spans.
+func (r *Receiver) Report(ctx context.Context) error {
+	r.reporting.Lock()
+	defer r.reporting.Unlock()
+	if !r.unreported.Swap(false) {
+		return nil
+	}
+	err := r.waitRestored(ctx)
+	if err == nil {
+		err = r.report(ctx, time.Now())
+	}
+	if err != nil {
+		r.unreported.Store(true)
+	}
+	return err
 }
 
 // Flush evaluates and reports everything that was received, without waiting for the rest of the traces. It blocks until

@@ -67,7 +67,8 @@ func (f *finder) describeAllBorders() (doubts []Doubt) {
 		}
 		d := New(Twin, nil, "regions %s each report %s, and no rule says whether they mean the same data stores",
 			enumerate(slices.Clone(regions)), namespace)
-		d.Remedy = borderRemedy(namespace, regions[0])
+		d.Remedy = "Name the region that owns it, which headwater doctor proposes, or use --apart in its place: " +
+			"headwater admin namespace set " + shellWords(namespace) + " REGION"
 		if f.withheld {
 			d = f.withhold(Twin, nil)
 		}

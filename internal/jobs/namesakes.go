@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/ingest/application"
 )
 
@@ -89,11 +90,18 @@ func groupNamesakes(all []*process) (groups [][]*process) {
 // writeTheSame reports whether two namesakes fill a table from a common source. If the sources of one are unknown, it
 // must write nothing that the other does not: two deployments may both add rows to one log.
 func writeTheSame(p, q *process) bool {
-	return !areApart(p, q) && slices.ContainsFunc(p.tables, func(table graph.ID) bool {
+	if areApart(p, q) {
+		return false
+	}
+	isOne := takeTurns(p, q)
+	if !isOne && haveOneKindOfSource(p, q) && !p.usesAllOf(q) && !q.usesAllOf(p) {
+		return false // they run side by side, each with tables of its own
+	}
+	return slices.ContainsFunc(p.tables, func(table graph.ID) bool {
 		a, b := p.outputs[table], q.outputs[table]
 		switch {
-		case b == nil:
-			return false
+		case b == nil || isOne:
+			return b != nil
 		case len(a.sources) == 0 || len(b.sources) == 0:
 			return isSubset(p.tables, q.tables) || isSubset(q.tables, p.tables)
 		}
@@ -101,20 +109,52 @@ func writeTheSame(p, q *process) bool {
 	})
 }
 
-// complement reports whether one of two namesakes writes nothing, and no kind of source reports both at once.
-func complement(p, q *process) bool {
-	reportsBoth := func(r *report) bool {
-		return q.report(func(origin string) bool { return origin == r.records[0].Origin }) != nil
+func (p *process) usesAllOf(q *process) bool {
+	for table := range q.used {
+		if _, ok := p.used[table]; !ok {
+			return false
+		}
 	}
+	return true
+}
+
+// complement reports whether one of two namesakes writes nothing, and they do not run side by side.
+func complement(p, q *process) bool {
 	return (len(p.tables) == 0 || len(q.tables) == 0) && !areApart(p, q) &&
-		(!slices.ContainsFunc(p.reports, reportsBoth) || p.hasMovedTo(q) || q.hasMovedTo(p))
+		(!haveOneKindOfSource(p, q) || takeTurns(p, q))
+}
+
+func haveOneKindOfSource(p, q *process) bool {
+	return slices.ContainsFunc(p.reports, func(r *report) bool { return q.reportLike(r) != nil })
+}
+
+// reportLike returns the report with the origin of another, or nil.
+func (p *process) reportLike(r *report) *report {
+	return p.report(func(origin string) bool { return origin == r.records[0].Origin })
+}
+
+// takeTurns reports whether the events of one job have gone first to one region and then to another.
+func takeTurns(p, q *process) bool {
+	return p.hasMovedTo(q) || q.hasMovedTo(p) || p.isEndedBy(q) || q.isEndedBy(p)
+}
+
+// isEndedBy reports whether a namesake has only the end of a run that p has begun. An equal ID alone shows nothing,
+// since Airflow derives it from the name and the date.
+func (p *process) isEndedBy(q *process) bool {
+	return slices.ContainsFunc(p.reports, func(r *report) bool {
+		other := q.reportLike(r)
+		return other != nil && slices.ContainsFunc(r.records[0].Runs, func(run plan.Run) bool {
+			isEnd := func(end plan.Run) bool { return end.ID == run.ID && max(end.Complete, end.Failed) == end.Start }
+			return run.ID != "" && run.Complete+run.Failed == 0 && slices.ContainsFunc(other.records[0].Runs, isEnd)
+		})
+	})
 }
 
 // hasMovedTo reports whether a namesake has begun to run after the last run of p, and has gone on while p missed its
 // turns.
 func (p *process) hasMovedTo(q *process) bool {
 	return slices.ContainsFunc(p.reports, func(old *report) bool {
-		next, pause := q.report(func(origin string) bool { return origin == old.records[0].Origin }), old.longestPause()
+		next, pause := q.reportLike(old), old.longestPause()
 		return next != nil && len(next.runs) > 1 && pause > 0 && next.beginsAfter(old) &&
 			next.last > old.last+missedTurns*pause
 	})

@@ -236,7 +236,16 @@ func isLater(run, other *plan.Run) bool {
 }
 
 func (d *processDetails) add(v *plan.Version) {
-	if run := v.Record.LastRun(); run != nil && (d.lastRun == nil || isLater(run, d.lastRun)) {
+	switch run, last := v.Record.LastRun(), d.lastRun; {
+	case run == nil:
+	case last != nil && run.ID == last.ID && (run.Complete+run.Failed == 0) != (last.Complete+last.Failed == 0):
+		// Its start and its end have reached different regions.
+		d.lastRun = new(*run)
+		if run.Complete+run.Failed == 0 {
+			d.lastRun = new(*last)
+		}
+		d.lastRun.Start = min(run.Start, last.Start)
+	case last == nil || isLater(run, last):
 		d.lastRun = run
 	}
 	if v.Content == nil || v.Content.Declaration != nil {

@@ -113,14 +113,6 @@ func (q *query) Paths(ctx context.Context, from, to NodeRef, granularity graph.G
 	}
 	walkCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
-	if _, err := v.Nodes(walkCtx, []graph.ID{walkQuery.To.Base()}, view.WantBrief, func(n view.Node) error { // the gaps are known
-		if n.Global != nil && n.Global.Table == n.ID {
-			walkQuery.Members = n.Global.Members
-		}
-		return nil
-	}); err != nil {
-		return nil, fmt.Errorf("to: %w", err)
-	}
 	found, err := walk.GetPaths(walkCtx, v.View, walkQuery)
 	if err != nil {
 		return nil, fmt.Errorf("paths from %s to %s: %w", walkQuery.From, walkQuery.To, err)

@@ -144,6 +144,11 @@ func withChoices(code, arg, problem string, nodes []view.Node) error {
 			name += "#" + n.Name.Column
 		}
 		candidates, names = append(candidates, candidateOf(n)), append(names, fmt.Sprintf("%q", name))
+		if slices.ContainsFunc(nodes, func(o view.Node) bool {
+			return o.Name.Region != n.Name.Region && o.Name.Namespace == n.Name.Namespace && o.Name.Name == n.Name.Name
+		}) {
+			names[i] += " in region " + n.Name.Region
+		}
 	}
 	e := &clientError{code: code, message: arg + ": " + problem}
 	e.extensions = map[string]any{"problem": problem, "candidates": candidates, "candidateCount": len(nodes)}

@@ -129,15 +129,16 @@ func TestDeploymentsOfAJobStayApart(t *testing.T) {
 			at.send(batch(
 				ran("dag", day, nil, nil),
 				ran("logs", day, inputs, append(p.tables("mart.fares"), east.table("ops.log"))),
+				ran("own", day, east.tables("app.rates"), east.tables("ops.own", "mart."+p.host())),
 				ran("collects", day, inputs, east.tables("all.trips")),
 			))
 		}
 	}
-	g.expectJobs("eu collects", "eu dag", "eu logs", "us collects", "us dag", "us logs")
+	g.expectJobs("eu collects", "eu dag", "eu logs", "eu own", "us collects", "us dag", "us logs", "us own")
 
 	// A report that fits both is neither.
 	g.addRegion("ap").send(batch(ran("logs", 9, east.tables("app.rates"), east.tables("ops.log"))))
-	g.expectJobs("ap logs", "eu collects", "eu dag", "eu logs", "us collects", "us dag", "us logs")
+	g.expectJobs("ap logs", "eu collects", "eu dag", "eu logs", "eu own", "us collects", "us dag", "us logs", "us own")
 }
 
 func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
@@ -166,7 +167,7 @@ func TestJobMovesToAnotherRegion(t *testing.T) {
 	g, eu, us, east, _ := twoRegions(t)
 	for day := 60; day > 30; day-- {
 		eu.send(batch(ran("dag", day, nil, nil),
-			ran("same", day, east.tables("app.trips", "app.old"), east.tables("mart.fares")),
+			ran("same", day, east.tables("app.old"), east.tables("mart.fares")),
 			ran("former", day, east.tables("app.trips"), east.tables("mart.tolls"))))
 		us.send(batch(ran("dag", day-30, nil, nil),
 			ran("same", day-30, east.tables("app.trips"), east.tables("mart.fares")),
@@ -218,6 +219,10 @@ func TestJobThatIsActiveInAnotherRegionIsNotRetired(t *testing.T) {
 func TestRunBeginsInOneRegionAndEndsInAnother(t *testing.T) {
 	g, eu, us, east, _ := twoRegions(t)
 	eu.send(batch(east.event(0, 1, "START", "test", east.start)))
-	us.send(batch(east.event(0, 1, "COMPLETE", "test", east.start.Add(time.Minute))))
+	end := east.event(0, 1, "COMPLETE", "test", east.start.Add(time.Minute))
+	end["inputs"], end["outputs"] = []object{}, []object{}
+	us.send(batch(end))
+	g.expectAt(g.url, "startedAt:"+east.start.UTC().Format(time.RFC3339)+" state:COMPLETE",
+		`{ node(of: {name: "ferry.mart.line.fares"}) { ... on Process { lastRun { startedAt state } } } }`)
 	g.expectAt(g.url, "runs:[map[state:COMPLETE]]", `{ runs(of: {name: "ferry.mart.line.fares"}) { runs { state } } }`)
 }

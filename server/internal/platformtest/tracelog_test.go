@@ -3,7 +3,6 @@ package platformtest
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"testing"
@@ -17,12 +16,9 @@ func TestTraceLogsOfTwoServicesMeet(t *testing.T) {
 		var line bytes.Buffer
 		mux := http.NewServeMux()
 		mux.HandleFunc("GET /"+service+"/{id}", func(_ http.ResponseWriter, r *http.Request) { handler(r.Context()) })
-		request := httptest.NewRequest(http.MethodGet, "https://"+service+".example.com/"+service+"/7", nil)
-		tracelog.New(&line, "ferry", service).Handler(mux).ServeHTTP(httptest.NewRecorder(), request)
-		at.send(batch(json.RawMessage(line.Bytes())))
-		if err := at.region.Traces.Flush(t.Context()); err != nil {
-			t.Fatal(err)
-		}
+		call := httptest.NewRequest(http.MethodGet, "https://"+service+".example.com/"+service+"/7", nil)
+		tracelog.New(&line, "ferry", service).Handler(mux).ServeHTTP(httptest.NewRecorder(), call)
+		at.send(request{http.MethodPost, "/api/v1/lineage?wait=settled", line.String()})
 	}
 	byURL := func(ctx context.Context) { tracelog.Call(ctx, "GET https://fares.example.com/fares/7") }
 	handle(us, "fares", func(ctx context.Context) {
@@ -32,7 +28,7 @@ func TestTraceLogsOfTwoServicesMeet(t *testing.T) {
 	handle(eu, "far", byURL)
 	handle(eu, "named", func(ctx context.Context) { tracelog.CallService(ctx, "fares", "GET /fares/{id}") })
 	for _, caller := range []string{"near", "far", "named"} {
-		awaitAnswer(t, g.url, "GET /"+caller+"/",
+		g.expectAt(g.url, "GET /"+caller+"/",
 			`{ lineage(of: {name: "ferry.mart.fares"}, direction: DOWNSTREAM, depth: 9) { nodes { node { name } } } }`)
 	}
 }
