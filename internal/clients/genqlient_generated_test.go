@@ -324,7 +324,7 @@ func (v *FindSearchNodeConnectionPageInfo) GetEndCursor() string { return v.EndC
 //
 // The lineage of a node: what flows into it and out of it.
 type GetLineageLineage struct {
-	// The node that was asked for.
+	// The node that was asked for, or the first of several.
 	Root GetLineageLineageRootNode `json:"-"`
 	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
 	// writes are 0 hops away.

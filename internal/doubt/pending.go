@@ -14,6 +14,8 @@ type Backlog struct {
 	Quiet  Quiet
 	// Deriving is set while it has appended entries itself that it has not applied. Mostly they derive lineage again.
 	Deriving bool
+	// Defined is a position since which no job has got another priority or deadline. It is 0 for older releases.
+	Defined uint64
 	// Find asks the region. It is not encoded, so a gateway sets its own.
 	Find func(context.Context, PendingQuery) (PendingNodes, error)
 }

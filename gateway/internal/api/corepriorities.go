@@ -50,7 +50,7 @@ type coreNode struct {
 
 // findCores returns those among some tasks, and then those of the catalog.
 func (s *session) findCores(ctx context.Context, v view.View, tasks []graph.ID) (found coreNodes, err error) {
-	found.Gaps, err = v.Nodes(ctx, slices.Clone(tasks), view.WantObserved, func(n view.Node) error {
+	found.Gaps, err = v.Nodes(s.dependOnDefinitions(ctx), slices.Clone(tasks), view.WantObserved, func(n view.Node) error {
 		var plan runs.Plan
 		if facet := n.Observed["task"]; facet != nil && json.Unmarshal(facet, &plan) == nil {
 			if p, ok := core.TaskPriority(plan); ok {

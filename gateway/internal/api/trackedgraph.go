@@ -4,6 +4,7 @@ package api
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync/atomic"
 	"unique"
@@ -15,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 	"headwater/internal/jobstate"
 )
 
@@ -84,6 +86,8 @@ func (s *session) dependencyOn(v *sharedView) (dependency, bool) {
 
 	// After any new alias, a store has to read all flows of an answer. confirmed lets it do so only once.
 	var confirmed atomic.Uint32
+	// Likewise, a gateway looks up the nodes only once for each state of the regions.
+	var confirmedAt atomic.Pointer[map[string]graph.Mark]
 	return func(_ context.Context, _ *session, v *sharedView) missReason {
 		if decisions == nil && v.restricted != nil || decisions != nil && !decisions.HoldIn(v.restricted) {
 			return changedPolicy
@@ -92,10 +96,14 @@ func (s *session) dependencyOn(v *sharedView) (dependency, bool) {
 		if version := confirmed.Load(); since.Version < version && version <= now {
 			since.Version = version
 		}
+		if at := confirmedAt.Load(); at != nil && graph.SameRevisions(*at, v.tracker.marks) {
+			since.Nodes = nil
+		}
 		if v.tracker.validator == nil || !v.tracker.validator.StillValid(&since) {
 			return changedGraph
 		}
 		confirmed.Store(now)
+		confirmedAt.Store(new(v.tracker.marks))
 		return ""
 	}, true
 }
@@ -144,7 +152,7 @@ func (t *viewTracker) Observed(ctx context.Context, n *view.Node, want view.Want
 		want &^= view.WantPartitions
 	}
 	want &= view.WantObserved | view.WantPartitions
-	if want == 0 || n.ID.IsColumn() || !t.session.isTracking() {
+	if want == 0 || n.ID.IsColumn() || !t.session.isTracking() || ctx.Value(definitionsKey{}) != nil {
 		return
 	}
 	t.session.retained.Add(3 * idSize)
@@ -195,6 +203,24 @@ func (o *observedNodes) check(ctx context.Context, s *session, v *sharedView) mi
 		return nil
 	})
 	return changedRuns.unless(err == nil && len(gaps) == 0 && same == len(o.sums))
+}
+
+type definitionsKey struct{}
+
+// dependOnDefinitions records that no job may get another priority or deadline. Facets that are read for these with the
+// returned context are not compared on each use of the answer: an impact has thousands, and every run changes some.
+func (s *session) dependOnDefinitions(ctx context.Context) context.Context {
+	if !s.isTracking() {
+		return ctx
+	}
+	marks := s.currentView().tracker.marks
+	s.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
+		known := s.knowledge(ctx)
+		isNewer := func(b doubt.Backlog) bool { return b.Defined == 0 || b.Defined > marks[b.Region].Position }
+		return changedRuns.unless(maps.Equal(marks, v.tracker.marks) ||
+			known != nil && len(known.Backlogs) == len(marks) && !slices.ContainsFunc(known.Backlogs, isNewer))
+	})
+	return context.WithValue(ctx, definitionsKey{}, true)
 }
 
 // dependOnRuns records that an answer shows the runs of the processes among some nodes. Like facets, they are read

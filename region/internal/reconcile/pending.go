@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"maps"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 )
@@ -29,7 +31,16 @@ func (r *Reconciler) Backlog(region string) doubt.Backlog {
 	defer r.mu.Unlock()
 	last := max(r.replayEnd, r.followUps.last())
 	quiet := doubt.Quiet{From: last, Through: r.settled}
-	return doubt.Backlog{Region: region, Quiet: quiet, Deriving: last > r.applied, Find: r.Find}
+	return doubt.Backlog{Region: region, Quiet: quiet, Deriving: last > r.applied, Defined: r.defined, Find: r.Find}
+}
+
+// mayRedefine reports whether a refresh may change the priority or the deadline in the facets of a job.
+func mayRedefine(r plan.Refresh) bool {
+	return slices.ContainsFunc(r.Observed, func(o graph.Observation) bool {
+		isRun := r.Record != nil && !isDefinition(r.Key.Origin)
+		return o.Name.Kind == graph.ProcessKind && (!isRun || bytes.Contains(o.Facets, []byte(`"priority"`)) ||
+			bytes.Contains(o.Facets, []byte(`"deadline"`)))
+	})
 }
 
 // WaitBriefly waits at most for a time until an offset is settled. It returns at once if many nodes are pending. The

@@ -34,6 +34,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -153,12 +154,14 @@ type Reconciler struct {
 	saved     checkpoint
 	// lastEffect is the position of the last batch that has changed a row.
 	lastEffect uint64
+	// defined is doubt.Backlog.Defined.
+	defined uint64
 }
 
 // New returns a reconciler that continues where the last one on the log has stopped. Run does its work.
 func New(o Options) (*Reconciler, error) {
 	r := &Reconciler{
-		options: o, applied: o.Applied, settled: o.Applied, drawn: drawn{},
+		options: o, applied: o.Applied, settled: o.Applied, defined: max(o.Applied, 1), drawn: drawn{},
 		wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), moved: make(chan struct{}),
 	}
 	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})
@@ -262,6 +265,7 @@ func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
 		marks = r.dirty(marks, b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
 		from = to
 	}
+	redefines := slices.ContainsFunc(b.Refreshes, mayRedefine)
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -269,6 +273,9 @@ func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
 	r.applied = b.Mark.Position
 	if len(b.Changes)+len(b.Refreshes) > 0 {
 		r.lastEffect = r.applied
+	}
+	if redefines {
+		r.defined = r.applied
 	}
 	r.followUps.forget(r.applied)
 	if r.pendingLocked() == 0 { // no round is needed
