@@ -53,6 +53,9 @@ type Options struct {
 	Catalog catalog.Options
 	// Dir keeps the catalog and checkpoints of followers. If it is empty they are kept in memory.
 	Dir string
+	// Loaded, unless nil, is closed once the caller has filled the catalog. Until then, jobs and traces are only joined
+	// across regions for WaitSettled.
+	Loaded <-chan struct{}
 	// TLS is used for connections to regions and other gateways, and authenticates both sides; see package member. Nil
 	// means no TLS, and connections over loopback only.
 	TLS *tls.Config

@@ -31,7 +31,7 @@ const askJoinsJobs call.Method[bool, bool] = "joins-jobs"
 
 // jobSharing is the sharer's state for joining jobs across regions; see package crossjobs. Only its loop uses it.
 type jobSharing struct {
-	// enabled is set once no gateway of an older release answers.
+	// enabled is set once the catalog is whole and no gateway of an older release answers.
 	enabled bool
 	asked   time.Time
 	// regions are those that have answered, and cursor is the one of that call.
@@ -76,7 +76,7 @@ func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited b
 	}
 	defer func() { j.asked = time.Now() }()
 	if !j.enabled {
-		if s.g.hasOlderGateway(ctx) {
+		if s.g.hasOlderGateway(ctx) || !s.g.hasWholeCatalog(ctx, index, isAwaited) {
 			return nil
 		}
 		j.enabled = true

@@ -250,3 +250,17 @@ func (s *sharer) noteLessons(ctx context.Context, index *border.Index, nodes []g
 	s.lessons = s.lessons[max(0, len(s.lessons)-maxLessons):]
 	return err
 }
+
+// hasWholeCatalog reports whether an index has all rules and regions. With only some, as just after a start, a leader
+// would take back joins that it then has to make again.
+func (g *Gateway) hasWholeCatalog(ctx context.Context, index *border.Index, isAwaited bool) bool {
+	select {
+	case <-g.o.Loaded:
+	default:
+		if g.o.Loaded != nil && !isAwaited {
+			return false
+		}
+	}
+	latest, err := g.Catalog.Latest(ctx)
+	return err == nil && latest.SameNaming(index.Catalog())
+}

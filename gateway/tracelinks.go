@@ -12,16 +12,18 @@ import (
 // linkTraces connects the traces of regions whenever the gateway leads, until ctx ends. See package tracelink.
 func (g *Gateway) linkTraces(ctx context.Context) {
 	var exchange tracelink.Exchange
-	failing := false
+	failing, enabled := false, false
 	for {
-		done := make(chan struct{})
+		done, isAwaited := make(chan struct{}), false
 		select {
 		case <-time.After(exchange.Pause()):
 		case g.linkRounds <- done:
+			isAwaited = true
 		case <-ctx.Done():
 			return
 		}
-		if !g.Catalog.Leads() {
+		enabled = g.Catalog.Leads() && (enabled || g.hasWholeCatalog(ctx, g.BorderIndex(), isAwaited))
+		if !enabled {
 			exchange = tracelink.Exchange{}
 			close(done)
 			continue

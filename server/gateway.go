@@ -100,7 +100,7 @@ func (s *Gateway) Open() (err error) {
 		return err
 	}
 	s.Gateway, err = gateway.Open(gateway.Options{Catalog: catalog.Options{Self: self, InitialMembers: first, TLS: s.members}, Dir: c.Data, TLS: s.members,
-		Kafka: kafka, Topic: c.Topic, RegionTimeout: time.Duration(c.Patience), Log: s.Logger})
+		Kafka: kafka, Topic: c.Topic, RegionTimeout: time.Duration(c.Patience), Log: s.Logger, Loaded: s.Loaded})
 	if err != nil {
 		return err
 	}
