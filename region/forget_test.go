@@ -113,6 +113,12 @@ func (r *testNode) sizes() map[string]int {
 		r.t.Errorf("the topology has %d nodes for %d names", nodes, sizes["n"])
 	}
 
+	// Which nodes have a local copy depends on what has been read in the background.
+	if sizes["q"] > sizes["n"] {
+		r.t.Errorf("there are %d copies for %d names", sizes["q"], sizes["n"])
+	}
+	delete(sizes, "q")
+
 	// The change log, the stream and the engine's bookkeeping have limits that a test does not reach.
 	for _, space := range "zydhr" {
 		delete(sizes, string(space))

@@ -55,7 +55,7 @@ type Options struct {
 	// Lifetimes makes the node tell apart the tables that have had one name; see package lifetime.
 	Lifetimes bool
 	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken. It also
-	// makes it follow the variants of jobs, and mark those that no longer run.
+	// makes it follow the variants of jobs, mark those that no longer run, and name cycles of aliases alike in all regions.
 	Jobs bool
 	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted, by the clock of its reporter.
 	RetireAfter time.Duration

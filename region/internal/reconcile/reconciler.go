@@ -63,7 +63,7 @@ type Options struct {
 	// ApplyRules passes the events that the current naming rules need to report.
 	ApplyRules func(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error
 	Renamings  []Renaming
-	// Jobs enables the stages of variants, jobs and activity.
+	// Jobs enables the stages of cycles, variants, jobs and activity.
 	Jobs bool
 	// Tables returns what is derived from the SQL of a content without any schema, or nil.
 	Tables func(ctx context.Context, v view.View, subject graph.Name, c *graph.Content) *graph.Content
@@ -166,7 +166,11 @@ func New(o Options) (*Reconciler, error) {
 	}
 	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})
 	r.rules = r.addStage(&stage{doing: "joining the names of a server", examine: r.applyRules})
-	r.addStage(&stage{doing: "naming cycles", dirty: dirtyAliases, examine: r.examineCycles, matters: r.cycleMatters})
+	if o.Jobs {
+		r.addStage(&stage{
+			doing: "naming cycles", dirty: dirtyAliases, examine: r.examineCycles, matters: r.cycleMatters,
+		})
+	}
 	r.renamer = newRenamer(r)
 	if o.Jobs {
 		r.variants = r.addStage(&stage{
