@@ -41,10 +41,11 @@ type jobSharing struct {
 	changed map[string][]shared.Job
 }
 
-// answeringRegions divides the regions into those that are followed and those that are missing.
+// answeringRegions divides the regions into those that are followed and those that are missing. One whose
+// heartbeat is only late is not missing, or a wait would end without its jobs.
 func (g *Gateway) answeringRegions() (answering, missing []string) {
 	for _, name := range g.regionNames() {
-		if f := g.follower(name); f == nil || f.isFailing() || f.Missing() != "" {
+		if f := g.follower(name); f == nil || f.isFailing() || f.Silence() > g.o.RegionTimeout {
 			missing = append(missing, name)
 		} else {
 			answering = append(answering, name)
@@ -76,7 +77,11 @@ func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited b
 	}
 	defer func() { j.asked = time.Now() }()
 	if !j.enabled {
-		if s.g.hasOlderGateway(ctx) || !s.g.hasWholeCatalog(ctx, index, isAwaited) {
+		isWhole := s.g.hasWholeCatalog(ctx, index, isAwaited)
+		if !isWhole && isAwaited {
+			return errors.New("the latest catalog has not been applied yet")
+		}
+		if !isWhole || s.g.hasOlderGateway(ctx) {
 			return nil
 		}
 		j.enabled = true

@@ -232,6 +232,7 @@ func TestCachedAnswersOutliveOtherChanges(t *testing.T) {
 		c.as("admin").change(`kind: TAG, of: %s, value: "pii"`, dbRef("shop.users#a"))
 		c.mutate(`flagFlow(kind: WRONG, from: ` + dbRef("shop.users") + `, to: ` + dbRef("shop.carts") + `)`)
 		c.settle()
+		c.warm("admin", `{ search(query: "far link") { nodes { id } } }`) // settling does not cover the index of words
 		for _, who := range readers {
 			for _, query := range queries {
 				if answer, cached := c.askCached(who, query); !cached {

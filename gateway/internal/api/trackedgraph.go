@@ -86,8 +86,6 @@ func (s *session) dependencyOn(v *sharedView) (dependency, bool) {
 
 	// After any new alias, a store has to read all flows of an answer. confirmed lets it do so only once.
 	var confirmed atomic.Uint32
-	// Likewise, a gateway looks up the nodes only once for each state of the regions.
-	var confirmedAt atomic.Pointer[map[string]graph.Mark]
 	return func(_ context.Context, _ *session, v *sharedView) missReason {
 		if decisions == nil && v.restricted != nil || decisions != nil && !decisions.HoldIn(v.restricted) {
 			return changedPolicy
@@ -96,14 +94,10 @@ func (s *session) dependencyOn(v *sharedView) (dependency, bool) {
 		if version := confirmed.Load(); since.Version < version && version <= now {
 			since.Version = version
 		}
-		if at := confirmedAt.Load(); at != nil && graph.SameRevisions(*at, v.tracker.marks) {
-			since.Nodes = nil
-		}
 		if v.tracker.validator == nil || !v.tracker.validator.StillValid(&since) {
 			return changedGraph
 		}
 		confirmed.Store(now)
-		confirmedAt.Store(new(v.tracker.marks))
 		return ""
 	}, true
 }
