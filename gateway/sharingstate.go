@@ -262,5 +262,5 @@ func (g *Gateway) hasWholeCatalog(ctx context.Context, index *border.Index, isAw
 		}
 	}
 	latest, err := g.Catalog.Latest(ctx)
-	return err == nil && latest.SameNaming(index.Catalog())
+	return err == nil && index.Catalog().Version() >= latest.Version()
 }
