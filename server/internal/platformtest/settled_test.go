@@ -125,6 +125,12 @@ func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
 	// Without a majority nobody leads, so the regions learn nothing. That concerns only tables on the border.
 	gateways[0].stop()
 	gateways[1].stop()
+	until(t, func() string {
+		if gateways[2].gateway.Gateway.Catalog.Leads() {
+			return "the last gateway has not noticed that it is alone"
+		}
+		return ""
+	})
 	own := newPlatform("own")
 	eu.send(batch(own.sqlTask("own.sql", "create table app.b as select 1 as x from app.a")))
 	eu.send(batch(p.described("app.riders", "catalog", "text", "backend", []string{"other"})))
