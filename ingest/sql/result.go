@@ -255,6 +255,17 @@ type Output struct {
 	Star bool
 	// Unnamed is set if an INSERT fills a column whose name is not known. Name is then what the query calls the value.
 	Unnamed bool
+	// Fields divides Sources among the fields that the script constructs. It is nil if there are none.
+	Fields []OutputField
+}
+
+// An OutputField is a part of a nested value. The sources of the fields around it and in it are not repeated.
+type OutputField struct {
+	// Path is dotted and relative to the column. It is "" for the sources of the value as a whole.
+	Path    string
+	Sources []Source // empty for a constant
+	// MaskedBy is the name of a function that hides the values, or "".
+	MaskedBy string
 }
 
 // A Source is a column that an output depends on.
@@ -267,6 +278,8 @@ type Source struct {
 	// Masked is set if the values of the column reach the output only through functions that count them, or mask them
 	// for good. Encryption does not.
 	Masked bool
+	// KeepsFields is set if each field that Column may have arrives under the same path in the output, as in a copy.
+	KeepsFields bool
 }
 
 // A Read is one scan of a table with the predicates that restrict its rows.
