@@ -20,8 +20,8 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec"},
-	"graph/view":  {"graph", "graph/plan"},
+	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec", "internal/columntype"},
+	"graph/view":  {"graph", "graph/plan", "internal/columntype"},
 	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
 
 	// Store engines.
@@ -44,18 +44,18 @@ var layout = map[string][]string{
 	"ingest/source":      {"internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 	"ingest/trace":       {"internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
-	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
+	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
-	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget"},
+	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
 	"ingest/task":                   {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
 	"ingest/task/parser":            {"ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget"},
 	"ingest/task/parser/config":     {"internal/budget"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
 	"ingest/scan":                   {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
-	"ingest/dbcatalog":              {"graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention"},
+	"ingest/dbcatalog":              {"graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/naming", "ingest/redact"},
 	"ingest/internal/connector":     {"ingest/internal/address", "ingest/naming"},
@@ -123,7 +123,7 @@ var layout = map[string][]string{
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// Patterns with *.
 	"internal/wildcard":        {},
-	"internal/columntype":      {},
+	"internal/columntype":      {"graph", "internal/budget"},
 	"internal/dbttarget":       {},
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
@@ -207,10 +207,10 @@ var layout = map[string][]string{
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
+	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype"},
 	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse"},
+	"gateway/internal/api": {"internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -228,7 +228,7 @@ var layout = map[string][]string{
 	"ingest/internal/javascript":        {"internal/budget"},
 	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget"},
 	"ingest/internal/sqlmesh":           {"ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
-	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget"},
+	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget", "internal/columntype"},
 	"internal/scanprocess":              {"ingest", "ingest/scan", "ingest/task", "internal/budget"},
 
 	// Why an answer may be short or wrong.

@@ -68,9 +68,11 @@ func (n *Node) describeColumn(declared graph.Field) {
 		n.Column = new(*n.Column)
 		n.Column.Description, n.Facts.Description = declared.Description, declared.Description
 	}
-	if i := slices.IndexFunc(n.Facts.Columns, same); i >= 0 {
-		n.Facts.Columns = slices.Clone(n.Facts.Columns)
-		n.Facts.Columns[i].Description = declared.Description
+	for _, list := range [...]*[]graph.Field{&n.Facts.Columns, &n.Fields} {
+		if i := slices.IndexFunc(*list, same); i >= 0 {
+			*list = slices.Clone(*list)
+			(*list)[i].Description = declared.Description
+		}
 	}
 }
 

@@ -29,12 +29,13 @@ func compareFacts(a, b ReportedFacts) int {
 // highest precedence, unless another is the authority on it: see [applyAuthorities]. Tags are joined; so are columns if only readers
 // report them, since a reader may have read only some. Declared facts are left to [Node.ApplyDeclared].
 func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
-	f, _, updated = mergeFacts(pieces)
+	f, _, _, updated = mergeFacts(pieces)
 	return f, updated
 }
 
-// mergeFacts is MergeFacts. It also returns the documented columns that may exist although the schema lacks them.
-func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field, updated int64) {
+// mergeFacts is MergeFacts. It also returns the documented columns that may exist although the schema lacks them,
+// and Node.Fields.
+func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []graph.Field, updated int64) {
 	pieces = withoutStatements(pieces)
 	slices.SortFunc(pieces, compareFacts)
 	for i := range pieces {
@@ -85,7 +86,9 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field
 		}
 	}
 	applyAuthorities(&f, pieces)
-	if documentColumns(f.Columns, documented); whole {
+	documentColumns(f.Columns, documented)
+	fields = declaredFields(f.Columns, documented, pieces, whole)
+	if whole {
 		documented = fieldsWithin(f.Columns, documented)
 	}
 	for i := range pieces {
@@ -102,7 +105,7 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented []graph.Field
 		return cmp.Or(cmp.Compare(a.Ordinal, b.Ordinal), cmp.Compare(a.Path, b.Path))
 	})
 	slices.SortFunc(f.Tags, compareTags)
-	return f, documented, updated
+	return f, documented, fields, updated
 }
 
 // isDropped reports whether an origin has the tags of something that was dropped.
@@ -145,7 +148,8 @@ type nodeFacts struct {
 	// documented are those that the schema, if any, does not rule out. columns are the schema, sorted by position and path, followed by these, and
 	// by the columns that only flows refer to.
 	documented, columns []graph.Field
-	index               map[uint64]int32       // index in columns, by ID.ColumnHash
+	fields              []graph.Field          // see Node.Fields
+	index               map[uint64]int32       // index in columns followed by fields, by ID.ColumnHash
 	tags                map[uint64][]graph.Tag // tags of columns, by ID.ColumnHash
 }
 
@@ -182,6 +186,9 @@ func (k *nodeFacts) indexColumns(named []plan.ColumnRow) {
 			k.columns = append(k.columns, graph.Field{Path: r.Display})
 		}
 	}
+	for i, f := range k.fields {
+		k.index[k.base.Column(f.Path).ColumnHash()] = int32(len(k.columns) + i)
+	}
 	for _, t := range k.facts.Tags {
 		if t.Column != "" {
 			if k.tags == nil {
@@ -198,12 +205,23 @@ func (k *nodeFacts) has(tail uint64) bool {
 	return ok
 }
 
+// column returns the column or field for a value of k.index.
+func (k *nodeFacts) column(i int) *graph.Field {
+	if i < len(k.columns) {
+		return &k.columns[i]
+	}
+	return &k.fields[i-len(k.columns)]
+}
+
 // node returns the node itself, or one of its columns. It returns false for a hub, and for a column that neither the
 // schema nor a flow has.
 func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	n := Node{ID: id, Name: k.name, Facts: k.facts, Updated: k.updated, Deleted: k.deleted, Declared: k.declared}
 	if !id.IsColumn() {
 		n.Aliases, n.Reports = k.aliases, k.reports
+		if want != WantBrief {
+			n.Fields = k.fields
+		}
 		if want&WantColumns != 0 {
 			n.Facts.Columns = k.columns
 		} else if want&WantDocumented != 0 && len(n.Facts.Columns) == 0 && len(k.documented) > 0 {
@@ -216,7 +234,7 @@ func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	if !ok {
 		return n, false
 	}
-	n.Column = &k.columns[i]
+	n.Column = k.column(int(i))
 	n.Name.Column = n.Column.Path
 	n.Facts.Description = n.Column.Description
 	n.Facts.Columns = nil
@@ -228,8 +246,8 @@ func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 // size estimates the memory used, in bytes.
 func (k *nodeFacts) size() int {
 	size := 512 + len(k.name.Namespace) + len(k.name.Name) + len(k.facts.Description) + len(k.facts.URL)
-	for i := range k.columns {
-		c := &k.columns[i]
+	for i := range len(k.columns) + len(k.fields) {
+		c := k.column(i)
 		size += 80 + len(c.Path) + len(c.Type) + len(c.Description)
 	}
 	for _, p := range k.declared {

@@ -252,7 +252,7 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 	if want&WantReports != 0 {
 		k.reports = reportsOf(pieces)
 	}
-	k.facts, k.documented, k.updated = mergeFacts(pieces)
+	k.facts, k.documented, k.fields, k.updated = mergeFacts(pieces)
 	deleted, isCurrent, err := v.deleted(ctx, engine, base, names)
 	if err != nil {
 		return nil, err

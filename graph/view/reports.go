@@ -44,7 +44,7 @@ func Disagree(a, b *Node) bool {
 	x, y := describedColumns(f.Columns), describedColumns(g.Columns)
 	return differ(f.Kind, g.Kind) || differ(f.Platform, g.Platform) || differ(f.URL, g.URL) || differ(f.Description, g.Description) ||
 		len(f.Owners) > 0 && len(g.Owners) > 0 && !slices.Equal(f.Owners, g.Owners) ||
-		len(x) > 0 && len(y) > 0 && !slices.Equal(x, y)
+		len(x) > 0 && len(y) > 0 && (!slices.Equal(x, y) || !slices.Equal(a.Fields, b.Fields))
 }
 
 // describedColumns returns a list of columns without those at its end that only flows refer to.
@@ -71,7 +71,7 @@ func MergeReports(base *Node, reports []*Reports, id graph.ID, want Want) (Node,
 	}
 	sortColumnRows(named)
 	k := &nodeFacts{base: base.ID, name: base.Name, aliases: base.Aliases, declared: base.Declared, deleted: base.Deleted}
-	k.facts, k.documented, k.updated = mergeFacts(pieces)
+	k.facts, k.documented, k.fields, k.updated = mergeFacts(pieces)
 	k.facts.Display = base.Facts.Display
 	k.addDefaults()
 	k.name = base.Name // its Display may be that of another store's name

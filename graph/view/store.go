@@ -103,6 +103,9 @@ type Node struct {
 	// Facts are merged from all current contributions. Columns is the schema; with WantColumns it also has the columns
 	// that only flows refer to.
 	Facts graph.Facts
+	// Fields are the fields within the columns of a data store that a source declares, but that the schema does not list:
+	// those in the text of a type, and those that only a report with less precedence has. See [Node.AllColumns].
+	Fields []graph.Field `json:",omitempty"`
 	// Declared are the owners, descriptions and tags that people have declared for the node, or for its data store. Facts include them.
 	Declared []DeclaredFacts `json:",omitempty"`
 	// Environment is the build of a pull request, the sandbox or the configured environment that the node belongs to. It is

@@ -6,32 +6,26 @@ import (
 	"strconv"
 	"strings"
 
+	"headwater/graph"
 	"headwater/ingest/metadata"
+	"headwater/internal/columntype"
 )
 
 // sparkCatalog matches Spark's name for the Metastore before a database and a table.
 var sparkCatalog = regexp.MustCompile("(?i)`?\\bspark_catalog`?\\.([\\w`]+\\.)")
 
-// appendNested appends a column and, if it is a struct, its fields at any depth.
+// appendNested appends a column and, if it is a struct, its fields at any depth. Those within arrays are not listed as
+// columns; the graph finds them in the type.
 func appendNested(columns []metadata.Column, c metadata.Column) []metadata.Column {
 	columns = append(columns, c)
-	fields, ok := strings.CutPrefix(c.Type, "struct<")
-	if !ok {
+	fields, err := columntype.Fields([]graph.Field{{Path: c.Name, Type: c.Type}})
+	if err != nil { // the table is refused when it is decoded
 		return columns
 	}
-	depth, start := 0, 0
-	for i, r := range fields {
-		if depth == 0 && (r == ',' || r == '>') {
-			if name, kind, ok := strings.Cut(fields[start:i], ":"); ok {
-				columns = appendNested(columns, metadata.Column{Name: c.Name + "." + strings.Trim(name, "` "), Type: strings.TrimSpace(kind)})
-			}
-			start = i + 1
-		}
-		switch r {
-		case '<', '(':
-			depth++
-		case '>', ')':
-			depth--
+	for _, f := range fields {
+		last := columns[len(columns)-1]
+		if strings.HasPrefix(last.Type, "struct<") || !strings.HasPrefix(f.Path, last.Name+".") {
+			columns = append(columns, metadata.Column{Name: f.Path, Type: f.Type})
 		}
 	}
 	return columns

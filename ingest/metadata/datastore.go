@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/naming"
+	"headwater/internal/columntype"
 )
 
 // Member is the member of a message that has a DataStore, and Origin begins the origin of its delta.
@@ -129,6 +130,15 @@ func Unmarshal(body []byte) (*DataStore, []ingest.Rejected) {
 			return reject(".schema", err.Error())
 		}
 		s.Schema = ""
+	}
+	var nested []graph.Field
+	for _, c := range s.Columns {
+		if columntype.IsNested(c.Type) {
+			nested = append(nested, graph.Field{Path: c.Name, Type: c.Type})
+		}
+	}
+	if _, err := columntype.Fields(nested); err != nil {
+		return reject(".columns", err.Error())
 	}
 	return s, rejected
 }

@@ -47,10 +47,11 @@ var (
 	LogMessageRecords = count(500_000, "records in a message")
 )
 
-// Schemas of Avro, JSON Schema and Protocol Buffers.
+// Schemas of Avro, JSON Schema and Protocol Buffers, and nested types of columns.
 var (
 	SchemaTokens = count(1_500_000, "tokens of a schema")
 	SchemaFields = count(10_000, "fields of a schema")
+	TypeFields   = count(100_000, "fields in the types of a schema")
 	Schema       = Limits{
 		Steps:  count(2_000_000, "steps to flatten a schema"),
 		Depth:  count(200, "levels of a schema"),

@@ -1,5 +1,5 @@
 // Package columntype tells whether two spellings are the same type of a column. A migration says int, and the database's catalog
-// integer.
+// integer. It also finds the fields that a nested type declares.
 package columntype
 
 import (

@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/budget"
+	"headwater/internal/columntype"
 )
 
 // About how many bytes a dataset, a source and a smaller part take in memory besides their texts.
@@ -21,6 +22,9 @@ func Check(deltas []graph.Delta) error {
 		nodes += 1 + len(c.Reads) + len(c.Writes) + len(c.Processes)
 		for _, list := range [...][]graph.Dataset{c.Reads, c.Writes} {
 			for j := range list {
+				if _, err := columntype.Fields(list[j].Facts.Columns); err != nil {
+					return err
+				}
 				n := len(list[j].Facts.Columns)
 				if l := list[j].Lineage; l != nil {
 					n = max(n, len(l.Columns))
