@@ -121,9 +121,10 @@ func (m *Matcher) Matches(n *view.Node) (found []Match) {
 			add(r, &graph.Field{Description: n.Facts.Description})
 		}
 	}
-	for i := range n.Facts.Columns {
-		for _, r := range m.rulesFor(n.Facts.Columns[i].Path) {
-			add(r, &n.Facts.Columns[i])
+	columns := n.AllColumns()
+	for i := range columns {
+		for _, r := range m.rulesFor(columns[i].Path) {
+			add(r, &columns[i])
 		}
 	}
 	return found

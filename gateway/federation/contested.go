@@ -62,7 +62,7 @@ func isOnlyNamed(c graph.Field) bool { return c == graph.Field{Path: c.Path} }
 
 // mergeColumns returns the columns of a node and those that others have besides. As in one store, schemas come first, and then
 // by their paths the columns that only flows refer to.
-func mergeColumns(n *view.Node, others []*view.Node) (columns []graph.Field) {
+func mergeColumns(n *view.Node, others []*view.Node) []graph.Field {
 	all := slices.Clone(n.Facts.Columns)
 	for _, o := range others {
 		all = append(all, o.Facts.Columns...)
@@ -73,6 +73,20 @@ func mergeColumns(n *view.Node, others []*view.Node) (columns []graph.Field) {
 		}
 		return graph.CompareBools(isOnlyNamed(a), isOnlyNamed(b))
 	})
+	return distinctColumns(all)
+}
+
+// mergeFields returns the declared fields of a node and those that others have besides.
+func mergeFields(n *view.Node, others []*view.Node) []graph.Field {
+	all := slices.Clip(n.Fields)
+	for _, o := range others {
+		all = append(all, o.Fields...)
+	}
+	return distinctColumns(all)
+}
+
+// distinctColumns returns the first column with each path.
+func distinctColumns(all []graph.Field) (columns []graph.Field) {
 	seen := make(map[string]bool, len(all))
 	for _, c := range all {
 		if path := strings.ToLower(c.Path); !seen[path] {

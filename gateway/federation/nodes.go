@@ -254,7 +254,7 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 
 // mergeFacts adds to a node what others have besides. Lists and maps are copied.
 func mergeFacts(n *view.Node, others []*view.Node) {
-	n.Facts.Columns = mergeColumns(n, others)
+	n.Facts.Columns, n.Fields = mergeColumns(n, others), mergeFields(n, others)
 	tags := map[[2]string]bool{}
 	n.Facts.Tags = slices.Clone(n.Facts.Tags)
 	for _, t := range n.Facts.Tags {

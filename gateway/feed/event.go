@@ -97,6 +97,8 @@ type Node struct {
 	Deleted time.Time `json:"deleted,omitzero"`
 	// DroppedColumns are those that it no longer has and whose tags remain. They have only a path and tags.
 	DroppedColumns []Column `json:"droppedColumns,omitempty"`
+	// Fields are the declared fields within columns that the schema does not list.
+	Fields []Column `json:"fields,omitempty"`
 }
 
 // A Tag is a key with an optional value.
@@ -193,10 +195,12 @@ func newNode(n *view.Node, columns bool) *Node {
 		tags[path] = append(tags[path], Tag{t.Name, t.Value})
 	}
 	if node.Tags = tags[""]; columns {
-		node.Columns = newColumns(f.Columns, tags)
+		node.Columns, node.Fields = newColumns(f.Columns, tags), newColumns(n.Fields, tags)
 		delete(tags, "")
-		for i := 0; i < len(node.Columns) && len(tags) > 0; i++ {
-			delete(tags, strings.ToLower(node.Columns[i].Path))
+		for _, list := range [...][]Column{node.Columns, node.Fields} {
+			for i := 0; i < len(list) && len(tags) > 0; i++ {
+				delete(tags, strings.ToLower(list[i].Path))
+			}
 		}
 		for _, t := range f.Tags {
 			if path := strings.ToLower(t.Column); tags[path] != nil {
@@ -226,7 +230,10 @@ func (n *Node) View() *view.Node {
 	for i, c := range n.Columns {
 		node.Facts.Columns[i] = graph.Field{Path: c.Path, Type: c.Type, Description: c.Description, Ordinal: c.Position}
 	}
-	for _, columns := range [...][]Column{n.Columns, n.DroppedColumns} {
+	for _, c := range n.Fields {
+		node.Fields = append(node.Fields, graph.Field{Path: c.Path, Type: c.Type, Description: c.Description, Ordinal: c.Position})
+	}
+	for _, columns := range [...][]Column{n.Columns, n.Fields, n.DroppedColumns} {
 		for _, c := range columns {
 			for _, t := range c.Tags {
 				node.Facts.Tags = append(node.Facts.Tags, graph.Tag{Name: t.Name, Value: t.Value, Column: c.Path})

@@ -171,5 +171,5 @@ func (v *View) Usage(ctx context.Context, source UsageSource, q usage.Question) 
 // hasColumn reports whether a data store that learn has read has a column.
 func (v *View) hasColumn(store, column graph.ID) bool {
 	n := v.loadedNode(store)
-	return n != nil && slices.ContainsFunc(n.Facts.Columns, func(c graph.Field) bool { return store.Column(c.Path) == column })
+	return n != nil && slices.ContainsFunc(n.AllColumns(), func(c graph.Field) bool { return store.Column(c.Path) == column })
 }

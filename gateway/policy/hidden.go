@@ -12,6 +12,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 )
 
 // namespace is that of placeholders.
@@ -232,7 +233,15 @@ func (v *View) learnFrom(n *view.Node) {
 			v.learnt[n.ID] = true
 		}
 	}
-	for _, c := range n.Facts.Columns {
+	for _, c := range n.Facts.Columns { // a field that is listed under another spelling is hidden under both
+		if path := columntype.Path(c.Path); path != c.Path {
+			listed, field := n.ID.Column(c.Path), n.ID.Column(path)
+			if v.set.nodes[listed] || v.learnt[listed] || v.set.nodes[field] || v.learnt[field] {
+				v.learnt[listed], v.learnt[field] = true, true
+			}
+		}
+	}
+	for _, c := range n.AllColumns() {
 		for i := range len(c.Path) {
 			if c.Path[i] != '.' {
 				continue

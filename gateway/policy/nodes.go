@@ -43,7 +43,7 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 		n := &nodes[i]
 		if want == view.WantBrief { // some views have more than was asked for
 			n.Facts = graph.Facts{Kind: n.Facts.Kind, Platform: n.Facts.Platform, URL: n.Facts.URL, Display: n.Facts.Display}
-			n.Declared, n.Observed, n.Partitions = nil, nil, nil
+			n.Declared, n.Observed, n.Partitions, n.Fields = nil, nil, nil, nil
 			if n.Column != nil {
 				n.Column = &graph.Field{Path: n.Column.Path, Type: n.Column.Type, Ordinal: n.Column.Ordinal}
 			}
@@ -73,7 +73,7 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 func hasText(n *view.Node) bool {
 	return n.Facts.Description != "" || n.Facts.URL != "" || len(n.Observed)+len(n.Partitions)+len(n.Declared) > 0 ||
 		slices.ContainsFunc(n.Facts.Tags, func(t graph.Tag) bool { return t.Value != "" }) ||
-		slices.ContainsFunc(n.Facts.Columns, func(c graph.Field) bool { return c.Description != "" })
+		slices.ContainsFunc(n.AllColumns(), func(c graph.Field) bool { return c.Description != "" })
 }
 
 // placeholderOf returns the placeholder of a hidden node. It lists what is kept, so that a new fact of nodes is hidden.
@@ -81,6 +81,7 @@ func (v *View) placeholderOf(n *view.Node) view.Node {
 	p := view.Node{ID: v.conceal(n.ID), Name: v.concealName(n.Name, n.ID), Updated: n.Updated, Deleted: n.Deleted}
 	p.Name.Region, p.Facts.Kind = n.Name.Region, n.Facts.Kind
 	p.Facts.Columns = v.concealColumns(n.ID, n.Facts.Columns, nil)
+	p.Fields = v.concealColumns(n.ID, n.Fields, nil)
 	if n.Column != nil {
 		p.Column = &graph.Field{Path: p.Name.Column, Ordinal: n.Column.Ordinal}
 	}
@@ -107,7 +108,7 @@ func (v *View) withholdFrom(n view.Node, s *secrets) view.Node {
 		Kind: f.Kind, Platform: f.Platform, Display: f.Display, Owners: f.Owners, Description: s.prose(f.Description),
 		Columns: v.concealColumns(base, f.Columns, s),
 	}}
-	shown.Environment = n.Environment
+	shown.Environment, shown.Fields = n.Environment, v.concealColumns(base, n.Fields, s)
 	if !s.mentionedIn(f.URL) {
 		shown.Facts.URL = f.URL
 	}

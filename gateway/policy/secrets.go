@@ -119,7 +119,7 @@ func (s *secrets) addNode(v *View, id graph.ID) {
 			s.addName(name.Name)
 		}
 	}
-	for _, c := range n.Facts.Columns {
+	for _, c := range n.AllColumns() {
 		if whole || v.hides(id.Column(c.Path)) {
 			s.addName(c.Path)
 		}

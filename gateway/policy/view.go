@@ -121,7 +121,7 @@ func (v *View) Resolve(ctx context.Context, id graph.ID) (graph.ID, error) {
 		return graph.ID{}, err
 	}
 	if n := v.loadedNode(node.Base()); n != nil && id.IsColumn() {
-		for _, c := range n.Facts.Columns {
+		for _, c := range n.AllColumns() {
 			v.conceal(n.ID.Column(c.Path))
 		}
 	}

@@ -101,9 +101,10 @@ func (x *Index) garbage() int {
 func (x *Index) Set(n *view.Node) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	columns := make([]uint32, len(n.Facts.Columns))
+	all := n.AllColumns()
+	columns := make([]uint32, len(all))
 	for i := range columns {
-		columns[i] = x.columnNumber(n.ID, &n.Facts.Columns[i])
+		columns[i] = x.columnNumber(n.ID, &all[i])
 	}
 	names, description, class := namesOf(n), clipDescription(n.Facts.Description), x.classNumber(n)
 	e := entry{id: [16]byte(n.ID[:16]), texts: xxhash.Sum64String(names + "\x00" + description)}

@@ -159,7 +159,7 @@ func (l *changeLog) add(e *feed.Event) {
 
 func textsOf(n *view.Node) changedNode {
 	names, others := []string{namesOf(n)}, []string{contextOf(n), columnContext, clipDescription(n.Facts.Description)}
-	for _, c := range n.Facts.Columns {
+	for _, c := range n.AllColumns() {
 		names, others = append(names, c.Path), append(others, clipDescription(c.Description))
 	}
 	var all strings.Builder

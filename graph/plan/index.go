@@ -38,7 +38,7 @@ func (m *nameSet) add(con *Contribution, version []uint64, c *Change) error {
 		return err
 	}
 	var last graph.ID
-	content.EachName(con.Record.Subject, func(n graph.Name, writes bool) {
+	addName := func(n graph.Name, writes bool) {
 		id := m.cache.ID(n)
 		if id == last && !writes {
 			return
@@ -68,7 +68,9 @@ func (m *nameSet) add(con *Contribution, version []uint64, c *Change) error {
 		if writes {
 			c.Index = append(c.Index, IndexEdit{Node: base, Writes: true, Put: true})
 		}
-	})
+	}
+	content.EachName(con.Record.Subject, addName)
+	eachFieldName(content, addName)
 	return nil
 }
 

@@ -139,7 +139,7 @@ func (r *resolver) appendSchema(defs []syntax.ColumnDef, to []SchemaColumn) []Sc
 			continue
 		}
 		if d.Type != nil {
-			c.Type = oneLine(d.Type.Span.In(r.text), 1000)
+			c.Type = r.typeText(c.Name, d.Type)
 		}
 		to = append(to, c)
 	}

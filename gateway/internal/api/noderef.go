@@ -282,7 +282,7 @@ func closestColumns(path string, tables []view.Node) []string {
 	var candidates []candidate
 	want := strings.ToLower(path)
 	for _, t := range tables {
-		for _, c := range t.Facts.Columns {
+		for _, c := range t.AllColumns() {
 			have := strings.ToLower(c.Path)
 			distance := search.Distance(want, have)
 			if strings.Contains(have, want) || strings.Contains(want, have) {
