@@ -145,7 +145,7 @@ func (d *description) addLists(c *call, results []testResult) {
 	list("Reads", d.Reads)
 	list("Writes", d.Writes)
 	for _, column := range d.Columns.Nodes {
-		c.add("Columns", sentences(strings.TrimSpace(column.Path+" "+column.ColumnType), labelled("tags", tagList(column.Tags)),
+		c.add("Columns", sentences(strings.TrimSpace(column.Path+" "+clip(column.ColumnType, meaningTokens)), labelled("tags", tagList(column.Tags)),
 			clip(column.Description, meaningTokens)))
 	}
 	if more := d.Columns.TotalCount - len(d.Columns.Nodes); more > 0 {

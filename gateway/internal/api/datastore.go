@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/metadata"
+	"headwater/internal/columntype"
 )
 
 // The lengths of pages that have no argument first, which schema.graphql documents.
@@ -67,21 +69,22 @@ func (d dataStore) Partitions(first *int, after *string) (*PartitionConnection, 
 }
 
 // Columns implements the GraphQL field DataStore.columns.
-func (d dataStore) Columns(first *int, after *string) (*ColumnConnection, error) {
+func (d dataStore) Columns(first *int, after *string, nested *bool) (*ColumnConnection, error) {
 	p, err := newPage("columns", first, after, defaultColumns)
 	if err != nil {
 		return nil, err
 	}
 	// The pages of all data stores of a list form one list of columns.
-	r, err := d.list.relate("columns "+p.String(), func(r *relatedNodes) error {
-		r.nodeList = d.list.columnsOn(p)
+	r, err := d.list.relate("columns "+p.String()+strconv.FormatBool(deref(nested)), func(r *relatedNodes) error {
+		r.nodeList = d.list.columnsOn(p, deref(nested))
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	total := len(d.Node.Facts.Columns)
-	c, _ := newConnection[*column](p, d.Node.Facts.Columns, fieldPath)
+	all := listedColumns(d.Node, deref(nested))
+	total := len(all)
+	c, _ := newConnection[*column](p, all, fieldPath)
 	c.TotalCount = &total
 	nodes := r.columns[d.Node.ID]
 	for i := range nodes {
@@ -92,7 +95,7 @@ func (d dataStore) Columns(first *int, after *string) (*ColumnConnection, error)
 
 // columnsOn returns the list of the columns on a page of each data store. It computes their IDs, which are hashes, only
 // if a selected field needs them.
-func (l *nodeList) columnsOn(p page) *nodeList {
+func (l *nodeList) columnsOn(p page, nested bool) *nodeList {
 	cols := &nodeList{
 		session: l.session, view: l.view, selection: l.selection.at("columns").elements(), nodes: newNodeTable(0),
 		related: map[string]*relatedNodes{}, columns: map[graph.ID][]view.Node{}, tags: l.tags, curated: l.curated,
@@ -107,11 +110,12 @@ func (l *nodeList) columnsOn(p page) *nodeList {
 			continue
 		}
 		cols.nodes.put(table) // columns have its filters and notices
-		from, to := pageBounds(p, table.Facts.Columns, fieldPath)
+		all := listedColumns(table, nested)
+		from, to := pageBounds(p, all, fieldPath)
 		nodes := make([]view.Node, to-from)
 		for i := range nodes {
 			c := &nodes[i]
-			setColumn(c, table, &table.Facts.Columns[from+i])
+			setColumn(c, table, &all[from+i])
 			if needTags {
 				c.Facts.Tags = columnTags(table, c.Column)
 			}
@@ -124,6 +128,25 @@ func (l *nodeList) columnsOn(p page) *nodeList {
 		cols.columns[id] = nodes
 	}
 	return cols
+}
+
+// listedColumns returns the elements of DataStore.columns. With nested, a field that has two spellings is listed once.
+func listedColumns(table *view.Node, nested bool) []graph.Field {
+	if !nested {
+		return table.Facts.Columns
+	}
+	all := table.AllColumns()
+	if !slices.ContainsFunc(all, func(f graph.Field) bool { return columntype.Path(f.Path) != f.Path }) {
+		return all
+	}
+	paths := make(map[string]bool, len(all))
+	for _, f := range all {
+		paths[f.Path] = true
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(f graph.Field) bool {
+		path := columntype.Path(f.Path)
+		return path != f.Path && paths[path]
+	})
 }
 
 func fieldPath(f graph.Field) string { return f.Path }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -195,8 +196,9 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 	text := view.FoldText(f.query.Text)
 	hasText := func(n graph.Name) bool { return text != "" && strings.Contains(view.SearchText(n), text) }
 	canonical, database := naming.Prefix(f.query.Namespace, "")
+	unindexed := unindexedFields{view: f.named, query: f.namedQuery}
 	r := search.Request{Query: words, Filter: f.query, OtherNamespace: canonical, After: after, Selects: func(n *view.Node) bool {
-		return !hasText(n.Name) && !slices.ContainsFunc(n.Aliases, hasText) && (f.hasTag == nil || f.hasTag(n.ID)) &&
+		return (!hasText(n.Name) || unindexed.has(ctx, n)) && !slices.ContainsFunc(n.Aliases, hasText) && (f.hasTag == nil || f.hasTag(n.ID)) &&
 			(n.Name.Namespace == f.query.Namespace || strings.HasPrefix(n.Name.Name, database))
 	}}
 	if r.Filter.Limit = limit; f.hasTag != nil {
@@ -204,7 +206,7 @@ func (f *searcher) byWords(ctx context.Context, words *search.Query, after searc
 	}
 	page, err := f.session.findWords(ctx, f.view, r, wait)
 	f.gaps, f.indexing = append(f.gaps, page.Gaps...), f.indexing || page.Behind
-	return page, err
+	return page, cmp.Or(err, unindexed.err)
 }
 
 // similar returns the nodes that nearly match, the best first.
