@@ -9,6 +9,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 	"headwater/internal/shared"
 )
 
@@ -47,9 +48,7 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 	schemas := map[string][]shared.Schema{}
 	for node, n := range merged {
 		schema := shared.Schema{Since: n.Updated}
-		for _, c := range n.Facts.Columns {
-			schema.Columns = append(schema.Columns, c.Path)
-		}
+		schema.Columns = columntype.Paths(n.Facts.Columns)
 
 		// An alias or a rename in one region may join names that another has apart.
 		joined, first := []graph.ID{node, n.ID}, map[string]graph.ID{}

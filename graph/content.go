@@ -90,6 +90,18 @@ type Source struct {
 	Expression string
 	// Masking is set if the output hides the input's value, for instance by hashing or counting it.
 	Masking bool
+	// KeepsFields is set if the output has the fields of the input although it is no plain copy, as after a cast or explode.
+	KeepsFields bool `json:",omitempty"`
+	// ImpliesColumn is set if Name.Column is a field, and no schema lists the column that its path begins with.
+	ImpliesColumn bool `json:",omitempty"`
+}
+
+// FlowKinds returns Kinds, with FieldsKept if KeepsFields is set.
+func (s *Source) FlowKinds() Kinds {
+	if s.KeepsFields {
+		return s.Kinds | FieldsKept
+	}
+	return s.Kinds
 }
 
 // A ProcessFlow is a flow between two processes.
@@ -280,7 +292,8 @@ func compareSources(a, b Source) int {
 		}
 	}
 	return cmp.Or(cmp.Compare(a.Kinds, b.Kinds), cmp.Compare(a.Detail, b.Detail),
-		cmp.Compare(a.Expression, b.Expression), m)
+		cmp.Compare(a.Expression, b.Expression), m,
+		CompareBools(a.KeepsFields, b.KeepsFields), CompareBools(a.ImpliesColumn, b.ImpliesColumn))
 }
 
 // sortedUnique returns s sorted and without duplicates. It does not modify s, and returns it if there is nothing to do.

@@ -351,7 +351,17 @@ func codeLineage(c *codec.Coder, l **Lineage) {
 
 func codeSource(c *codec.Coder, s *Source) {
 	CodeName(c, &s.Name)
-	codec.Small(c, &s.Kinds)
+	// The flags are spare bits of the kinds, so that earlier releases can decode them.
+	const impliesColumn Kinds = 1 << 13
+	kinds := s.FlowKinds()
+	if s.ImpliesColumn {
+		kinds |= impliesColumn
+	}
+	codec.Small(c, &kinds)
+	if c.Decoding() {
+		s.Kinds = kinds &^ (FieldsKept | impliesColumn)
+		s.KeepsFields, s.ImpliesColumn = kinds&FieldsKept != 0, kinds&impliesColumn != 0
+	}
 	c.String(&s.Detail)
 	c.String(&s.Expression)
 	c.Bool(&s.Masking)

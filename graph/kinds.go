@@ -31,6 +31,13 @@ const (
 	AllKinds = Control<<2 - 1
 )
 
+// FieldsKept is no kind, and no answer has it. It marks the stored flows between columns that come from a source with
+// [Source.KeepsFields].
+const FieldsKept Kinds = 1 << 14
+
+// KeepsFields reports whether each field of a flow's input arrives as the same field of its output.
+func (k Kinds) KeepsFields() bool { return k&FieldsKept != 0 || k&(DirectKinds|Other) == Identity }
+
 var kindNames = [...]string{"IDENTITY", "TRANSFORMATION", "AGGREGATION", "JOIN", "FILTER", "GROUP_BY", "SORT", "WINDOW", "CONDITIONAL", "CONTROL", "OTHER"}
 
 // ParseKind returns the kind with the given name, ignoring case, or Other if there is none.

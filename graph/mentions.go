@@ -1,5 +1,7 @@
 package graph
 
+import "strings"
+
 // AliasTargets returns the IDs of the names that the dataset is reported to be an alias of. Whoever writes or drops a
 // storage location writes or drops the table at that location.
 func (d *Dataset) AliasTargets(ids *IDCache) []ID {
@@ -61,6 +63,10 @@ func (c *Content) EachName(subject Name, f func(n Name, writes bool)) {
 			d.Lineage.EachSource(func(s *Source) {
 				name(s.Name.DataStore(), false)
 				name(s.Name, false)
+				if s.ImpliesColumn {
+					column, _, _ := strings.Cut(s.Name.Column, ".")
+					name(s.Name.Of(column), false)
+				}
 			})
 			if d.Lineage != nil {
 				for j := range d.Lineage.Columns {

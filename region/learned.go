@@ -13,6 +13,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/call"
+	"headwater/internal/columntype"
 	"headwater/internal/shared"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
@@ -220,9 +221,7 @@ func (n *Node) learnSchema(ctx context.Context, v view.View, state *log.Txn, nod
 	}
 	var own []string
 	if _, err := v.Nodes(ctx, []graph.ID{node}, view.WantDocumented, func(stored view.Node) error {
-		for _, c := range stored.Facts.Columns {
-			own = append(own, c.Path)
-		}
+		own = columntype.Paths(stored.Facts.Columns)
 		return nil
 	}); err != nil {
 		return false, err

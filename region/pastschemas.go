@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 )
 
 // A pastSchema has the columns of a data store from some time on, or none if they were not known.
@@ -166,8 +167,6 @@ func (x *derivations) writtenColumns(names []graph.ID, writers []graph.Key, at i
 		}
 	}
 	facts, _ := view.MergeFacts(pieces)
-	for _, f := range facts.Columns {
-		columns = append(columns, f.Path)
-	}
+	columns = columntype.Paths(facts.Columns)
 	return columns, until, nil
 }

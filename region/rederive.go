@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 	"headwater/region/log"
 )
 
@@ -112,7 +113,9 @@ func samePaths(a, b *graph.Facts) bool {
 	if b != nil {
 		y = b.Columns
 	}
-	return slices.EqualFunc(x, y, func(p, q graph.Field) bool { return p.Path == q.Path })
+	return slices.EqualFunc(x, y, func(p, q graph.Field) bool {
+		return p.Path == q.Path && (p.Type == q.Type || !columntype.IsNested(p.Type) && !columntype.IsNested(q.Type))
+	})
 }
 
 func (n *Node) resolve(ctx context.Context, id graph.ID) (graph.ID, error) {

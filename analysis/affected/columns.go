@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // An alteration is a column that is dropped, renamed or retyped: the root, or one that a rebuilt model takes over from it.
@@ -39,8 +40,9 @@ type outputColumn struct {
 // is inspected again whenever another input is altered, and its finding counts only when no more are.
 func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) error {
 	altered := map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}}
-	inputs := map[graph.ID][]reader{} // by task
-	uses := map[graph.ID][]link{}     // by task
+	inputs := map[graph.ID][]reader{}  // by task
+	uses := map[graph.ID][]link{}      // by task
+	outerUses := map[graph.ID][]link{} // by task: those of the columns that contain altered fields
 	findings := map[graph.ID][]finding{}
 	inspected := map[graph.ID][]reader{} // by task: the inputs that its own finding is about
 	apiFailures := map[graph.ID][]failure{}
@@ -66,7 +68,9 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 		}
 		frontier = nil
 		for _, task := range slices.Compact(tasks) {
-			uses[task] = append(uses[task], stored[task]...)
+			var ofOuter []link
+			stored[task], ofOuter = splitOuterUses(stored[task], altered)
+			uses[task], outerUses[task] = append(uses[task], stored[task]...), append(outerUses[task], ofOuter...)
 			if s.isRoute(root, task, stored[task]) {
 				if err := s.breakRoute(ctx, task, root.ID, at); err != nil {
 					return err
@@ -86,6 +90,13 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 				if f.step.prev != nil {
 					found, inspected[task] = append(found, f), rest
 				}
+			}
+			if !slices.ContainsFunc(found, func(f finding) bool { return f.fails }) {
+				more, err := s.inspectFields(ctx, uses[task], outerUses[task], altered)
+				if err != nil {
+					return err
+				}
+				found = append(found, more...)
 			}
 			if len(found)+len(broken) > 0 {
 				findings[task] = found
@@ -147,11 +158,15 @@ func (s *search) markChanged(task graph.ID, f *finding) {
 }
 
 func (s *search) passedReason(column string) string {
+	copies := "selects * from %t"
+	if fieldpath.IsNested(column) {
+		copies = "copies it from %t"
+	}
 	switch s.Change {
 	case Drop:
-		return "selects * from %t, and so loses " + column
+		return copies + ", and so loses " + column
 	case Rename:
-		return "selects * from %t, and so has another name for " + column
+		return copies + ", and so has another name for " + column
 	}
 	return "takes the new type from %t for " + column
 }
@@ -159,7 +174,7 @@ func (s *search) passedReason(column string) string {
 // storedUses returns, by task, the flows that leave altered columns, followed by those that leave their data stores without
 // naming a column.
 func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (map[graph.ID][]link, error) {
-	named, err := s.links(ctx, slices.Concat(columns, stores), view.FlowQuery{Layer: graph.ColumnLayer})
+	named, err := s.links(ctx, slices.Concat(columns, stores), view.FlowQuery{Layer: graph.ColumnLayer, Fields: true})
 	if err != nil {
 		return nil, err
 	}
@@ -218,6 +233,9 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return inspectTypes(code, own, root.Column, s.To), nil
 	}
 	f := s.inspectNames(ctx, code, own)
+	if named := findFieldName(code, own, stored); !f.fails && named.fails {
+		f = named
+	}
 	return f, ctx.Err()
 }
 

@@ -34,7 +34,7 @@ func (s *search) followRows(ctx context.Context, marks []mark) error {
 // followColumns follows the flows of columns, and those that leave their data stores without naming a column.
 func (s *search) followColumns(ctx context.Context, marks []mark) error {
 	ids, steps := index(marks)
-	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.ColumnLayer, Kinds: s.Kinds})
+	links, err := s.links(ctx, ids, view.FlowQuery{Layer: graph.ColumnLayer, Kinds: s.Kinds, Fields: true})
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
 )
 
 // A catalog has the schemas of a script's tables, before or after columns are dropped or renamed.
@@ -46,7 +47,7 @@ func (c *catalog) Columns(table []string) ([]string, bool) {
 			columns = append(columns, a.column) // only flows know it
 		}
 		for i, path := range columns {
-			if !within(path, a.column) {
+			if !fieldpath.Within(path, a.column) {
 				continue
 			}
 			if columns[i] = c.edit(a.column); columns[i] != "" {
@@ -61,15 +62,10 @@ func (c *catalog) Columns(table []string) ([]string, bool) {
 	return columns, known
 }
 
-// within reports whether a path is a column or one of its fields.
-func within(path, column string) bool {
-	return len(path) >= len(column) && strings.EqualFold(path[:len(column)], column) && (len(path) == len(column) || path[len(column)] == '.')
-}
-
 // has reports whether a column of a data store is among sources.
 func (c *catalog) has(sources []sql.Source, store graph.ID, column string) bool {
 	return column != "" && slices.ContainsFunc(sources, func(x sql.Source) bool {
-		return x.Table != nil && within(x.Column, column) && c.code.Covers(c.node(x.Table.Parts), store)
+		return x.Table != nil && fieldpath.Within(x.Column, column) && c.code.Covers(c.node(x.Table.Parts), store)
 	})
 }
 

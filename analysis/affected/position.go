@@ -7,6 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
 )
 
 // starUses are the places at which a script depends on all columns of a table without naming or selecting them.
@@ -126,5 +127,5 @@ func (c *catalog) joinsOnlyBy(write *sql.Target, store graph.ID, column string) 
 			keys = append(keys, x.Column)
 		}
 	}
-	return len(keys) == 1 && within(keys[0], column)
+	return len(keys) == 1 && fieldpath.Within(keys[0], column)
 }

@@ -82,6 +82,7 @@ type link struct {
 	kinds          graph.Kinds
 	bySQL          bool // it is derived from SQL
 	stated         bool // it is from the definition of a page or an API
+	stored         view.StoredEnds
 }
 
 func (s *search) run(ctx context.Context) error {
@@ -259,7 +260,8 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 			if f := &flows[i]; !f.To.IsHub() {
 				_, bySQL := graph.SourceOrigin(f.Contribution.Origin)
 				system := graph.System(f.Contribution.Origin)
-				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds, bySQL, !bySQL && (system == "page" || system == "api")})
+				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds &^ graph.FieldsKept, bySQL,
+					!bySQL && (system == "page" || system == "api"), f.Stored})
 			} else if intoHubs == nil {
 				intoHubs = map[graph.ID][]graph.ID{f.To: {f.From}}
 			} else {
@@ -285,7 +287,8 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 		if a.to != b.to {
 			return a.to.Compare(b.to)
 		}
-		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds), graph.CompareBools(a.bySQL, b.bySQL))
+		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds), graph.CompareBools(a.bySQL, b.bySQL),
+			cmp.Compare(a.stored.From, b.stored.From), cmp.Compare(a.stored.To, b.stored.To))
 	})
 	return slices.Compact(links), cmp.Or(err, ctx.Err())
 }

@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
 )
 
 // A family is a group of types that allow the same operations.
@@ -57,7 +58,7 @@ func inspectTypes(code *script.Script, altered []alteration, was *graph.Field, t
 			if !slices.Contains(strictDialects, code.Dialect) {
 				doubt = "the database may convert the values by itself"
 			} else if slices.ContainsFunc(code.Inputs, func(t *sql.Table) bool {
-				return !code.Covers(code.Node(t), store) && slices.ContainsFunc(t.Columns, func(name string) bool { return within(name, a.column) })
+				return !code.Covers(code.Node(t), store) && slices.ContainsFunc(t.Columns, func(name string) bool { return fieldpath.Within(name, a.column) })
 			}) {
 				doubt = "the name may be that of another table's column"
 			}

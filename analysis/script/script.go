@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/columntype"
 )
 
 // A Loader loads scripts, and analyzes each at most once. It is not safe for concurrent use.
@@ -242,9 +243,7 @@ func (l *Loader) schema(ctx context.Context, table graph.ID) ([]string, error) {
 		return paths, nil
 	}
 	gaps, err := l.view.Nodes(ctx, []graph.ID{table}, 0, func(n view.Node) error {
-		for _, f := range n.Facts.Columns {
-			paths = append(paths, f.Path)
-		}
+		paths = columntype.Paths(n.Facts.Columns)
 		if g := n.Global; g != nil && g.Table == table {
 			for _, member := range g.Members {
 				l.tables[member] = table

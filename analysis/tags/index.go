@@ -3,6 +3,7 @@
 //	config.go      which tags count, and the first tags of a node
 //	propagate.go   from first tags to all that they reach
 //	stores.go      reads data stores, and the flows that leave them
+//	fields.go      between columns and their nested fields
 //	namesakes.go   the nodes whose names tell of restricted ones
 //	index.go       the result
 //	security.go    the report that compares it with levels and regions
@@ -39,6 +40,8 @@ type Mark struct {
 	Possible bool
 	// Stale is set if the mark could not be verified, because a region is missing.
 	Stale bool
+	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
+	mixed bool
 	// Hops is the length of the path.
 	Hops int32
 	// Since is the last change of the source or of a flow on the path, in nanoseconds since 1970. The mark is at least that old.
@@ -93,6 +96,8 @@ type Index struct {
 	marks map[graph.ID][]Mark // sorted by name
 	// columns has the columns with marks, by data store, sorted.
 	columns map[graph.ID][]graph.ID
+	// fields has the paths of the implied fields that tags have reached.
+	fields map[graph.ID]string
 	// inflows has, for each first tag that also certainly flows in, one of the nodes from which it does.
 	inflows map[place]graph.ID
 	// read has the data stores and processes that the result depends on.

@@ -59,7 +59,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 	x := &Index{
 		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
-		inflows: map[place]graph.ID{},
+		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{},
 	}
 	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit}
 	rules := &Matcher{Rules: q.Config.Rules}
@@ -148,6 +148,9 @@ func (p *propagation) keep(ctx context.Context, previous *Index, selects func(ta
 		for _, m := range marks {
 			if _, defined := p.index.Config.Definition(m.Name); defined && selects(m.Name) && !p.stores[id.Base()].excepts(place{id, m.Name}) {
 				m.Stale = true
+				if path := previous.fields[id]; path != "" {
+					p.addField(id, path)
+				}
 				p.push(arrival{id, m})
 			}
 		}
@@ -175,7 +178,8 @@ func (p *propagation) push(a arrival) {
 func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
 	// The order of reads must not decide between equal paths.
 	slices.SortStableFunc(arrivals, func(a, b arrival) int {
-		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since))
+		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since),
+			graph.CompareBools(a.mixed, b.mixed))
 	})
 	x := p.index
 	var frontier []arrival
@@ -227,20 +231,7 @@ func (p *propagation) passOn(a *arrival) {
 			}
 		}
 	}
-	// A struct has the values of its fields, and a field some of those of its struct.
-	if s.nested {
-		own := s.pathOf(a.node)
-		for from, flows := range s.out {
-			if other := s.pathOf(from); (isInside(own, other) || isInside(other, own)) && !s.declared[place{from, a.Name}] {
-				p.send(a, s, flows, isInside(other, own) && a.Propagated())
-			}
-		}
-	}
-}
-
-// isInside reports whether a path is that of a field within another column.
-func isInside(path, outer string) bool {
-	return len(path) > len(outer) && outer != "" && path[len(outer)] == '.' && strings.HasPrefix(path, outer)
+	p.passOnNested(a, s)
 }
 
 // send passes a mark along flows that leave its data store. unsure is set if they need not carry the tagged values.
@@ -253,6 +244,7 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		next := arrival{f.to, a.Mark}
 		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
 		next.Possible = a.Possible || unsure || f.unsure
+		next.mixed = a.mixed || !f.keepsFields
 		p.push(next)
 		// Arrivals come in a fixed order, so the first is the same each time.
 		at := place{f.to, a.Name}

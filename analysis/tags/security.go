@@ -63,7 +63,7 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 	nodes := map[graph.ID]*securityNode{}
 	r.Gaps = slices.Clone(x.Gaps)
 	for batch := range slices.Chunk(graph.SortedSet(ids), batchSize) {
-		gaps, err := v.Nodes(ctx, batch, 0, func(n view.Node) error {
+		gaps, err := v.Nodes(x.WithFields(ctx), batch, 0, func(n view.Node) error {
 			nodes[n.ID] = &securityNode{n.Name, n.Facts.Kind, n.Facts.Owners, n.Deleted != 0}
 			return nil
 		})

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // batchSize is how many nodes are read at a time.
@@ -29,14 +30,25 @@ type store struct {
 	paths   map[graph.ID]string
 	// out has the flows of values, by the column or the data store that they leave. It is nil until they are read.
 	out map[graph.ID][]flow
+	// leaving has the columns of out, sorted by path. It is set by columnsFrom.
+	leaving []columnPath
+	carrier fieldpath.Carrier
 	// targets are the other data stores that any flow leads to. They are read with out.
 	targets []graph.ID
 	// dropped has the paths of the tagged columns that its schema lacks.
 	dropped map[graph.ID]string
 }
 
-// excepts reports whether an editor has made an exception for a tag on a node, or on its data store.
+// excepts reports whether an editor has made an exception for a tag on a node, or on what contains it.
 func (s *store) excepts(at place) bool {
+	if len(s.declared) == 0 {
+		return false
+	}
+	for outer := range fieldpath.Outers(s.pathOf(at.node)) {
+		if s.declared[place{at.node.Column(outer), at.tag}] {
+			return true
+		}
+	}
 	return s.declared[at] || s.declared[place{at.node.Base(), at.tag}]
 }
 
@@ -55,7 +67,8 @@ func (s *store) pathOf(column graph.ID) string {
 type flow struct {
 	to graph.ID
 	// unsure is set if it is not known whether, or which, values arrive.
-	unsure bool
+	unsure      bool
+	keepsFields bool
 	// since is when its contribution last changed.
 	since int64
 	// sql, unless it is empty, is in lower case and names all columns that the flow may carry.
@@ -78,6 +91,7 @@ func (p *propagation) load(ctx context.Context, ids []graph.ID, each func(*view.
 		gaps, err := p.view.Nodes(ctx, batch, view.WantColumns, func(n view.Node) error {
 			if p.stores[n.ID] == nil {
 				p.stores[n.ID], p.index.read[n.ID] = newStore(&n), struct{}{}
+				p.addTaggedFields(&n)
 				if each != nil {
 					each(&n, p.stores[n.ID])
 				}
@@ -102,10 +116,10 @@ func newStore(n *view.Node) *store {
 	for _, alias := range n.Aliases {
 		s.names, s.spellings = append(s.names, alias.ID()), append(s.spellings, alias.Name)
 	}
-	s.columns = n.Facts.Columns
+	s.columns = n.AllColumns()
 	for _, t := range n.Facts.Tags {
 		// A column that only flows refer to has no position.
-		inSchema := func(f graph.Field) bool { return f.Ordinal > 0 && strings.EqualFold(f.Path, t.Column) }
+		inSchema := func(f graph.Field) bool { return f.Ordinal > 0 && fieldpath.Within(t.Column, f.Path) }
 		if t.Column != "" && !slices.ContainsFunc(s.columns, inSchema) && slices.ContainsFunc(s.columns, func(f graph.Field) bool { return f.Ordinal > 0 }) {
 			if s.dropped == nil {
 				s.dropped = map[graph.ID]string{}
@@ -281,6 +295,7 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 		return
 	}
 	added := flow{to: f.To, unsure: betweenTables || f.Kinds != 0 && f.Kinds&graph.DirectKinds == 0, since: r.since}
+	added.keepsFields = f.Kinds.KeepsFields()
 	if e == named {
 		added.sql = r.sql
 	}

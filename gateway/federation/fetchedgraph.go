@@ -10,6 +10,9 @@ import (
 // is reached by pointers from an entry, so that the ids of a partial walk are looked up once, when it arrives.
 type fetchedGraph struct {
 	entries map[graph.ID]*nodeEntry
+	// hasNested is set if any entry is nested. walkedStores are those that readingAhead has yet to read.
+	hasNested    bool
+	walkedStores []graph.ID
 	// Memory for new entries, which are allocated many at a time.
 	freeEntries     []nodeEntry
 	freeRegionNodes []regionNode
@@ -35,6 +38,8 @@ type nodeEntry struct {
 	// valid in its own epoch only.
 	readEpoch  int
 	resolution *resolution
+	// nested is set for a data store with nested columns, and walked once it has been added to walkedStores.
+	nested, walked bool
 }
 
 // A regionNode is an id in one region, with the flows and details that the region has sent.

@@ -7,6 +7,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // walkHandles is the view.HandleGraph that a walk runs over. Handles are given out once and stay the same in all rounds
@@ -70,6 +71,9 @@ func (t *walkHandles) Hops(
 	v := t.walk.federatedView
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	if query.FollowsFields() && t.needsContainment(frontier, query.Level) {
+		return nil, fieldpath.ErrNested
+	}
 	e := t.newExpander(query)
 	index := t.queryIndex(query)
 	gaps := v.commonGaps

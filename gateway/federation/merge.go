@@ -6,6 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/fieldpath"
 )
 
 // requestedIDs lists the ids of a request in the order of PartialWalk.Resolved. The first entries of them are where
@@ -40,6 +41,7 @@ func (v *federatedView) mergeWalk(
 	requested, entries := requestedIDs(req)
 	v.mergeNames(r, requested, source)
 	v.mergeLists(source)
+	v.mergeNesting(source)
 	if req.Details && !partial.TimedOut {
 		// No details were wanted of lists. All others that are not in Nodes don't exist.
 		for _, id := range partial.Resolved[:min(entries, len(partial.Resolved))] {
@@ -169,6 +171,9 @@ func (v *federatedView) markChanged(e *nodeEntry) {
 // mergeDetails adds details of a node to those that the region sent before.
 func (v *federatedView) mergeDetails(r *region, e *nodeEntry, n *view.Node, want view.Want) {
 	v.setHome(e.base, r)
+	if fieldpath.IsNested(n.Name.Column) {
+		v.markNested(e.base)
+	}
 	d := &v.regionNode(r, e).details
 	switch {
 	case d.Node != nil && want == view.WantBrief: // what is known is as much, or more

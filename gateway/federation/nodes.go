@@ -15,9 +15,10 @@ import (
 // details of a node reveal that it has a name in another region.
 const maxDetailRounds = 8
 
-// Nodes implements view.View. Of a node that several regions have, it has the facts of all. If they disagree, which is rare,
+// storedNodes is Nodes without implied fields.
+// Of a node that several regions have, it has the facts of all. If they disagree, which is rare,
 // the regions are asked for their reports, and these are merged as in one store.
-func (v *federatedView) Nodes(
+func (v *federatedView) storedNodes(
 	ctx context.Context, ids []graph.ID, want view.Want, emit func(view.Node) error,
 ) ([]view.Gap, error) {
 	var observer view.ReadObserver

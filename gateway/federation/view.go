@@ -44,6 +44,8 @@ type federatedView struct {
 	// lifetime ends when the view is closed, and with it all requests.
 	lifetime context.Context
 	cancel   context.CancelFunc
+	// containment has a lock of its own, which may be taken while mu is held.
+	containment view.Containment
 
 	mu sync.Mutex // guards all below, and the last fields of each region
 	*fetchedGraph

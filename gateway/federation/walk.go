@@ -229,6 +229,9 @@ func (w *remoteWalk) RootGaps() (gaps []view.Gap) {
 func (w *remoteWalk) Flows(
 	ctx context.Context, frontier []graph.ID, query view.FlowQuery, emit func([]view.Flow) error,
 ) ([]view.Gap, error) {
+	if query.FollowsFields() {
+		return w.fieldFlows(ctx, frontier, query, emit)
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	handles := w.handles

@@ -184,6 +184,13 @@ func (v *View) concealName(n graph.Name, node graph.ID) graph.Name {
 // finds what is hidden beside the hiddenSet: the fields within a hidden column, what had a denied tag at the time of the view, and
 // the processes without flows that are named after a hidden data store.
 func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
+	if err := v.learnStores(ctx, nodes); err != nil {
+		return err
+	}
+	return v.learnImplied(ctx, nodes)
+}
+
+func (v *View) learnStores(ctx context.Context, nodes []graph.ID) error {
 	var missing []graph.ID
 	v.mu.Lock()
 	for _, id := range nodes {
@@ -200,6 +207,7 @@ func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
 	}
 	found := map[graph.ID]*view.Node{}
 	gaps, err := v.inner.Nodes(ctx, graph.SortedSet(missing), view.WantColumns, func(n view.Node) error {
+		n.Fields = append(slices.Clip(n.Fields), v.set.index.ImpliedFields(n.ID)...)
 		found[n.ID] = &n
 		return nil
 	})
@@ -242,14 +250,7 @@ func (v *View) learnFrom(n *view.Node) {
 		}
 	}
 	for _, c := range n.AllColumns() {
-		for i := range len(c.Path) {
-			if c.Path[i] != '.' {
-				continue
-			}
-			if outer := n.ID.Column(c.Path[:i]); v.set.nodes[outer] || v.learnt[outer] {
-				v.learnt[n.ID.Column(c.Path)] = true
-			}
-		}
+		v.learnField(n.ID.Column(c.Path), c.Path)
 	}
 }
 

@@ -29,6 +29,10 @@ type View struct {
 	// loaded has the nodes that learn has read, with nil for those that do not exist. learnt has what they hide beside set.
 	loaded map[graph.ID]*view.Node
 	learnt map[graph.ID]bool
+	// exposed has the implied fields that the reader has come to know without passing a hidden one.
+	exposed map[graph.ID]bool
+	// judged has the columns whose paths have been compared with what is hidden.
+	judged map[graph.ID]bool
 	// placeholders has those that have been handed out, by node, and concealed is its inverse.
 	placeholders, concealed map[graph.ID]graph.ID
 	secrets                 map[graph.ID]*secrets
@@ -40,7 +44,8 @@ func newView(inner view.View, set *hiddenSet, denied []string, past bool) *View 
 	_, remote := inner.(walk.RemoteView)
 	return &View{
 		inner: inner, set: set, denied: denied, past: past, remote: remote,
-		loaded: map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{}, secrets: map[graph.ID]*secrets{},
+		loaded: map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{},
+		judged: map[graph.ID]bool{}, exposed: map[graph.ID]bool{}, secrets: map[graph.ID]*secrets{},
 		placeholders: map[graph.ID]graph.ID{}, concealed: map[graph.ID]graph.ID{}, consulted: map[uint64]struct{}{},
 	}
 }
@@ -150,6 +155,9 @@ func (v *View) Flows(ctx context.Context, frontier []graph.ID, q view.FlowQuery,
 	if err := v.learn(ctx, ends); err != nil {
 		return nil, err
 	}
+	if err := v.hideCarried(ctx, flows); err != nil {
+		return nil, err
+	}
 	subjects = graph.SortedSet(subjects)
 	shownSubjects, err := v.Conceal(ctx, subjects...)
 	if err != nil {
@@ -164,6 +172,7 @@ func (v *View) Flows(ctx context.Context, frontier []graph.ID, q view.FlowQuery,
 		if v.hides(f.Via) || v.hides(base) || v.hides(f.To.Base()) {
 			f.Via = graph.ID{}
 		}
+		f.Stored = v.concealStored(&f)
 		i, _ := slices.BinarySearchFunc(subjects, f.Contribution.Subject, graph.ID.Compare)
 		f.From, f.To, f.Contribution.Subject = v.conceal(f.From), v.conceal(f.To), shownSubjects[i]
 		shown = append(shown, f)

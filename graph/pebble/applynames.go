@@ -56,6 +56,7 @@ func (a *applier) column(path string, id graph.ID) error {
 	if _, ok := a.paths[path]; ok {
 		return nil
 	}
+	a.exists.nested.Add(path)
 	n := graph.Name{Kind: graph.DataStoreKind, Column: path}
 	shared := pathID(id)
 	k := a.newKey(spaceName).id(shared)

@@ -7,12 +7,16 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"headwater/graph"
+	"headwater/internal/fieldpath"
 )
 
 // An existenceFilter tells in memory whether the store may have a name or deletions, since most lookups for new data
 // are for IDs that it does not have. It can be wrong in one direction only: it may have IDs that the store does not
 // have, because a batch failed or because two IDs begin alike.
 type existenceFilter struct {
+	// nested has the nested paths of columns. It only grows.
+	nested fieldpath.Filter
+
 	mu sync.RWMutex // guards the fields below
 	// names has the first 8 bytes of the IDs of all names, which include the subjects of all contributions. deletions
 	// has those of data stores that were ever deleted.

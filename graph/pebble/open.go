@@ -105,7 +105,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	}
 	filterLoaded := make(chan error, 1)
 	go func() { filterLoaded <- s.exists.load(db) }() // runs while the flows are read
-	if err := errors.Join(s.openFlows(ctx), <-filterLoaded); err != nil {
+	if err := errors.Join(s.openFlows(ctx), <-filterLoaded, s.loadNestedPaths()); err != nil {
 		return nil, errors.Join(fmt.Errorf("open graph store in %s: %w", dir, err), db.Close())
 	}
 	s.factsCache, err = ristretto.NewCache(&ristretto.Config[uint64, cachedValue]{

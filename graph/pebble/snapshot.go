@@ -78,7 +78,9 @@ func (s *Snapshot) ColumnPath(column graph.ID) (string, error) {
 }
 
 // ColumnEnds calls emit with the columns that current flows leave (read) or lead to (written). It may repeat a column.
+// The flows of a field also count for the columns that contain it.
 func (s *Snapshot) ColumnEnds(ctx context.Context, emit func(column graph.ID, read, written bool) error) error {
+	emit = s.withOuterColumns(emit)
 	if s.rows.flows != nil {
 		return s.rows.flows.ColumnEnds(emit)
 	}

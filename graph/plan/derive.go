@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 )
@@ -204,6 +205,29 @@ func (d *deriver) removed(from, to graph.ID) bool {
 	return slices.ContainsFunc(d.removals, func(r graph.Removal) bool { return r.Hides(from, to) })
 }
 
+// removedOuter reports whether a person has removed the flow between columns that contain the ends of a flow.
+func (d *deriver) removedOuter(from, to graph.ID, fromPath, toPath string) bool {
+	if len(d.removals) == 0 {
+		return false
+	}
+	outermost := func(id graph.ID, path string) graph.ID {
+		if column, _, isField := strings.Cut(path, "."); isField {
+			return id.Column(column)
+		}
+		return id
+	}
+	return d.removed(outermost(from, fromPath), to) || d.removed(outermost(from, fromPath), outermost(to, toPath))
+}
+
+// mergeKinds returns the kinds of two flows between the same nodes. Fields are kept unless one of them mixes values.
+func mergeKinds(a, b graph.Kinds) graph.Kinds {
+	mixes := func(k graph.Kinds) bool { return k&(graph.DirectKinds|graph.Other) != 0 && !k.KeepsFields() }
+	if mixes(a) || mixes(b) {
+		return (a | b) &^ graph.FieldsKept
+	}
+	return a | b
+}
+
 // explanation returns the one that decides about a coarse flow, or nil.
 func (d *deriver) explanation(in, out graph.ID) *graph.Explanation {
 	for i := range d.explanations {
@@ -260,7 +284,7 @@ func (d *deriver) connectAll(ins, outs []graph.ID) {
 
 // addLineage adds the flows into one output.
 func (d *deriver) addLineage(out graph.ID, l *graph.Lineage) {
-	source := func(s *graph.Source, to graph.ID) {
+	source := func(s *graph.Source, to graph.ID, toPath string) {
 		from := d.memory.ID(s.Name)
 		if !from.IsColumn() && !to.IsColumn() && s.Kinds == 0 {
 			d.addCoarseFlow(from, out)
@@ -270,24 +294,28 @@ func (d *deriver) addLineage(out graph.ID, l *graph.Lineage) {
 		if from.IsColumn() {
 			d.columns = append(d.columns, ColumnRow{Column: from, Display: s.Name.Column})
 		}
-		if d.removed(from, to) {
+		if s.ImpliesColumn {
+			column, _, _ := strings.Cut(s.Name.Column, ".")
+			d.columns = append(d.columns, ColumnRow{Column: from.Column(column), Display: column})
+		}
+		if d.removed(from, to) || d.removedOuter(from, to, s.Name.Column, toPath) {
 			return
 		}
 		if from.IsColumn() || to.IsColumn() {
-			d.addFlow(graph.ColumnLayer, from, graph.Target{ID: to, Kinds: s.Kinds})
+			d.addFlow(graph.ColumnLayer, from, graph.Target{ID: to, Kinds: s.FlowKinds()})
 			table.Coarse = false
 		}
 		d.addFlow(graph.TableLayer, from.Base(), table)
 	}
 	for i := range l.Inputs {
-		source(&l.Inputs[i], out)
+		source(&l.Inputs[i], out, "")
 	}
 	for i := range l.Columns {
 		c := &l.Columns[i]
 		to := d.memory.Column(out, c.Column)
 		d.columns = append(d.columns, ColumnRow{Column: to, Display: c.Column})
 		for j := range c.Inputs {
-			source(&c.Inputs[j], to)
+			source(&c.Inputs[j], to, c.Column)
 		}
 	}
 }
@@ -313,7 +341,7 @@ func (d *deriver) rows() derivation {
 		for ; i < len(d.ends) && d.ends[i].row == row; i++ {
 			t := d.ends[i].target
 			if n := len(targets); n > from && targets[n-1].ID == t.ID { // merge flows between the same two nodes
-				targets[n-1].Kinds |= t.Kinds
+				targets[n-1].Kinds = mergeKinds(targets[n-1].Kinds, t.Kinds)
 				targets[n-1].Coarse = targets[n-1].Coarse && t.Coarse
 				continue
 			}

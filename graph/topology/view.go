@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // A View is one version of a topology. It is safe for concurrent use until it is released.
@@ -154,4 +155,14 @@ func (v *View) ColumnEnds(emit func(column graph.ID, read, written bool) error) 
 		}
 	}
 	return nil
+}
+
+// ColumnsIn returns the IDs of the columns among some nodes whose paths may be in a filter.
+func (v *View) ColumnsIn(paths *fieldpath.Filter, nodes []view.Handle) (columns []graph.ID) {
+	for _, h := range nodes {
+		if h.Class() == view.ColumnClass && paths.MayHave(v.columns.at(h.Index()).tail) {
+			columns = append(columns, v.id(h))
+		}
+	}
+	return columns
 }

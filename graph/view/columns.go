@@ -4,29 +4,34 @@ import (
 	"context"
 
 	"headwater/graph"
+	"headwater/internal/columntype"
 )
 
 // ColumnPaths returns the columns of the data store that a name resolves to, in order, or none if its schema is
 // unknown.
 func ColumnPaths(ctx context.Context, v View, name graph.Name) (paths []string, gaps []Gap, err error) {
-	return columnPaths(ctx, v, name, 0)
+	columns, gaps, err := columnsOf(ctx, v, name, 0)
+	for _, c := range columns {
+		paths = append(paths, c.Path)
+	}
+	return paths, gaps, err
 }
 
-// KnownColumns is ColumnPaths for the analysis of SQL. If the schema is unknown, it returns the documented columns and a star.
+// KnownColumns is ColumnPaths for the analysis of SQL, with the fields that types declare.
+// If the schema is unknown, it returns the documented columns and a star.
 func KnownColumns(ctx context.Context, v View, name graph.Name) (paths []string, gaps []Gap, err error) {
-	return columnPaths(ctx, v, name, WantDocumented)
+	columns, gaps, err := columnsOf(ctx, v, name, WantDocumented)
+	return columntype.Paths(columns), gaps, err
 }
 
-func columnPaths(ctx context.Context, v View, name graph.Name, want Want) (paths []string, gaps []Gap, err error) {
+func columnsOf(ctx context.Context, v View, name graph.Name, want Want) (columns []graph.Field, gaps []Gap, err error) {
 	node, err := v.Resolve(ctx, name.ID())
 	if err != nil {
 		return nil, nil, err
 	}
 	gaps, err = v.Nodes(ctx, []graph.ID{node}, want, func(n Node) error {
-		for _, f := range n.Facts.Columns {
-			paths = append(paths, f.Path)
-		}
+		columns = n.Facts.Columns
 		return nil
 	})
-	return paths, gaps, err
+	return columns, gaps, err
 }

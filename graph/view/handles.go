@@ -129,6 +129,8 @@ type HandleTable struct {
 type contributionRef struct {
 	graph.Key
 	via graph.ID
+	// stored is Flow.Stored, in the direction of the data.
+	stored StoredEnds
 }
 
 // NewHandleTable returns an empty table with room for a number of nodes.
@@ -180,7 +182,13 @@ func (n *HandleTable) Via(number uint32) graph.ID { return n.listed[number].via 
 // AddContribution returns the number of a contribution that refers to the global table via, or to none if via is zero.
 // It assigns a number if there is none yet.
 func (n *HandleTable) AddContribution(c graph.Key, via graph.ID) uint32 {
-	k := contributionRef{c, via}
+	return n.number(contributionRef{Key: c, via: via})
+}
+
+// Stored returns Flow.Stored for the hops with a contribution's number, in the direction of the data.
+func (n *HandleTable) Stored(number uint32) StoredEnds { return n.listed[number].stored }
+
+func (n *HandleTable) number(k contributionRef) uint32 {
 	i, ok := n.keys[k]
 	if !ok {
 		i = uint32(len(n.listed))
@@ -205,11 +213,16 @@ func (n *tableView) Hops(ctx context.Context, frontier []Handle, f *FlowQuery, _
 	}
 	slices.SortFunc(ids, graph.ID.Compare)
 	var hops []Hop
+	upstream := f.Dir == graph.Upstream
 	return n.view.Flows(ctx, ids, *f, func(flows []Flow) error {
 		hops = hops[:0]
 		for i := range flows {
 			f := &flows[i]
-			hops = append(hops, Hop{From: n.handle(f.From), To: n.handle(f.To), Contribution: n.AddContribution(f.Contribution, f.Via), Kinds: f.Kinds, Coarse: f.Coarse, ToDeleted: f.ToDeleted})
+			by := contributionRef{f.Contribution, f.Via, f.Stored}
+			if upstream {
+				by.stored = StoredEnds{f.Stored.To, f.Stored.From}
+			}
+			hops = append(hops, Hop{From: n.handle(f.From), To: n.handle(f.To), Contribution: n.number(by), Kinds: f.Kinds, Coarse: f.Coarse, ToDeleted: f.ToDeleted})
 		}
 		return emit.Hops(hops)
 	})

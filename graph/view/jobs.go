@@ -16,6 +16,7 @@ import (
 func JoinJobs(v View) View {
 	if own, ok := v.(*rowView); ok {
 		own.jobs = true
+		own.setHandles()
 	}
 	return v
 }

@@ -65,7 +65,8 @@ func sortColumnRows(rows []plan.ColumnRow) {
 	})
 }
 
-func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) (_ []Gap, err error) {
+// storedNodes is Nodes without implied fields.
+func (v *rowView) storedNodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) (_ []Gap, err error) {
 	groups := make(map[graph.ID][]graph.ID, len(ids))
 	for _, id := range ids {
 		node, err := v.Resolve(ctx, id)

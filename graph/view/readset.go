@@ -122,9 +122,20 @@ func (v *trackedView) Contributions(ctx context.Context, subjects []graph.ID, em
 }
 
 func (v *trackedView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, emit func([]Flow) error) ([]Gap, error) {
+	var stores []graph.ID
 	for _, id := range frontier {
 		if h, ok := v.numbers.Handle(id); ok {
 			v.numbers.addLists(&f, h)
+		} else if id.IsColumn() && f.FollowsFields() {
+			stores = append(stores, id.Base())
+		}
+	}
+
+	// A column without flows of its own may have those of any other column of its data store.
+	for _, id := range graph.SortedSet(stores) {
+		v.numbers.addIDs(id)
+		if h, ok := v.numbers.Handle(id); ok {
+			v.numbers.addLists(&FlowQuery{Layer: f.Layer, Dir: f.Dir, IncludeColumns: true}, h)
 		}
 	}
 	return v.View.Flows(ctx, frontier, f, emit)

@@ -168,6 +168,9 @@ type FlowQuery struct {
 	FromDeleted bool
 	// Level is the distance of the frontier from the root of the walk.
 	Level int
+	// Fields gives each column of the frontier the flows of its fields, and those of the columns that contain it. Along
+	// a flow that keeps fields, a field leads to the same field of the far end. It has no effect with IncludeColumns.
+	Fields bool
 }
 
 // Includes reports whether the kinds and the origin of a flow are among those asked for.
@@ -187,6 +190,8 @@ type Flow struct {
 	Contribution graph.Key
 	// Via is set if the contribution refers to a global table, of which From or To is a member.
 	Via graph.ID
+	// Stored is set if the flow is stored for a field of From, or for a column that contains it; see FlowQuery.Fields.
+	Stored StoredEnds
 }
 
 // A Store is a graph with a single writer. Reads may run concurrently with writes.

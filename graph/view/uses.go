@@ -27,7 +27,7 @@ func Uses(ctx context.Context, v View, ids []graph.ID, dir graph.Direction) (map
 		if len(ids) == 0 {
 			return nil
 		}
-		more, err := v.Flows(ctx, ids, FlowQuery{Layer: layer, Dir: dir}, func(fs []Flow) error {
+		more, err := v.Flows(ctx, ids, FlowQuery{Layer: layer, Dir: dir, Fields: true}, func(fs []Flow) error {
 			for _, f := range fs {
 				if !f.ToDeleted {
 					each(f)

@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/fieldpath"
 )
 
 // A RowReader reads the rows of a store engine at one state: by name, as they were reported. Lists of IDs are sorted.
@@ -106,6 +107,10 @@ func NewView(engine RowReader, at int64) View {
 	if quick, ok := engine.(RowCache); ok && at == plan.Forever {
 		v.cache, v.topology = quick, quick.Topology()
 	}
+	if filterer, ok := engine.(pathFilterer); ok {
+		v.nested = filterer.NestedPaths()
+	}
+	v.setHandles()
 	return v
 }
 
@@ -120,6 +125,11 @@ type rowView struct {
 	cache    RowCache
 	// jobs is set by JoinJobs.
 	jobs bool
+	// handles is the topology as walks see it.
+	handles Topology
+	// nested is nil if the engine does not know which paths are nested.
+	nested      *fieldpath.Filter
+	containment Containment
 
 	mu       sync.Mutex // guards the fields below
 	resolver *Resolver
@@ -145,14 +155,19 @@ type readOnlyCache struct{ RowCache }
 func (readOnlyCache) Cache(uint64, any, int) {}
 
 // Handles implements HandleView. It returns nil without a topology.
-func (v *rowView) Handles() HandleGraph {
+func (v *rowView) Handles() HandleGraph { return v.handles }
+
+func (v *rowView) setHandles() {
 	if v.topology == nil {
-		return nil
+		return
 	}
+	v.handles = v.topology
 	if v.jobs {
-		return jobTopology{v.topology}
+		v.handles = jobTopology{v.handles}
 	}
-	return v.topology
+	if v.nested == nil || !v.nested.IsEmpty() {
+		v.handles = &nestedTopology{v.handles, v}
+	}
 }
 
 func (v *rowView) Resolve(_ context.Context, id graph.ID) (graph.ID, error) {
@@ -206,6 +221,9 @@ func (v *rowView) resolveEnd(id graph.ID) (node graph.ID, deleted bool, err erro
 }
 
 func (v *rowView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, emit func([]Flow) error) ([]Gap, error) {
+	if f.FollowsFields() {
+		return v.containment.Flows(ctx, v, frontier, f, func(id graph.ID) bool { return v.mayNest(id, f.Level == 0) }, emit)
+	}
 	if v.topology != nil {
 		return v.hops(ctx, frontier, f, emit)
 	}

@@ -232,7 +232,7 @@ func (g *collector) answerEdges(a *Answer, nodes []sortedNode, from, to int, inc
 		e, edge, n := &g.edges.list[p.at], &a.Edges[i], len(all)
 		*edge = Edge{From: nodes[p.x].id, To: nodes[p.y].id, Kinds: e.kinds, Coarse: e.coarse}
 		if !g.query.OmitSources {
-			all = g.edges.sourcesOf(e, g.handles.Contribution, all)
+			all = g.edges.sourcesOf(e, g.handles, all)
 		}
 		if len(all) > n {
 			edge.Sources = all[n:len(all):len(all)]

@@ -51,8 +51,8 @@ type collector struct {
 	timedOut bool
 }
 
-func newCollector(v view.View, q LineageQuery) *collector {
-	g := &collector{view: v, handles: view.HandlesOf(v, q.startIDs()...), query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
+func newCollector(v view.View, handles view.HandleGraph, q LineageQuery) *collector {
+	g := &collector{view: v, handles: handles, query: q, skip: position{level: -1}, collectorMemory: collectorMemories.Get().(*collectorMemory), hidden: map[view.Handle]bool{}}
 	if !q.NodesOnly {
 		g.edges = newEdgeSet()
 	}

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -25,6 +26,8 @@ type Edge struct {
 type EdgeSource struct {
 	Contribution graph.Key
 	Kinds        graph.Kinds
+	// Stored is set if the contribution reports the edge for fields of its ends, or for columns that contain them.
+	Stored view.StoredEnds `json:",omitzero"`
 }
 
 // A handleEdge is an edge by handle.
@@ -213,13 +216,21 @@ func (s *edgeSet) merge(from, to view.Handle, others ...handleEdge) {
 }
 
 // sourcesOf appends the sources of an edge, sorted, to a slice that has room for them.
-func (s *edgeSet) sourcesOf(e *handleEdge, key func(by uint32) graph.Key, into []EdgeSource) []EdgeSource {
+func (s *edgeSet) sourcesOf(e *handleEdge, g view.HandleGraph, into []EdgeSource) []EdgeSource {
 	n := len(into)
+	table, _ := g.(interface {
+		Stored(by uint32) view.StoredEnds
+	})
 	for i := e.sources; i >= 0; i = s.sources[i].next {
-		into = append(into, EdgeSource{Contribution: key(s.sources[i].by), Kinds: s.sources[i].kinds})
+		into = append(into, EdgeSource{Contribution: g.Contribution(s.sources[i].by), Kinds: s.sources[i].kinds})
+		if table != nil {
+			into[len(into)-1].Stored = table.Stored(s.sources[i].by)
+		}
 	}
 	own := into[n:len(into):len(into)]
-	slices.SortFunc(own, func(a, b EdgeSource) int { return a.Contribution.Compare(b.Contribution) })
+	slices.SortFunc(own, func(a, b EdgeSource) int {
+		return cmp.Or(a.Contribution.Compare(b.Contribution), cmp.Compare(a.Stored.From, b.Stored.From), cmp.Compare(a.Stored.To, b.Stored.To))
+	})
 	wanted := 0
 	for i := range own { // a contribution may mention both an end and a global table that the end is a member of
 		if wanted > 0 && own[wanted-1].Contribution == own[i].Contribution {

@@ -88,11 +88,11 @@ func (w *walker) expandColumns(ctx context.Context, frontier []view.Handle, ask 
 		whole = append(whole, h)
 	}
 	w.buffers[0], w.buffers[1], w.buffers[2] = exact, whole, tables
-	ask.Layer = graph.ColumnLayer
+	ask.Layer, ask.Fields = graph.ColumnLayer, true
 	if err := w.hops(ctx, exact, ask, hopsDirect); err != nil {
 		return err
 	}
-	ask.IncludeColumns = true
+	ask.IncludeColumns, ask.Fields = true, false
 	if err := w.hops(ctx, whole, ask, hopsDirect); err != nil {
 		return err
 	}
@@ -328,5 +328,5 @@ func (w *walker) edge(near, far view.Handle, kinds graph.Kinds, coarse bool, by 
 	if w.options.Direction == graph.Upstream {
 		near, far = far, near
 	}
-	w.edges.add(near, far, kinds, coarse, int32(w.level), by)
+	w.edges.add(near, far, kinds&^graph.FieldsKept, coarse, int32(w.level), by)
 }

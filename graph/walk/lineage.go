@@ -110,11 +110,16 @@ func answerOver(ctx context.Context, v view.View, q LineageQuery) (*Answer, erro
 	if err := q.resolveRoots(ctx, v); err != nil {
 		return nil, err
 	}
+	return withHandles(v, q.startIDs(), func(g view.HandleGraph) (*Answer, error) { return collect(ctx, v, g, q) })
+}
+
+// collect runs a query whose roots are resolved.
+func collect(ctx context.Context, v view.View, handles view.HandleGraph, q LineageQuery) (*Answer, error) {
 	a := &Answer{Root: q.Root, Marks: v.Marks()}
 	for _, r := range q.Roots[1:] {
 		a.OtherRoots = append(a.OtherRoots, r.ID)
 	}
-	g := newCollector(v, q)
+	g := newCollector(v, handles, q)
 	defer g.release()
 	if q.After != "" {
 		c, id, err := parseCursor(q.After, q.hash())

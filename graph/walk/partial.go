@@ -61,6 +61,8 @@ type PartialWalk struct {
 	Names []view.NodeNames
 	// WithoutFlows lists the nodes among Resolved that have no flows in the region.
 	WithoutFlows []graph.ID
+	// Nested lists the data stores in which the walk has met a column that may be a field or have fields.
+	Nested []graph.ID
 	// Nodes are details of nodes: first those of Resolved, then those of Pending, which has indexes in IDs.
 	Nodes   []view.Node
 	Pending []uint32

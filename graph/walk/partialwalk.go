@@ -34,7 +34,7 @@ func partial(ctx context.Context, v view.View, q PartialRequest, to PartialRecei
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), detailsGrace)
 		defer cancel()
 	}
-	if err := l.loadNames(ctx); err != nil {
+	if err := cmp.Or(l.loadNames(ctx), l.findNested(ctx)); err != nil {
 		return nil, err
 	}
 	first, coming := l.detailOrder()
@@ -66,10 +66,11 @@ type partialWalk struct {
 
 // partialMemory is memory for computing a partial walk. It is pooled.
 type partialMemory struct {
-	indexes map[graph.ID]uint32 // indexes in PartialWalk.IDs
-	keys    map[graph.Key]uint32
-	lists   map[listKey]bool
-	reached []uint32 // indexes of the nodes whose details are wanted
+	indexes  map[graph.ID]uint32 // indexes in PartialWalk.IDs
+	keys     map[graph.Key]uint32
+	lists    map[listKey]bool
+	reached  []uint32   // indexes of the nodes whose details are wanted
+	frontier []graph.ID // a buffer
 }
 
 var partialMemories = sync.Pool{New: func() any {
@@ -181,7 +182,7 @@ func (l *partialWalk) walkFromRoot(ctx context.Context, root graph.ID) error {
 		l.result.WithoutFlows = append(l.result.WithoutFlows, q.Root, q.Root.Base())
 		return nil
 	}
-	g := newCollector(l.view, q)
+	g := newCollector(l.view, view.HandlesOf(l.view, q.Root), q)
 	defer g.release()
 	r := l.recording(g.handles)
 	g.handles = r

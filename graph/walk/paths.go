@@ -78,9 +78,16 @@ func paths(ctx context.Context, v view.View, q PathQuery, members []graph.ID) (*
 	if slices.Contains(targets, from) {
 		return &Paths{Paths: [][]graph.ID{{from}}, Complete: true}, nil
 	}
-	p := &pathfinder{first: q.First, paths: &Paths{Complete: true}, to: map[view.Handle]view.Handle{}}
-	g := view.HandlesOf(v, append([]graph.ID{from}, targets...)...)
-	p.from, _ = g.Handle(from)
+	q.From = from
+	return withHandles(v, append([]graph.ID{from}, targets...), func(g view.HandleGraph) (*Paths, error) {
+		return findPaths(ctx, v, g, q, targets)
+	})
+}
+
+// findPaths finds the paths from q.From to any of targets. All of these are resolved.
+func findPaths(ctx context.Context, v view.View, g view.HandleGraph, q PathQuery, targets []graph.ID) (*Paths, error) {
+	p := &pathfinder{first: q.First, paths: &Paths{Complete: true}, to: map[view.Handle]view.Handle{}, columns: columnPaths{}}
+	p.from, _ = g.Handle(q.From)
 	for _, target := range targets {
 		h, _ := g.Handle(target)
 		p.to[g.Base(h)] = h
@@ -94,6 +101,11 @@ func paths(ctx context.Context, v view.View, q PathQuery, members []graph.ID) (*
 				break
 			}
 			return nil, err
+		}
+		if beside := p.columnsBeside(targets); len(beside) > 0 {
+			if err := p.columns.load(ctx, v, append(beside, targets...)); err != nil {
+				return nil, err
+			}
 		}
 		if ends := p.ends(); len(ends) > 0 {
 			p.collect(ends)
@@ -114,6 +126,8 @@ type pathfinder struct {
 	first int
 	paths *Paths
 	pred  map[view.Handle][]view.Handle
+	// columns has the destinations and the columns that were reached beside them.
+	columns columnPaths
 }
 
 func (p *pathfinder) sort(hs []view.Handle) {
@@ -121,15 +135,16 @@ func (p *pathfinder) sort(hs []view.Handle) {
 }
 
 // ends returns the nodes of the last level that count as the destination: the node itself, its data store if that
-// represents all its columns, or a column of a destination that is a data store.
+// represents all its columns, a column of a destination that is a data store, or a column that overlaps it.
 func (p *pathfinder) ends() []view.Handle {
 	var ends []view.Handle
 	nearest := -1
 	p.distances.each(func(h view.Handle, v uint32) {
 		base := p.handles.Base(h)
 		to, ok := p.to[base]
-		if !ok || h != to && !(p.options.Granularity == graph.Columns && base.Class() == view.DataStoreClass &&
-			(to.Class() != view.ColumnClass || h == base && p.allColumns.get(h) != 0)) {
+		if !ok || h != to && !p.columns.overlap(p.handles.ID(h), p.handles.ID(to)) &&
+			!(p.options.Granularity == graph.Columns && base.Class() == view.DataStoreClass &&
+				(to.Class() != view.ColumnClass || h == base && p.allColumns.get(h) != 0)) {
 			return
 		}
 		switch d := int(v) - 1; {

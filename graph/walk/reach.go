@@ -52,14 +52,22 @@ func Reach(ctx context.Context, v view.View, queries []ReachQuery, o WalkOptions
 		}
 	}
 
-	answers := make([]ReachAnswer, len(queries))
+	results := make([]reachResult, len(queries))
 	budget := maxReachVisits
 	for i, q := range queries {
 		a, err := fetchAndReach(ctx, v, q, o, min(limit, budget))
 		if err != nil {
 			return nil, err
 		}
-		budget -= len(a.Visited)
+		results[i], budget = a, budget-len(a.Visited)
+	}
+	if err := findOverlaps(ctx, v, queries, results); err != nil {
+		return nil, err
+	}
+
+	answers := make([]ReachAnswer, len(queries))
+	for i, q := range queries {
+		a := results[i].ReachAnswer
 		if len(q.To) > 0 && !slices.ContainsFunc(q.To, a.lacks) {
 			a.Visited = nil
 		}
@@ -68,16 +76,25 @@ func Reach(ctx context.Context, v view.View, queries []ReachQuery, o WalkOptions
 	return answers, nil
 }
 
+// A reachResult is an answer before fields are considered.
+type reachResult struct {
+	ReachAnswer
+	// beside has, by level, the columns that were reached in the data stores of missing targets.
+	beside [][]graph.ID
+}
+
 func (a *ReachAnswer) lacks(id graph.ID) bool {
 	_, found := a.Distances[id]
 	return !found
 }
 
 // fetchAndReach repeats a search until it misses no flows.
-func fetchAndReach(ctx context.Context, v view.View, q ReachQuery, o WalkOptions, limit int) (ReachAnswer, error) {
+func fetchAndReach(ctx context.Context, v view.View, q ReachQuery, o WalkOptions, limit int) (reachResult, error) {
 	remote, isRemote := v.(RemoteWalk)
 	for {
-		a, err := reachOver(ctx, v, q, o, limit)
+		a, err := withHandles(v, q.From, func(g view.HandleGraph) (reachResult, error) {
+			return reachOver(ctx, g, q, o, limit)
+		})
 		if err != nil || !isRemote {
 			return a, err
 		}
@@ -93,8 +110,7 @@ func fetchAndReach(ctx context.Context, v view.View, q ReachQuery, o WalkOptions
 }
 
 // reachOver runs a search over what the view has.
-func reachOver(ctx context.Context, v view.View, q ReachQuery, o WalkOptions, limit int) (ReachAnswer, error) {
-	g := view.HandlesOf(v, q.From...)
+func reachOver(ctx context.Context, g view.HandleGraph, q ReachQuery, o WalkOptions, limit int) (reachResult, error) {
 	seeds := make([]handleSeed, len(q.From))
 	for i, id := range q.From {
 		seeds[i].handle, _ = g.Handle(id)
@@ -102,8 +118,9 @@ func reachOver(ctx context.Context, v view.View, q ReachQuery, o WalkOptions, li
 	w := newWalker(g, seeds, o, nil)
 	defer w.release()
 
-	a := ReachAnswer{Distances: map[graph.ID]int{}}
+	a := reachResult{ReachAnswer: ReachAnswer{Distances: map[graph.ID]int{}}}
 	missing := w.findTargets(slices.Clone(q.To), a.Distances)
+	a.beside = append(a.beside, nil) // a column does not flow into its own fields
 	for !w.done && (len(missing) > 0 || len(q.To) == 0) {
 		if len(a.Visited) > limit {
 			a.Cut = CutLimit
@@ -121,6 +138,7 @@ func reachOver(ctx context.Context, v view.View, q ReachQuery, o WalkOptions, li
 			a.Visited = append(a.Visited, g.ID(h))
 		}
 		missing = w.findTargets(missing, a.Distances)
+		a.beside = append(a.beside, w.columnsBeside(missing))
 	}
 	for h := range w.deleted {
 		a.Visited = append(a.Visited, g.ID(h))

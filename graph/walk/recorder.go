@@ -40,6 +40,12 @@ func (r *recorder) by(by uint32) uint32 {
 }
 
 func (r *recorder) Hops(ctx context.Context, frontier []view.Handle, f *view.FlowQuery, _ *view.Bound, emit view.Emit) ([]view.Gap, error) {
+	if f.FollowsFields() {
+		var err error
+		if frontier, err = r.withRelatives(ctx, frontier, f.Level == 0); err != nil {
+			return nil, err
+		}
+	}
 	lists := make(map[view.Handle]*FlowList, len(frontier))
 	for _, h := range frontier {
 		key := listKey{r.index(h), f.Layer, f.Dir, f.IncludeColumns, f.CoarseOnly}

@@ -142,6 +142,8 @@ type contentBuilder struct {
 	stars map[graph.Name]bool
 	// unresolved has the columns for the [mention.UnresolvedTag], in lower case.
 	unresolved []string
+	// fieldPrefixes caches the results of impliesColumn.
+	fieldPrefixes map[string]bool
 }
 
 func (m *contentBuilder) build() *graph.Content {
@@ -225,7 +227,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 		if s.Column != "*" {
 			n.Column = s.Column
 		}
-		return graph.Source{Name: n, Kinds: kinds}, true
+		return graph.Source{Name: n, Kinds: kinds, ImpliesColumn: m.impliesColumn(s)}, true
 	}
 	for i := range f.Outputs {
 		out := &f.Outputs[i]
@@ -241,7 +243,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 				if s, ok := source(&out.Sources[j], Kinds(out.Sources[j].Kinds)); ok {
 					// The column is unknown without a schema. A PIVOT whose columns depend on the data has known inputs.
 					if !out.Star || out.Sources[j].Kinds&sql.Aggregation == 0 {
-						s.Name.Column = ""
+						s.Name.Column, s.ImpliesColumn = "", false
 					}
 					s.Masking = out.Sources[j].Masked
 					w.Lineage.Inputs = append(w.Lineage.Inputs, s)
@@ -249,18 +251,7 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			}
 			continue
 		}
-		column := graph.ColumnLineage{Column: out.Name}
-		for j := range out.Sources {
-			s, ok := source(&out.Sources[j], Kinds(out.Sources[j].Kinds))
-			if !ok {
-				continue
-			}
-			if out.Sources[j].Kinds&sql.Direct != 0 {
-				s.Expression, s.Masking = m.expression(out), out.Sources[j].Masked
-			}
-			column.Inputs = append(column.Inputs, s)
-		}
-		w.Lineage.Columns = append(w.Lineage.Columns, column)
+		w.Lineage.Columns = m.appendOutput(w.Lineage.Columns, out, source)
 	}
 	for i := range f.Dependencies {
 		if s, ok := source(&f.Dependencies[i], Kinds(f.Dependencies[i].Kinds)); ok {

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/internal/fieldpath"
 )
 
 // The kinds of processes, by where their events take lineage from. What an engine reports comes from its plan, so it
@@ -44,7 +45,10 @@ func (m *contentBuilder) reconcile() {
 			case !l.BySQL:
 				w.Lineage, w.Facts = &graph.Lineage{Complete: true}, graph.Facts{}
 			case len(l.Columns) > 0:
-				w.Lineage.Columns = slices.DeleteFunc(w.Lineage.Columns, func(c graph.ColumnLineage) bool { return hasSources(r, c.Column) })
+				w.Lineage.Columns = slices.DeleteFunc(w.Lineage.Columns, func(c graph.ColumnLineage) bool {
+					column, _, _ := strings.Cut(c.Column, ".")
+					return hasSources(r, c.Column) || column != c.Column && hasSources(r, column)
+				})
 				if len(l.Inputs) > 0 {
 					w.Lineage.Inputs = nil
 				}
@@ -103,7 +107,7 @@ func (m *contentBuilder) throughView(t *sql.Table, column string) (graph.Source,
 	var found []graph.Name
 	for i := range m.reported.Reads {
 		r := &m.reported.Reads[i]
-		has := slices.ContainsFunc(r.Facts.Columns, func(f graph.Field) bool { return strings.EqualFold(f.Path, column) })
+		has := slices.ContainsFunc(r.Facts.Columns, func(f graph.Field) bool { return fieldpath.Within(column, f.Path) })
 		if has && !isAnyOf(r, named) {
 			found = append(found, r.Name.Of(column))
 		}

@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/internal/fieldpath"
 )
 
 // maxSnippet is the maximum length of an operator's text, in bytes.
@@ -85,7 +86,7 @@ func (t *Trace) Clip(to graph.ID, column string) []sql.Clip {
 			continue
 		}
 		for i := range f.Outputs {
-			if f.Outputs[i].Star || strings.EqualFold(f.Outputs[i].Name, column) {
+			if f.Outputs[i].Star || fieldpath.Overlap(f.Outputs[i].Name, column) {
 				clips = append(clips, t.analysis.ClipSteps(f, i, t.options)...)
 			}
 		}
@@ -176,8 +177,10 @@ func (t *Trace) index() {
 		}
 		for i := range target.Outputs {
 			out := &target.Outputs[i]
-			for _, s := range out.Sources {
-				put(s.Table, to.Of(out.Name).ID(), tracedFlow{target, i, s})
+			for path, sources := range partsOf(out) {
+				for _, s := range sources {
+					put(s.Table, to.Of(path).ID(), tracedFlow{target, i, s})
+				}
 			}
 		}
 		for _, s := range target.Dependencies {

@@ -116,6 +116,10 @@ func (s *scanner) countLineage() {
 				columns := write(w.Name, true)
 				for _, c := range w.Lineage.Columns {
 					name := strings.ToLower(c.Column)
+					outermost, _, _ := strings.Cut(name, ".")
+					if _, ok := columns[outermost]; ok { // a constructed field counts for its column
+						name = outermost
+					}
 					columns[name] = columns[name] || len(c.Inputs) > 0 || !slices.Contains(open, name)
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/fieldpath"
 )
 
 // A composer replaces temporary tables in lineage by their sources.
@@ -59,7 +60,8 @@ func (c *composer) compose(l *graph.Lineage) *graph.Lineage {
 	result := &graph.Lineage{Complete: true}
 	var passed []*graph.Lineage
 	count := 0
-	expand := func(sources []graph.Source) (expanded []graph.Source) {
+	var fields []graph.ColumnLineage
+	expand := func(output string, sources []graph.Source) (expanded []graph.Source) {
 		for _, s := range sources {
 			t := c.tables[s.Name.DataStore().ID()]
 			if t.treatment == ignore {
@@ -81,16 +83,21 @@ func (c *composer) compose(l *graph.Lineage) *graph.Lineage {
 			if s.Name.Column == "" || count > maxSources {
 				expanded = append(expanded, tablesIn(behind)...)
 			} else {
-				expanded = append(expanded, through(s, behind)...)
+				whole, parts := through(output, s, behind)
+				expanded, fields = append(expanded, whole...), append(fields, parts...)
+				for _, part := range parts {
+					count += 1 + len(part.Inputs)
+				}
 			}
 		}
 		count += len(expanded)
 		return distinct(expanded)
 	}
 	for _, column := range l.Columns {
-		result.Columns = append(result.Columns, graph.ColumnLineage{Column: column.Column, Inputs: expand(column.Inputs)})
+		result.Columns = append(result.Columns, graph.ColumnLineage{Column: column.Column, Inputs: expand(column.Column, column.Inputs)})
 	}
-	result.Inputs = expand(l.Inputs)
+	result.Columns = append(result.Columns, fields...)
+	result.Inputs = expand("", l.Inputs)
 	for _, behind := range passed {
 		result.Inputs = append(result.Inputs, behind.Inputs...)
 	}
@@ -117,32 +124,48 @@ func without(l *graph.Lineage, remove func(graph.Source) bool) *graph.Lineage {
 	return rest
 }
 
-// through returns the sources of a temporary column, as sources of what is computed from it.
-func through(s graph.Source, behind *graph.Lineage) (sources []graph.Source) {
+// through returns the sources of a temporary column, as sources of an output that is computed from it. If the output keeps
+// its fields, those that have sources of their own are returned apart.
+func through(output string, s graph.Source, behind *graph.Lineage) (sources []graph.Source, fields []graph.ColumnLineage) {
 	for _, column := range behind.Columns {
-		if !overlaps(column.Column, s.Name.Column) {
+		if !fieldpath.Overlap(column.Column, s.Name.Column) {
 			continue
 		}
+		// Either the field that is read lies within the column, or the one that was written lies within the source.
+		common := min(len(column.Column), len(s.Name.Column))
+		read, written := s.Name.Column[common:], column.Column[common:]
+		var inputs []graph.Source
 		for _, first := range column.Inputs {
-			next := graph.Source{Name: first.Name, Kinds: chain(first.Kinds, s.Kinds), Detail: cmp.Or(s.Detail, first.Detail)}
-			if next.Kinds&graph.DirectKinds != 0 {
-				next.Expression, next.Masking = cmp.Or(s.Expression, first.Expression), s.Masking || first.Masking
-				if s.Kinds&graph.DirectKinds == graph.Identity {
-					next.Expression = first.Expression
-				}
-			}
-			sources = append(sources, next)
+			inputs = append(inputs, chainSources(first, s, read))
+		}
+		if written != "" && output != "" && s.FlowKinds().KeepsFields() && len(output+written) <= graph.MaxName {
+			fields = append(fields, graph.ColumnLineage{Column: output + written, Inputs: inputs})
+		} else {
+			sources = append(sources, inputs...)
 		}
 	}
-	return sources
+	return sources, fields
 }
 
-// overlaps reports whether two paths are of one column, or one is a field of the other.
-func overlaps(a, b string) bool {
-	if len(a) > len(b) {
-		a, b = b, a
+// chainSources returns the source of a flow that consists of two. field, with its dot, is what the second reads of the
+// first one's output.
+func chainSources(first, second graph.Source, field string) graph.Source {
+	next := graph.Source{
+		Name: first.Name, Kinds: chain(first.Kinds, second.Kinds), Detail: cmp.Or(second.Detail, first.Detail),
+		ImpliesColumn: first.ImpliesColumn,
 	}
-	return strings.EqualFold(a, b[:len(a)]) && (len(a) == len(b) || b[len(a)] == '.')
+	if next.Kinds&graph.DirectKinds != 0 {
+		next.Expression, next.Masking = cmp.Or(second.Expression, first.Expression), second.Masking || first.Masking
+		if second.Kinds&graph.DirectKinds == graph.Identity {
+			next.Expression = first.Expression
+		}
+	}
+	if column := first.Name.Column; column != "" && first.FlowKinds().KeepsFields() && len(column+field) <= graph.MaxName {
+		next.Name.Column += field
+		next.ImpliesColumn = next.ImpliesColumn || field != "" && !fieldpath.IsNested(column)
+		next.KeepsFields = second.FlowKinds().KeepsFields() && !next.Kinds.KeepsFields()
+	}
+	return next
 }
 
 // chain returns the kinds of a flow that consists of two. It is direct only if both are, and then as strong as the stronger.

@@ -69,6 +69,7 @@ type benchmark struct {
 // benchmarks lists them in the order in which they run.
 var benchmarks = []benchmark{
 	{"walk", "lineage of unlimited depth, compared with a plain breadth-first search", (*suite).walk},
+	{"nested", "flows of a struct with 2,000 fields that is copied 100 times, and walks on flat tables beside it", (*suite).nested},
 	{"memory", "bytes of memory per flow and node", (*suite).memory},
 	{"queries", "GraphQL queries per second over HTTP, and their latency", (*suite).queries},
 	{"ingest", "events per second, new and unchanged, and events per fsync", (*suite).ingest},

@@ -321,7 +321,10 @@ func (f *finder) needsColumnOf(l *Lead, n *view.Node, use mention.Use) bool {
 	isRoot := f.Root == n.ID || slices.Contains(f.OtherRoots, n.ID)
 	for at := f.byStore[n.ID].last; at > 0; at = f.needs[at-1].previous {
 		if need := f.needs[at-1]; need.use&use != 0 {
-			if path := pathOf(n, need.node); need.node == n.ID && isRoot || path != "" && l.Mentions.MayUse(path) {
+			// A column without a path is a field that a copy implies, and may be within any column.
+			path := pathOf(n, need.node)
+			outermost, _, _ := strings.Cut(path, ".")
+			if need.node == n.ID && isRoot || need.node.IsColumn() && (path == "" || l.Mentions.MayUse(path) || l.Mentions.MayUse(outermost)) {
 				return true
 			}
 		}
@@ -331,8 +334,8 @@ func (f *finder) needsColumnOf(l *Lead, n *view.Node, use mention.Use) bool {
 
 // pathOf returns the path of a column of a data store, or an empty string if id is none.
 func pathOf(store *view.Node, id graph.ID) string {
-	for i := 0; id.IsColumn() && i < len(store.Facts.Columns); i++ {
-		if path := store.Facts.Columns[i].Path; store.ID.Column(path) == id {
+	for i, columns := 0, store.AllColumns(); id.IsColumn() && i < len(columns); i++ {
+		if path := columns[i].Path; store.ID.Column(path) == id {
 			return path
 		}
 	}

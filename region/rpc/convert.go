@@ -105,14 +105,20 @@ func parseField(m *pb.Field) graph.Field {
 
 func flowMessage(f view.Flow) *pb.Flow {
 	return &pb.Flow{
-		From: f.From[:], To: f.To[:], Kinds: uint32(f.Kinds), Coarse: f.Coarse, ToDeleted: f.ToDeleted,
+		From: f.From[:], To: f.To[:], Kinds: uint32(f.Kinds &^ graph.FieldsKept), Coarse: f.Coarse, ToDeleted: f.ToDeleted,
+		FieldsKept: f.Kinds&graph.FieldsKept != 0, StoredFrom: f.Stored.From, StoredTo: f.Stored.To,
 		Subject: f.Contribution.Subject[:], Origin: f.Contribution.Origin, Via: idBytes(f.Via),
 	}
 }
 
 func parseFlow(m *pb.Flow) view.Flow {
+	kinds := graph.Kinds(m.Kinds)
+	if m.FieldsKept {
+		kinds |= graph.FieldsKept
+	}
 	return view.Flow{
-		From: parseID(m.From), To: parseID(m.To), Kinds: graph.Kinds(m.Kinds), Coarse: m.Coarse, ToDeleted: m.ToDeleted,
+		From: parseID(m.From), To: parseID(m.To), Kinds: kinds, Coarse: m.Coarse, ToDeleted: m.ToDeleted,
+		Stored:       view.StoredEnds{From: m.StoredFrom, To: m.StoredTo},
 		Contribution: graph.Key{Subject: parseID(m.Subject), Origin: m.Origin}, Via: parseID(m.Via),
 	}
 }
@@ -203,7 +209,7 @@ func flowsRequest(m *pb.View, frontier []graph.ID, f *view.FlowQuery) *pb.FlowsR
 	return &pb.FlowsRequest{
 		View: m, Frontier: idsBytes(frontier), Layer: uint32(f.Layer), Direction: uint32(f.Dir),
 		IncludeColumns: f.IncludeColumns, CoarseOnly: f.CoarseOnly, Kinds: uint32(f.Kinds), Origins: f.Origins,
-		FromDeleted: f.FromDeleted, Level: int64(f.Level),
+		FromDeleted: f.FromDeleted, Level: int64(f.Level), Fields: f.Fields,
 	}
 }
 
@@ -211,7 +217,7 @@ func parseFlowsRequest(m *pb.FlowsRequest) view.FlowQuery {
 	return view.FlowQuery{
 		Layer: graph.Layer(m.Layer), Dir: graph.Direction(m.Direction),
 		IncludeColumns: m.IncludeColumns, CoarseOnly: m.CoarseOnly, Kinds: graph.Kinds(m.Kinds), Origins: m.Origins,
-		FromDeleted: m.FromDeleted, Level: int(m.Level),
+		FromDeleted: m.FromDeleted, Level: int(m.Level), Fields: m.Fields,
 	}
 }
 

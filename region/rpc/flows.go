@@ -17,7 +17,7 @@ func flowsMessage(w *walk.PartialWalk) *pb.WalkedFlows {
 	}
 	m := &pb.WalkedFlows{
 		Ids: idsBytes(w.IDs), Resolved: idsBytes(w.Resolved), WithoutFlows: idsBytes(w.WithoutFlows),
-		Pending: w.Pending,
+		Pending: w.Pending, Nested: idsBytes(w.Nested),
 		Names: convert(w.Names, func(n view.NodeNames) *pb.NodeNames {
 			return &pb.NodeNames{Node: n.Node[:], Names: idsBytes(n.Names), Deleted: n.Deleted}
 		}),
@@ -41,7 +41,10 @@ func flowsMessage(w *walk.PartialWalk) *pb.WalkedFlows {
 			m.HopFrom = append(m.HopFrom, int32(h.From-l.Node))
 			m.HopTo = append(m.HopTo, int32(h.To-last.To))
 			m.HopKey = append(m.HopKey, int32(h.Contribution-last.Contribution))
-			m.HopKinds = append(m.HopKinds, uint32(h.Kinds))
+			if h.Kinds&graph.FieldsKept != 0 {
+				m.FieldsKept = append(m.FieldsKept, uint32(len(m.HopKinds)))
+			}
+			m.HopKinds = append(m.HopKinds, uint32(h.Kinds&^graph.FieldsKept))
 			m.HopCoarse = append(m.HopCoarse, h.Coarse)
 			last = h
 		}
@@ -56,7 +59,7 @@ var errIndex = errors.New("malformed response: index out of range")
 func parseFlows(m *pb.WalkedFlows) (*walk.PartialWalk, error) {
 	w := &walk.PartialWalk{
 		IDs: parseIDs(m.GetIds()), Resolved: parseIDs(m.GetResolved()), WithoutFlows: parseIDs(m.GetWithoutFlows()),
-		Pending: m.GetPending(),
+		Pending: m.GetPending(), Nested: parseIDs(m.GetNested()),
 		Names: convert(m.GetNames(), func(n *pb.NodeNames) view.NodeNames {
 			return view.NodeNames{Node: parseID(n.Node), Names: parseIDs(n.Names), Deleted: n.Deleted}
 		}),
@@ -108,6 +111,12 @@ func parseFlows(m *pb.WalkedFlows) (*walk.PartialWalk, error) {
 			last = *h
 			next++
 		}
+	}
+	for _, i := range m.GetFieldsKept() {
+		if i >= uint32(len(hops)) {
+			return nil, errIndex
+		}
+		hops[i].Kinds |= graph.FieldsKept
 	}
 	return w, nil
 }

@@ -50,7 +50,7 @@ func (g *Graph) Define(job, sql string) {
 	reported := graph.Delta{Subject: Job(job), Origin: "task", Time: g.Time.UnixNano()}
 	reported.Content = graph.Content{SQL: sql, Dialect: "spark"}
 	content, _ := g.Deriver.Content(reported.Subject, &reported.Content, func(n graph.Name) ([]string, bool) {
-		columns, _, _ := view.ColumnPaths(g.t.Context(), now, n)
+		columns, _, _ := view.KnownColumns(g.t.Context(), now, n)
 		return columns, len(columns) > 0
 	}, nil)
 	if content == nil {

@@ -39,7 +39,7 @@ func (e *lineageEdge) ViaGlobal() *string { return e.viaGlobal }
 // A flowSource implements the GraphQL type FlowSource.
 type flowSource struct {
 	contributor *contributor
-	edge        *walk.Edge
+	edge        *walk.Edge // with the ends that the contribution reports
 	kinds       graph.Kinds
 	customKinds []string // the producer's own names for graph.Other
 	expression  string
@@ -217,7 +217,12 @@ func (e *edgeList) addSources() (subjects []graph.ID) {
 				c = &contributor{origin: graph.System(src.Contribution.Origin)}
 				e.contributors[src.Contribution] = c
 			}
-			e.sources = append(e.sources, flowSource{contributor: c, edge: edge, kinds: src.Kinds})
+			stored := edge
+			if src.Stored != (view.StoredEnds{}) {
+				stored = new(*edge)
+				stored.From, stored.To = src.Stored.Of(edge.From, edge.To)
+			}
+			e.sources = append(e.sources, flowSource{contributor: c, edge: stored, kinds: src.Kinds})
 			_, derived := graph.SourceOrigin(src.Contribution.Origin)
 			declared := e.declarations && graph.IsDeclaration(src.Contribution.Origin)
 			if all || declared || e.customKinds && src.Kinds&graph.Other != 0 || e.operators && derived {

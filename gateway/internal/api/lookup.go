@@ -130,8 +130,22 @@ func (s *session) findNodes(
 	// Each round tries the next spelling of the names that have not been found yet.
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
-	for spelling := range spellingsOfName {
-		more, err := trySpelling(ctx, v, pending, spelling, want)
+	for round := range 2 * spellingsOfName {
+		if round == spellingsOfName { // all are tried again if some of the rest are implied fields
+			wanted := map[graph.ID]string{}
+			for _, p := range pending {
+				p.addColumns(wanted)
+			}
+			implied, more, err := findImplied(ctx, v, wanted, want)
+			if err != nil {
+				return nil, nil, fmt.Errorf("find %d fields: %w", len(wanted), err)
+			}
+			gaps = append(gaps, more...)
+			if len(implied) == 0 {
+				break
+			}
+		}
+		more, err := trySpelling(ctx, v, pending, round%spellingsOfName, want)
 		if err != nil {
 			return nil, nil, fmt.Errorf("find %d nodes: %w", len(refs), err)
 		}

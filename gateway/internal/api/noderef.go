@@ -108,7 +108,19 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 }
 
 // resolve returns the nodes with the ID, or with the best spelling of the name that any node has.
-func (r parsedRef) resolve(ctx context.Context, v view.View, want view.Want) (found []view.Node, gaps []view.Gap, err error) {
+func (r parsedRef) resolve(ctx context.Context, v view.View, want view.Want) ([]view.Node, []view.Gap, error) {
+	found, gaps, err := r.resolveStored(ctx, v, want)
+	if err != nil || len(found) > 0 {
+		return found, gaps, err
+	}
+	wanted := map[graph.ID]string{}
+	r.addColumns(wanted)
+	found, more, err := findImplied(ctx, v, wanted, want)
+	return found, mergeGaps(gaps, more), err
+}
+
+// resolveStored is resolve without the search for implied fields.
+func (r parsedRef) resolveStored(ctx context.Context, v view.View, want view.Want) (found []view.Node, gaps []view.Gap, err error) {
 	if r.names == nil {
 		return resolveNodes(ctx, v, []graph.ID{r.id}, want)
 	}

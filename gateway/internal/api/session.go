@@ -77,7 +77,7 @@ func (a *api) newSession(memory *requestMemory) *session {
 type sessionKey struct{}
 
 func withSession(ctx context.Context, s *session) context.Context {
-	return context.WithValue(ctx, sessionKey{}, s)
+	return context.WithValue(s.tagIndex.WithFields(ctx), sessionKey{}, s)
 }
 
 func sessionOf(ctx context.Context) *session { return ctx.Value(sessionKey{}).(*session) }

@@ -257,7 +257,7 @@ func (n *shortName) columns(ctx context.Context, text string) ([]view.Node, erro
 		divider = "#"
 	}
 	var ids []graph.ID
-	at := len(text)
+	at, paths := len(text), map[graph.ID]string{}
 	for range maxSplits {
 		if at = strings.LastIndex(text[:at], divider); at <= 0 || !n.wants(NodeKindColumn) {
 			break
@@ -268,10 +268,15 @@ func (n *shortName) columns(ctx context.Context, text string) ([]view.Node, erro
 		}
 		for i := 0; i < len(stores) && at+1 < len(text); i++ {
 			ids = append(ids, stores[i].ID.Column(text[at+1:]))
+			paths[ids[len(ids)-1]] = text[at+1:]
 		}
 	}
 	found, gaps, err := resolveNodes(ctx, n.view, ids, 0)
 	n.gaps = append(n.gaps, gaps...)
+	if err == nil && len(found) == 0 {
+		found, gaps, err = findImplied(ctx, n.view, paths, 0)
+		n.gaps = append(n.gaps, gaps...)
+	}
 	return found, err
 }
 

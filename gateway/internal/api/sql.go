@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/columntype"
 )
 
 // maxScripts is how often a query can have the field analyzeSql.
@@ -120,7 +121,10 @@ func (s *schemaReader) columns(n graph.Name) (columns []string, known bool) {
 	if s.err != nil {
 		return nil, false
 	}
-	columns, gaps, err := view.ColumnPaths(s.ctx, s.view, n)
+	found, gaps, err := resolveNodes(s.ctx, s.view, []graph.ID{n.ID()}, 0)
+	if len(found) > 0 {
+		columns = columntype.Paths(found[0].Facts.Columns)
+	}
 	s.gaps, s.err = append(s.gaps, gaps...), err
 	return columns, len(columns) > 0
 }

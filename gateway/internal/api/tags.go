@@ -205,6 +205,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 		return nil, err
 	}
 	x, gaps := a.awaitTags(ctx, a.view)
+	ctx = x.WithFields(ctx)
 	name, err := a.definedTag(ctx, tag)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,102 @@
+package affected
+
+// The schemas of copies mostly lack their fields, so analyzing SQL again cannot show what an altered field does. Its
+// flows do.
+
+import (
+	"context"
+	"regexp"
+	"slices"
+
+	"headwater/analysis/script"
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
+)
+
+// alteredField returns the altered field that a link leaves, or false if it leaves anything else.
+func alteredField(l link, altered []alteration) (alteration, bool) {
+	for _, a := range altered {
+		if fieldpath.IsNested(a.column) && a.step.node.ID.Column(a.column) == l.from {
+			return a, true
+		}
+	}
+	return alteration{}, false
+}
+
+// splitOuterUses separates the flows that altered fields have only as parts of the columns that contain them.
+func splitOuterUses(uses []link, altered map[graph.ID][]alteration) (own, ofOuter []link) {
+	for _, l := range uses {
+		a, _ := alteredField(l, altered[l.from.Base()])
+		isStored := func(outer string) bool { return l.from.Column(outer).ColumnHash() == l.stored.From }
+		if slices.ContainsFunc(slices.Collect(fieldpath.Outers(a.column)), isStored) {
+			ofOuter = append(ofOuter, l)
+		} else {
+			own = append(own, l)
+		}
+	}
+	return own, ofOuter
+}
+
+// findFieldName returns a failure if a script has a flow from an altered field, and selects it with a dot. To look up a
+// key that JSON or a map lacks is no error.
+func findFieldName(code *script.Script, altered []alteration, uses []link) finding {
+	for _, l := range uses {
+		a, ok := alteredField(l, altered)
+		if !ok {
+			continue
+		}
+		name := regexp.QuoteMeta(lastPart(a.column))
+		selector, err := regexp.Compile(`(?i)` + noSelector + `|(\.\s*["\x60]?` + name + `)(?:[^\pL\pN_]|$)`)
+		if err != nil { // the name is not UTF-8
+			continue
+		}
+		for _, at := range selector.FindAllStringSubmatchIndex(code.Text, -1) {
+			if at[2] >= 0 {
+				where := excerpt(code, syntax.Span{Start: int32(at[2]), End: int32(at[3])})
+				return fails(a, NamesColumn, "names %t#"+a.column+" in "+where, "")
+			}
+		}
+	}
+	return finding{}
+}
+
+// noSelector matches the dots that select no field of a struct: in comments, strings and the paths of JSON.
+const noSelector = `--.*|/\*(?s:.*?)\*/|'(?:\\.|[^'\\])*'|"\$[^"]*"|:[\w.\[\]]+`
+
+// inspectFields returns what altered fields do to a task that does not fail. A copy of their column takes the
+// alteration over, and anything else that is computed from them changes.
+func (s *search) inspectFields(
+	ctx context.Context, own, ofOuter []link, altered map[graph.ID][]alteration,
+) (found []finding, _ error) {
+	var copies []graph.ID
+	for _, l := range ofOuter {
+		if l.to.ColumnHash() != l.stored.To {
+			copies = append(copies, l.to)
+		}
+	}
+	paths := map[graph.ID]string{}
+	if len(copies) > 0 {
+		gaps, err := s.view.Nodes(ctx, graph.SortedSet(copies), view.WantBrief, func(n view.Node) error {
+			paths[n.ID] = n.Name.Column
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		s.result.Gaps = append(s.result.Gaps, gaps...)
+	}
+
+	for _, l := range slices.Concat(own, ofOuter) {
+		a, ok := alteredField(l, altered[l.from.Base()])
+		switch path := paths[l.to]; {
+		case !ok:
+		case path != "":
+			found = append(found, finding{step: step{prev: a.step}, passed: []outputColumn{{l.to.Base(), path}}})
+		case s.Change != Retype: // otherwise the search follows the flows
+			found = append(found, finding{step: step{prev: a.step}, changed: []graph.ID{l.to}})
+		}
+	}
+	return found, nil
+}

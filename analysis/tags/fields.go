@@ -1,0 +1,103 @@
+package tags
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/columntype"
+	"headwater/internal/fieldpath"
+)
+
+// WithFields returns a context with which views find the fields of the index that only copies imply.
+func (x *Index) WithFields(ctx context.Context) context.Context {
+	if x == nil {
+		return ctx
+	}
+	return fieldpath.WithImplied(ctx, x.fields)
+}
+
+// ImpliedFields returns those fields of a data store that have marks, and that no source declares or names.
+func (x *Index) ImpliedFields(store graph.ID) (fields []graph.Field) {
+	for _, id := range x.Columns(store) {
+		if path := x.fields[id]; path != "" {
+			fields = append(fields, graph.Field{Path: path})
+		}
+	}
+	return fields
+}
+
+// addField records the path of a field, unless its data store has it.
+func (p *propagation) addField(id graph.ID, path string) {
+	if s := p.stores[id.Base()]; s.pathOf(id) == "" {
+		s.paths[id], p.index.fields[id] = strings.ToLower(path), path
+	}
+}
+
+// addTaggedFields records the fields of a loaded data store of which only a tag is known.
+func (p *propagation) addTaggedFields(n *view.Node) {
+	for _, t := range n.Facts.Tags {
+		if id := n.ID.Column(t.Column); fieldpath.IsNested(t.Column) && p.stores[n.ID].dropped[id] == "" {
+			p.addField(id, t.Column)
+		}
+	}
+}
+
+// A columnPath is a column with its path in the usual spelling.
+type columnPath struct {
+	id   graph.ID
+	path string
+}
+
+// columnsFrom returns the columns with flows whose paths have a prefix.
+func (s *store) columnsFrom(prefix string) []columnPath {
+	if s.leaving == nil {
+		for id := range s.out {
+			s.leaving = append(s.leaving, columnPath{id, columntype.Path(s.pathOf(id))})
+		}
+		slices.SortFunc(s.leaving, func(a, b columnPath) int { return strings.Compare(a.path, b.path) })
+	}
+	first, _ := slices.BinarySearchFunc(s.leaving, prefix, func(c columnPath, prefix string) int {
+		return strings.Compare(c.path, prefix)
+	})
+	end := first
+	for end < len(s.leaving) && strings.HasPrefix(s.leaving[end].path, prefix) {
+		end++
+	}
+	return s.leaving[first:end]
+}
+
+// passOnNested sends the mark of a column along the flows of its fields, and of the columns that contain it.
+func (p *propagation) passOnNested(a *arrival, s *store) {
+	if !s.nested && p.index.fields[a.node] == "" {
+		return
+	}
+	own := columntype.Path(s.pathOf(a.node))
+	column, _, _ := strings.Cut(own, ".")
+	for _, other := range s.columnsFrom(column) {
+		switch {
+		case !fieldpath.Overlap(other.path, own) || other.id == a.node || s.declared[place{other.id, a.Name}]:
+		case len(other.path) >= len(own):
+			p.send(a, s, s.out[other.id], a.mixed && other.path != own)
+		default:
+			for _, f := range s.out[other.id] {
+				p.send(a, s, []flow{p.carry(f, own, other.path)}, false)
+			}
+		}
+	}
+}
+
+// carry returns what a flow from a column means for a path within that.
+func (p *propagation) carry(f flow, path, column string) flow {
+	to := p.stores[f.to.Base()]
+	target := to.pathOf(f.to)
+	f.keepsFields = f.keepsFields && target != ""
+	if f.keepsFields {
+		target, f.keepsFields = to.carrier.Carry(path, column, target)
+		f.to = f.to.Column(target)
+		p.addField(f.to, target)
+	}
+	return f
+}

@@ -1,0 +1,77 @@
+package derive
+
+import (
+	"iter"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/sql"
+)
+
+// partsOf yields the path of an output with the sources of its value as a whole, and then each constructed field.
+func partsOf(out *sql.Output) iter.Seq2[string, []sql.Source] {
+	return func(yield func(string, []sql.Source) bool) {
+		isTooLong := func(f sql.OutputField) bool { return len(out.Name)+len(f.Path) >= graph.MaxName }
+		if len(out.Fields) == 0 || slices.ContainsFunc(out.Fields, isTooLong) {
+			yield(out.Name, out.Sources)
+			return
+		}
+		var whole []sql.Source
+		if i := slices.IndexFunc(out.Fields, func(f sql.OutputField) bool { return f.Path == "" }); i >= 0 {
+			whole = out.Fields[i].Sources
+		}
+		if !yield(out.Name, whole) {
+			return
+		}
+		for _, f := range out.Fields {
+			if f.Path != "" && !yield(out.Name+"."+f.Path, f.Sources) {
+				return
+			}
+		}
+	}
+}
+
+// appendOutput appends the lineage of an output and of its constructed fields. convert returns false for a source that
+// is in no data store.
+func (m *contentBuilder) appendOutput(
+	columns []graph.ColumnLineage, out *sql.Output, convert func(*sql.Source, graph.Kinds) (graph.Source, bool),
+) []graph.ColumnLineage {
+	expression := m.expression(out)
+	for path, sources := range partsOf(out) {
+		column := graph.ColumnLineage{Column: path}
+		for i := range sources {
+			from := &sources[i]
+			s, ok := convert(from, Kinds(from.Kinds))
+			if !ok {
+				continue
+			}
+			if from.Kinds&sql.Direct != 0 {
+				s.Expression, s.Masking = expression, from.Masked
+				s.KeepsFields = from.KeepsFields && s.Name.Column != "" && !s.Kinds.KeepsFields()
+			}
+			column.Inputs = append(column.Inputs, s)
+		}
+		columns = append(columns, column)
+	}
+	return columns
+}
+
+// impliesColumn returns graph.Source.ImpliesColumn. A flat name that has a dot must be written in quotes.
+func (m *contentBuilder) impliesColumn(s *sql.Source) bool {
+	dot := strings.IndexByte(s.Column, '.')
+	if dot <= 0 || s.Table.Known {
+		return false
+	}
+	prefix := s.Column[:dot+1]
+	isField, ok := m.fieldPrefixes[prefix]
+	if !ok {
+		isQuoted := func(quote string) bool { return strings.Contains(m.analysis.Text, quote+prefix) }
+		isField = !isQuoted(`"`) && !isQuoted("`") && !isQuoted("[")
+		if m.fieldPrefixes == nil {
+			m.fieldPrefixes = map[string]bool{}
+		}
+		m.fieldPrefixes[prefix] = isField
+	}
+	return isField
+}
