@@ -152,3 +152,17 @@ func (p *NestedPipeline) checkReach(t *testing.T, v view.View, region, from, to 
 		t.Fatalf("paths from %s to %s: got %v, %v; want some: %v\nflows: %v", from, to, paths, err, want, p.flows)
 	}
 }
+
+func (suite *Suite) testNestedFields(t *testing.T) {
+	for seed := range 4 {
+		p, store := NewNestedPipeline(uint64(seed)), suite.Open(t, suite.inMemory(seed))
+		for range 9 {
+			Feed(t, store.Store(), p.AddJob("local"))
+		}
+		earlier := *p
+		store.Reopen(t, 0)
+		Feed(t, store.Store(), p.AddJob("local"), p.AddJob("local"), p.AddJob("local"))
+		p.Check(t, store.Store(), view.At{}, "local")
+		earlier.Check(t, store.Store(), view.At{AsOf: earlier.Now()}, "local")
+	}
+}

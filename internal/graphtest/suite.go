@@ -69,6 +69,7 @@ func (suite Suite) Run(t *testing.T) {
 	t.Run("change_stream_after_crash", suite.testStreamAfterCrash)
 	t.Run("changed_nodes", suite.testRevisions)
 	t.Run("overview", suite.testOverview)
+	t.Run("nested_fields", suite.testNestedFields)
 }
 
 // inMemory reports whether the store of a history has its flows in memory.

@@ -1,0 +1,54 @@
+package affected
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"headwater/analysis/internal/jobtest"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+func TestChangesOfFields(t *testing.T) {
+	g := jobtest.New(t)
+	for _, script := range []string{
+		"create table raw (member struct<email:string,city:string>, props string)",
+		"create table copy as select member as buyer, props from raw",
+		"create table direct as select member.email as address from raw",
+		"create table mails as select buyer.email as address from copy",
+		"create table cities as select buyer.city as city from copy",
+		"create table scores as select score(buyer) as n from copy",
+		"create table pages as select get_json_object(props, '$.page') as page from copy",
+	} {
+		g.Define(script, script)
+	}
+	for _, c := range []struct {
+		root   string
+		change Change
+		want   string
+	}{
+		{"raw#member.email", Data, "copy direct mails scores"},
+		{"raw#member.email", Drop, "copy direct! mails! scores"},
+		{"raw#member.city", Rename, "cities! copy scores"},
+		{"raw#member", Data, "cities copy direct mails scores"},
+		{"copy#buyer", Drop, "cities! mails! scores!"},
+		{"copy#props.page", Drop, "pages"},
+		{"copy#props", Drop, "pages!"},
+	} {
+		name := jobtest.Table(c.root)
+		root := view.Node{ID: name.ID(), Name: name, Column: &graph.Field{Path: name.Column}}
+		r, err := Analyze(t.Context(), g.Now(), Options{Roots: []view.Node{root}, Change: c.change, SQL: g.Deriver})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, e := range r.Entries {
+			got = append(got, e.Name.Name+map[Effect]string{Breaks: "!"}[e.Effect])
+		}
+		slices.Sort(got)
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("change %d of %s affects %s, want %s", c.change, c.root, got, c.want)
+		}
+	}
+}
