@@ -3,7 +3,6 @@ package temporary
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"headwater/graph"
 	"headwater/internal/fieldpath"
