@@ -9,6 +9,10 @@ type accumulator struct {
 	flags      columnFlags
 	masked     string
 	compactAt  int // length of deps at which compact normalizes them again
+	// shape is that of the values with the role Identity, and unshaped is set if one of them has none.
+	shape    *shape
+	unshaped bool
+	byName   bool // their fields are not matched by position
 }
 
 // merge adds everything in b to a.
@@ -30,6 +34,13 @@ func (a *accumulator) compact() {
 	}
 }
 
+// nextValue empties the accumulator, except for its subqueries.
+func (a *accumulator) nextValue() {
+	a.deps, a.inputs = a.deps[:0], a.inputs[:0]
+	a.flags, a.masked, a.compactAt = 0, "", 0
+	a.shape, a.unshaped, a.byName = nil, false, false
+}
+
 // acquire returns an empty accumulator. The caller should release it, and must not use it or its
 // slices afterwards.
 func (r *resolver) acquire() *accumulator {
@@ -43,7 +54,7 @@ func (r *resolver) acquire() *accumulator {
 
 // release makes an accumulator available for reuse.
 func (r *resolver) release(a *accumulator) {
-	a.deps, a.inputs, a.subqueries = a.deps[:0], a.inputs[:0], a.subqueries[:0]
-	a.flags, a.masked, a.compactAt = 0, "", 0
+	a.nextValue()
+	a.subqueries = a.subqueries[:0]
 	r.freeAccumulators = append(r.freeAccumulators, a)
 }

@@ -21,6 +21,13 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 		a := &x.Actions[i]
 		c := Change{Verb: a.Verb, Table: r.tables[id], Span: a.Span, Location: a.Location, From: a.OldName.Text}
 		c.Columns = r.appendSchema(a.Columns, nil)
+		for _, d := range a.Columns {
+			if len(d.Name.Parts) == 1 {
+				r.declareShape(id, lastPart(d.Name), r.shapeOfType(d.Type))
+			} else if len(d.Name.Parts) > 1 { // a field
+				r.declareShape(id, d.Name.Parts[0].Text, nil)
+			}
+		}
 		for _, ref := range a.References {
 			r.resolveTable(ref)
 		}
@@ -123,7 +130,7 @@ func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 	from := r.loadSchema(id)
 	if from.known {
 		r.declareColumns(to, from.names, true)
-		r.infos[to].fills = maps.Clone(from.fills)
+		r.infos[to].fills, r.infos[to].shapes = maps.Clone(from.fills), maps.Clone(from.shapes)
 	}
 	r.tables[to].Kind = r.tables[id].Kind
 	r.tables[to].Temporary = r.tables[id].Temporary
@@ -134,6 +141,7 @@ func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 func (r *resolver) swapTables(id, to int32, span syntax.Span) {
 	r.addChange(Change{Verb: "SWAP", Table: r.tables[id], To: r.tables[to], Span: span})
 	a, b := *r.loadSchema(id), *r.loadSchema(to)
+	r.infos[id].shapes, r.infos[to].shapes = b.shapes, a.shapes
 	if a.known {
 		r.declareColumns(to, a.names, true)
 	}

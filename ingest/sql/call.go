@@ -54,11 +54,12 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	}
 	if x.Query != nil {
 		rel := r.resolveQuery(x.Query, s)
-		r.recordStructQuery(x.Query, rel)
 		to.subqueries = append(to.subqueries, rel.node)
 		to.deps = appendRowDeps(to.deps, rel.deps, subqueryRowRole(role))
-		for _, c := range r.allColumns(rel) {
-			r.addColumn(c, inner, to)
+		if v := r.queryValue(x.Query, rel, to); name == "ARRAY" {
+			r.addKept(v.inArrays(1), role, Transformation, to)
+		} else {
+			r.addNested(v, inner, to)
 		}
 	}
 	if !countingFunctions[name] && (!maskingFunctions[name] || revealingFunctions[name]) {
@@ -113,15 +114,21 @@ func windowRole(role Kind) Kind {
 // walkArgs adds the arguments of a function. Role is that of the call, and inner that of an
 // argument that is used as a value.
 func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner Kind, in selectClause, to *accumulator) {
+	// DuckDB's email.lower() is lower(email).
+	if parts := x.Name.Parts; r.rules.name == "duckdb" && len(parts) > 1 && !duckdbSchemas[strings.ToUpper(parts[len(parts)-2].Text)] {
+		receiver := &syntax.Ref{Name: syntax.Name{Span: x.Name.Span, Parts: parts[:len(parts)-1]}}
+		plain := *x
+		plain.Args, plain.Names = append([]syntax.Expr{receiver}, x.Args...), append([]string{""}, x.Names...)
+		x = &plain
+	}
 	args := x.Args
 	n := len(args)
 	cond := conditionalRole(role)
-	if x.Star && x.Over == nil && !countingFunctions[name] { // OBJECT_CONSTRUCT(*) takes the whole row
-		r.walkStar(&syntax.Star{Span: x.Span}, s, inner, to)
+	if (evaluator{r, s, in, to}).walkNestedCall(x, name, role, inner) {
+		return
 	}
-	// DuckDB's email.lower() is lower(email).
-	if parts := x.Name.Parts; r.rules.name == "duckdb" && len(parts) > 1 && !duckdbSchemas[strings.ToUpper(parts[len(parts)-2].Text)] {
-		r.walkRef(&syntax.Ref{Name: syntax.Name{Span: x.Name.Span, Parts: parts[:len(parts)-1]}}, s, inner, in, to)
+	if x.Star && x.Over == nil && !countingFunctions[name] { // HASH(*) takes the whole row
+		r.walkStar(&syntax.Star{Span: x.Span}, s, inner, to)
 	}
 	if receiver := r.xmlReceiver(x); receiver != nil {
 		r.walkExpr(receiver, s, inner, in, to)
@@ -139,12 +146,12 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 	case "IF", "IFF", "IIF":
 		if n >= 2 {
 			r.walkExpr(args[0], s, cond, in, to)
-			r.walkAll(args[1:], s, inner, in, to)
+			r.walkKept(s, role, Transformation, in, to, args[1:]...)
 			return
 		}
 	case "COALESCE", "NVL", "IFNULL", "ZEROIFNULL", "NULLIFZERO", "VALUE":
 		for _, a := range args {
-			r.walkTested(a, s, inner, cond, in, to)
+			r.walkTested(a, s, role, cond, in, to)
 		}
 		return
 	case "GETVARIABLE":
@@ -154,19 +161,19 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 		}
 	case "ISNULL":
 		if n == 2 {
-			r.walkTested(args[0], s, inner, cond, in, to)
-			r.walkTested(args[1], s, inner, cond, in, to)
+			r.walkTested(args[0], s, role, cond, in, to)
+			r.walkTested(args[1], s, role, cond, in, to)
 			return
 		}
 	case "NVL2":
 		if n == 3 {
 			r.walkExpr(args[0], s, cond, in, to)
-			r.walkAll(args[1:], s, inner, in, to)
+			r.walkKept(s, role, Transformation, in, to, args[1:]...)
 			return
 		}
 	case "NULLIF":
 		if n == 2 {
-			r.walkTested(args[0], s, inner, cond, in, to)
+			r.walkTested(args[0], s, role, cond, in, to)
 			r.walkExpr(args[1], s, cond, in, to)
 			return
 		}
@@ -177,7 +184,7 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 				if i%2 == 1 && i+1 < n {
 					r.walkExpr(args[i], s, cond, in, to)
 				} else {
-					r.walkExpr(args[i], s, inner, in, to)
+					r.walkKept(s, role, Transformation, in, to, args[i])
 				}
 			}
 			return
@@ -195,7 +202,7 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 			if i%2 == 0 && i+1 < n {
 				r.walkExpr(args[i], s, cond, in, to)
 			} else {
-				r.walkExpr(args[i], s, inner, in, to)
+				r.walkKept(s, role, Transformation, in, to, args[i])
 			}
 		}
 		return
@@ -231,13 +238,7 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 		}
 	}
 	if lambdas {
-		body := inner
-		switch name {
-		case "FILTER", "ARRAYFILTER", "ARRAY_FILTER", "LIST_FILTER", "MAP_FILTER":
-			// The lambda decides which elements remain.
-			body = cond
-		}
-		r.walkLambdas(args[:last], s, inner, body, in, to)
+		r.walkLambdas(args[:last], name, s, role, inner, in, to)
 		return
 	}
 	r.walkAll(args[:last], s, inner, in, to)
@@ -258,27 +259,37 @@ func (r *resolver) walkTested(e syntax.Expr, s *scope, role, cond Kind, in selec
 	for i := range acc.deps {
 		acc.deps[i].kinds |= cond
 	}
+	r.addKept(nested{acc.deps, acc.shape, acc.masked}, Identity, Transformation, to)
+	acc.deps = acc.deps[:0]
 	to.merge(acc)
 	r.release(acc)
 }
 
 // walkLambdas adds the arguments of a function that takes lambdas. The parameters of the lambdas
-// depend on the other arguments. Body is the role of their results.
-func (r *resolver) walkLambdas(args []syntax.Expr, s *scope, role, body Kind, in selectClause, to *accumulator) {
+// depend on the other arguments. The roles are those of walkArgs.
+func (r *resolver) walkLambdas(args []syntax.Expr, name string, s *scope, role, body Kind, in selectClause, to *accumulator) {
 	arg := r.acquire()
+	isOverElements := len(args) == 2 && !strings.Contains(name, "MAP") && !strings.HasPrefix(name, "TRANSFORM_")
 	for _, a := range args {
-		if _, ok := a.(*syntax.Lambda); !ok {
-			r.walkExpr(a, s, Identity, in, arg)
+		switch {
+		case isLambda(a):
+		case isOverElements:
+			r.addNested(r.evaluate(a, s, in, arg).inArrays(-1), Identity, arg)
+		default:
+			r.walkExpr(a, s, Transformation, in, arg)
 		}
 	}
-	flags := columnFlags(0)
-	if len(arg.inputs) == 1 {
-		flags = isElement
-	}
-	element := r.computedColumn(arg, column{node: -1, flags: flags})
+	element := r.computedColumn(arg, column{node: -1})
 	to.subqueries = append(to.subqueries, arg.subqueries...)
 	r.release(arg)
-	r.addColumn(element, role, to)
+	switch name {
+	case "FILTER", "ARRAYFILTER", "ARRAY_FILTER", "LIST_FILTER", "MAP_FILTER", "ARRAY_SORT", "ARRAYSORT":
+		// The lambda decides which elements remain, or their order.
+		body = conditionalRole(role)
+		r.addKeptColumn(r.withValue(element, r.nestedIn(element).inArrays(1)), role, Transformation, to)
+	default:
+		r.addColumn(element, body, to)
+	}
 	for _, a := range args {
 		l, ok := a.(*syntax.Lambda)
 		if !ok {

@@ -2,6 +2,7 @@ package sql
 
 import (
 	"slices"
+	"strings"
 
 	"headwater/ingest/sql/syntax"
 )
@@ -54,7 +55,7 @@ func (s *selectList) openRowFields(r *resolver, rows []*relation, condition int3
 		r.addColumn(condition, Conditional, acc)
 		for _, row := range rows {
 			if c := r.columnOf(row, f.name, item); c >= 0 {
-				r.addColumn(c, Transformation, acc)
+				r.addKeptColumn(c, Identity, Transformation, acc)
 			}
 		}
 		fields[i].col = r.computedColumn(acc, column{node: -1, item: item, masked: acc.masked, flags: r.columns[f.col].flags & isStar})
@@ -76,4 +77,64 @@ func (r *resolver) inheritChosenRows(rel *relation, x *syntax.Field, s *scope) {
 	if group != nil {
 		rel.openSources = append(rel.openSources, group)
 	}
+}
+
+// fieldsOf returns the fields of the struct that an expression results in. If it chooses between several structs, they
+// are matched by position, and the first one has the names.
+func (s *selectList) fieldsOf(r *resolver, e syntax.Expr, item syntax.Node) []outputColumn {
+	values, conditions := alternatives(e)
+	chooser := &syntax.Op{Span: e.Range(), Op: "AND", Args: conditions}
+	if rows := r.chosenRows(e, s.scope); slices.ContainsFunc(rows, isOpen) {
+		return s.openRowFields(r, rows, s.exprColumn(r, chooser, item), item)
+	}
+	var structs [][]outputColumn
+	for _, v := range values {
+		if _, null := v.(*syntax.Literal); null || v == nil {
+			continue
+		}
+		c := s.exprColumn(r, v, item)
+		structs = append(structs, r.expandFields(c, item, nil))
+	}
+	if len(structs) == 0 || slices.ContainsFunc(structs, func(f []outputColumn) bool { return len(f) != len(structs[0]) }) {
+		return r.expandFields(s.exprColumn(r, e, item), item, nil)
+	}
+	fields := structs[0]
+	if len(conditions) == 0 {
+		return fields
+	}
+	condition := s.exprColumn(r, chooser, item)
+	for i := range fields {
+		acc := r.acquire()
+		r.addColumn(condition, Conditional, acc)
+		for _, other := range structs {
+			r.addKeptColumn(other[i].col, Identity, Transformation, acc)
+		}
+		fields[i].col = r.computedColumn(acc, column{node: -1, item: item, masked: acc.masked, flags: acc.flags & isStar})
+		s.created = append(s.created, fields[i].col)
+		r.release(acc)
+	}
+	return fields
+}
+
+// alternatives returns the values that IF, COALESCE or CASE choose from, and what the choice depends on. Any other
+// expression is its own only value.
+func alternatives(e syntax.Expr) (values, conditions []syntax.Expr) {
+	switch x := e.(type) {
+	case *syntax.Call:
+		switch name := strings.ToUpper(x.Func); {
+		case name == "IF" && len(x.Args) > 1:
+			return x.Args[1:], x.Args[:1]
+		case name == "COALESCE" || name == "IFNULL":
+			return x.Args, x.Args
+		}
+	case *syntax.Case:
+		if x.Operand != nil {
+			conditions = append(conditions, x.Operand)
+		}
+		for _, w := range x.Whens {
+			values, conditions = append(values, w.Then), append(conditions, w.Cond)
+		}
+		return append(values, x.Else), conditions
+	}
+	return []syntax.Expr{e}, nil
 }

@@ -35,6 +35,7 @@ func (r *resolver) scanConnected(c *connected, t *syntax.Table, where syntax.Exp
 				}
 				base := r.internColumn(id, path)
 				rel.cols, r.flink.declaredAt[base] = append(rel.cols, r.scanColumn(scan, base, nil)), d.Span
+				r.columns[rel.cols[len(rel.cols)-1]].shape = r.shapeOfType(d.Type)
 			}
 		}
 		branches = append(branches, r.withRowFields(r.withComputed(rel, c, t), c, t))
@@ -113,41 +114,13 @@ func namesColumn(e syntax.Expr, t *syntax.Table, column string) bool {
 	return len(ref.Parts) == 1 || ref.Parts[0].Text == t.Alias.Name.Text || ref.Parts[0].Text == lastPart(t.Name)
 }
 
-// keyAsField returns m['key'] as m.key if m is a field of a topic, and otherwise nil. In a message, a map is an object like any other.
-func (r *resolver) keyAsField(x *syntax.Index, s *scope, in selectClause) *syntax.Field {
-	key, ok := x.At.(*syntax.Literal)
-	if r.flink == nil || !ok || key.Kind != "STRING" {
-		return nil
+// isFromTopic reports whether a value is a field of a topic of Flink.
+func (r *resolver) isFromTopic(v nested) bool {
+	if r.flink == nil || len(v.deps) != 1 {
+		return false
 	}
-	field := &syntax.Field{Span: x.Span, X: x.X, Name: syntax.Ident{Span: key.Span, Text: key.Value}}
-	of := x.X
-	if inner, ok := of.(*syntax.Index); ok {
-		if outer := r.keyAsField(inner, s, in); outer != nil {
-			field.X = outer
-			return field
-		}
-		of = inner.X // an element of Canal's array of rows
-	}
-	if ref, ok := of.(*syntax.Ref); ok {
-		if m := r.resolveRef(ref, s, in); m.ok && m.col >= 0 {
-			if deps := r.columns[m.col].deps; len(deps) == 1 {
-				table := r.baseColumns[deps[0].base].table
-				if r.infos[table].isTopic || r.infos[table].viewsTopic {
-					return field
-				}
-			}
-		}
-	}
-	return nil
-}
-
-// topicField returns the dependencies of a field of a column that copies one of a topic, and nil for any other column.
-func (r *resolver) topicField(of depSet, field string) depSet {
-	if len(of) != 1 || of[0].kinds != Identity || !r.infos[r.baseColumns[of[0].base].table].isTopic {
-		return nil
-	}
-	b := r.baseColumns[of[0].base]
-	return r.identityDep(r.internColumn(b.table, strings.TrimPrefix(b.path+".", "*.")+field))
+	info := &r.infos[r.baseColumns[v.deps[0].base].table]
+	return info.isTopic || info.viewsTopic
 }
 
 // checkDeclared reports the columns that a write needs from behind connectors, and that the schemas there lack. Flink does not read

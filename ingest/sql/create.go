@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -48,6 +49,9 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 		r.addChange(c)
 		if len(names) > 0 {
 			r.declareColumns(id, names, true)
+			for _, d := range x.Columns {
+				r.declareShape(id, lastPart(d.Name), r.shapeOfType(d.Type))
+			}
 		} else {
 			// The statement does not list the columns: ask the catalog when they are needed.
 			r.infos[id].loaded = false
@@ -116,6 +120,7 @@ func (r *resolver) resolveCreateLike(x *syntax.CreateTable, id int32, c Change) 
 	}
 	if known {
 		r.declareColumns(id, names, true)
+		r.infos[id].shapes = maps.Clone(r.infos[like].shapes)
 	}
 }
 
@@ -165,6 +170,11 @@ func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
 		Verb: "CREATE", Table: t, Columns: r.appendSchema(x.Columns, nil),
 		Location: x.Location, Options: x.Options, Span: x.Span,
 	})
+	if x.Refresh != nil {
+		r.resolveRefresh(x, id, outer)
+		r.resolveBackfill(x, id)
+		return
+	}
 	if x.Query == nil {
 		r.resolveFileView(x, id)
 		return
@@ -182,6 +192,7 @@ func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
 	}
 	r.analysis.Views = append(r.analysis.Views, v)
 	r.declareResult(id, rel, w.names)
+	r.resolveBackfill(x, id)
 	if x.To != nil {
 		to := r.resolveTable(x.To)
 		w.table, w.mode = to, "INSERT"

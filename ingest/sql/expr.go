@@ -1,7 +1,6 @@
 package sql
 
 import (
-	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -22,6 +21,14 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 				r.walkRef(x, s, role, in, to)
 			}
 		case *syntax.Op:
+			if accessed(x) != nil {
+				r.walkAccess(x, s, role, in, to)
+				return
+			}
+			if role == Identity && x.Op == "||" {
+				r.addNested(evaluator{r, s, in, to}.concatenation(operandsOf(x)), role, to)
+				return
+			}
 			role = transformedRole(role)
 			if len(x.Args) == 0 {
 				return
@@ -37,25 +44,17 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 			e = x.Args[0]
 			continue
 		case *syntax.Cast:
-			role = transformedRole(role)
-			e = x.X
-			continue
-		case *syntax.Field:
-			r.walkField(x, s, role, in, to)
-		case *syntax.Index:
-			if field := r.keyAsField(x, s, in); field != nil {
-				r.walkField(field, s, role, in, to)
-				return
-			}
-			if x.At != nil {
-				r.walkExpr(x.At, s, transformedRole(role), in, to)
-			}
-			if x.To != nil {
-				r.walkExpr(x.To, s, transformedRole(role), in, to)
+			if role == Identity && x.Type != nil {
+				if shape := r.shapeOfType(x.Type); shape != nil || textTypes[x.Type.Name] {
+					r.addNested(evaluator{r, s, in, to}.cast(x, shape), role, to)
+					return
+				}
 			}
 			role = transformedRole(role)
 			e = x.X
 			continue
+		case *syntax.Field, *syntax.Index:
+			r.walkAccess(x, s, role, in, to)
 		case *syntax.Call:
 			r.walkCall(x, s, role, in, to)
 		case *syntax.Case:
@@ -63,12 +62,13 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 		case *syntax.Subquery:
 			r.walkSub(x, s, role, in, to)
 		case *syntax.List:
-			inner := role
-			if len(x.Items) != 1 || x.Kind != "ROW" {
-				inner = transformedRole(role)
+			isParenthesis := len(x.Items) == 1 && x.Kind == "ROW" && !strings.EqualFold(r.text[x.Start:x.Start+1], "r")
+			if role == Identity && !isParenthesis {
+				r.addNested(evaluator{r, s, in, to}.list(x), role, to)
+				return
 			}
 			for i := range x.Items {
-				r.walkExpr(x.Items[i].Expr, s, inner, in, to)
+				r.walkExpr(x.Items[i].Expr, s, role, in, to)
 			}
 		case *syntax.Lambda:
 			// The parameters of a lambda outside of a function call have no values.
@@ -87,6 +87,19 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 		}
 		return
 	}
+}
+
+// operandsOf returns the operands of a chain of one operator, in the order in which walkExpr visits them.
+func operandsOf(x *syntax.Op) (list []syntax.Expr) {
+	for len(x.Args) > 0 {
+		list = append(list, x.Args[1:]...)
+		left, ok := x.Args[0].(*syntax.Op)
+		if !ok || left.Op != x.Op {
+			return append(list, x.Args[0])
+		}
+		x = left
+	}
+	return list
 }
 
 // tableMembership returns ClickHouse's x IN t as x IN (SELECT * FROM t) if t is a table, and otherwise nil.
@@ -122,19 +135,15 @@ func (r *resolver) addColumn(c int32, role Kind, to *accumulator) {
 	if c < 0 {
 		return
 	}
-	col := &r.columns[c]
-	deps := col.deps
-	if r.copiedDeps += len(deps); r.copiedDeps > maxCopiedDeps+4*r.allowance() {
-		deps = r.truncateDeps(deps)
-	}
-	to.deps = appendDeps(to.deps, deps, role)
-	to.compact()
+	r.addKeptColumn(c, role, Identity, to)
+}
+
+// addKeptColumn is addKept for a column.
+func (r *resolver) addKeptColumn(c int32, role, step Kind, to *accumulator) {
+	r.addKept(r.nestedIn(c), role, step, to)
 	to.inputs = append(to.inputs, c)
 	if role&Direct != 0 {
-		to.flags |= col.flags & (isStar | isElement | isRow)
-		if to.masked == "" {
-			to.masked = col.masked
-		}
+		to.flags |= r.columns[c].flags & isStar
 	}
 }
 
@@ -163,77 +172,18 @@ func (r *resolver) walkRef(x *syntax.Ref, s *scope, role Kind, in selectClause, 
 	r.addColumn(c, role, to)
 }
 
-// walkField handles field access: (x).f, f(x).g and v:a.b. If x is a column, the result is a path
-// into it.
-func (r *resolver) walkField(x *syntax.Field, s *scope, role Kind, in selectClause, to *accumulator) {
-	var path []string
-	var e syntax.Expr = x
-	for {
-		f, ok := e.(*syntax.Field)
-		if !ok {
-			break
-		}
-		if !f.Star {
-			path = append(path, f.Name.Text)
-		}
-		e = f.X
-	}
-	// Treat an element of an array of structs like the array: a[0].f.
-	indexed := false
-	for {
-		i, ok := e.(*syntax.Index)
-		if !ok {
-			break
-		}
-		if i.At != nil {
-			r.walkExpr(i.At, s, transformedRole(role), in, to)
-		}
-		e, indexed = i.X, true
-	}
-	if call, ok := e.(*syntax.Call); ok && len(call.Name.Parts) == 1 && r.isVariable(call.Name.Parts[0].Text) { // rows(i).f
-		slices.Reverse(path)
-		r.walkVariable(&syntax.Variable{Span: x.Span, Name: strings.Join(append([]string{call.Name.Parts[0].Text}, path...), ".")}, role, to)
-		return
-	}
-	if ref, ok := e.(*syntax.Ref); ok && !r.rules.runtimePaths {
-		if m := r.resolveRef(ref, s, in); m.ok && m.col >= 0 {
-			c := m.col
-			for i := m.parts; i < len(ref.Parts); i++ {
-				c = r.fieldColumn(c, ref.Parts[i].Text, ref)
-			}
-			for i := len(path) - 1; i >= 0; i-- {
-				c = r.fieldColumn(c, path[i], x)
-			}
-			if indexed {
-				role = transformedRole(role)
-			} else {
-				r.recordReference(ref, x.End, c, s)
-			}
-			r.addColumn(c, role, to)
-		}
-		return
-	}
-	if call, ok := e.(*syntax.Call); ok && len(path) > 0 && pickingFunctions[strings.ToUpper(call.Func)] {
-		slices.Reverse(path)
-		r.walkPickedField(call, path, s, transformedRole(role), in, to)
-		return
-	}
-	r.walkExpr(e, s, transformedRole(role), in, to)
-}
-
 // walkCase adds the results of a CASE as values, and its conditions as CONDITIONAL.
 func (r *resolver) walkCase(x *syntax.Case, s *scope, role Kind, in selectClause, to *accumulator) {
 	cond := conditionalRole(role)
 	if x.Operand != nil {
 		r.walkExpr(x.Operand, s, cond, in, to)
 	}
-	role = transformedRole(role)
 	for i := range x.Whens {
 		r.walkExpr(x.Whens[i].Cond, s, cond, in, to)
-		r.walkExpr(x.Whens[i].Then, s, role, in, to)
+		r.walkKept(s, role, Transformation, in, to, x.Whens[i].Then)
 	}
 	if x.Else != nil {
-		r.walkExpr(x.Else, s, role, in, to)
+		r.walkKept(s, role, Transformation, in, to, x.Else)
 	}
 }
 
@@ -255,19 +205,36 @@ func (r *resolver) walkSub(x *syntax.Subquery, s *scope, role Kind, in selectCla
 		return
 	}
 	rel := r.resolveQuery(x.Query, s)
-	r.recordStructQuery(x.Query, rel)
 	to.subqueries = append(to.subqueries, rel.node)
 	to.deps = appendRowDeps(to.deps, rel.deps, subqueryRowRole(role))
 	switch x.Kind {
 	case "EXISTS":
 		return
 	case "SCALAR":
+		r.addNested(r.queryValue(x.Query, rel, to), role, to)
+		return
+	case "ARRAY":
+		r.addKept(r.queryValue(x.Query, rel, to).inArrays(1), role, Transformation, to)
+		return
 	default:
 		role = transformedRole(role)
 	}
 	for _, c := range r.allColumns(rel) {
 		r.addColumn(c, role, to)
 	}
+}
+
+// queryValue returns a row of a subquery as a value, and adds its columns to the inputs of the accumulator.
+func (r *resolver) queryValue(q *syntax.Query, rel *relation, to *accumulator) nested {
+	to.inputs = append(to.inputs, r.allColumns(rel)...)
+	body := q.Body
+	for op, ok := body.(*syntax.SetOp); ok; op, ok = body.(*syntax.SetOp) {
+		body = op.Left
+	}
+	if sel, ok := body.(*syntax.Select); ok && sel.AsStruct || len(rel.cols) != 1 {
+		return r.rowOfColumns(rel)
+	}
+	return r.nestedIn(rel.cols[0])
 }
 
 // subqueryRowRole returns the role in which a subquery's row dependencies are added to an

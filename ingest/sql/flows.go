@@ -179,6 +179,9 @@ func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
 			break
 		}
 		f.Outputs[i].Sources = r.sourcesOf(f.sets[i])
+		if !f.Outputs[i].Star {
+			f.Outputs[i].Fields = r.outputFields(nested{deps: f.sets[i], shape: r.columns[c].shape})
+		}
 	}
 	f.deps = r.contractDeps(t.deps, transient)
 	f.Inputs = nil
@@ -246,7 +249,7 @@ func (r *resolver) contractDeps(s depSet, transient map[int32]bool) depSet {
 			continue
 		}
 		if deps := r.contentsOf(contents, b.path); r.allowContraction(len(deps)) {
-			out = appendDepsInRoles(out, deps, d)
+			out = r.appendDepsInRoles(out, deps, d)
 		}
 	}
 	return normalize(out)
@@ -259,24 +262,27 @@ func (r *resolver) contentsOf(c *tableContents, path string) depSet {
 		return nil
 	}
 	var out []dep
-	head, field, nested := strings.Cut(path, ".")
 	for i, n := range c.names {
 		switch {
-		case nested && strings.EqualFold(n, head) && r.topicField(c.sets[i], field) != nil:
-			out = append(out, r.topicField(c.sets[i], field)...)
-		case path == "*", strings.EqualFold(n, path), strings.EqualFold(n, head):
+		case strings.EqualFold(n, path):
 			out = append(out, c.sets[i]...)
-		case n == "*":
-			// A star of an unknown table may have supplied the column, under the same name.
+		case path == "*":
 			for _, d := range c.sets[i] {
-				if b := r.baseColumns[d.base]; b.path == "*" {
-					d.base = r.internColumn(b.table, path)
-				}
-				out = append(out, d)
+				out = append(out, d.inRoles(d.kinds))
 			}
+		case n == "*":
+			// A star of an unknown table or struct may have supplied the column, under the same name.
+			out = append(out, r.fieldAt(nested{deps: c.sets[i]}, path).deps...)
+		case isWithin(path, n):
+			out = append(out, r.fieldAt(nested{deps: c.sets[i]}, path[len(n)+1:]).deps...)
 		}
 	}
 	return normalize(out)
+}
+
+// isWithin reports whether a path leads to a field of a column.
+func isWithin(path, column string) bool {
+	return len(path) > len(column) && path[len(column)] == '.' && strings.EqualFold(path[:len(column)], column)
 }
 
 // addContents adds the rows that a flow writes to the contents of its table.
@@ -336,6 +342,12 @@ func (r *resolver) renameInFlows(flows []*Target, e event, created map[*Table]bo
 		g.Outputs = slices.Clone(f.Outputs)
 		for k := range g.Outputs {
 			g.Outputs[k].Sources = renameSources(g.Outputs[k].Sources, newSource)
+			fields := slices.Clone(g.Outputs[k].Fields)
+			r.contraction += len(fields)
+			for n := range fields {
+				fields[n].Sources = renameSources(fields[n].Sources, newSource)
+			}
+			g.Outputs[k].Fields = fields
 		}
 		g.Dependencies = renameSources(g.Dependencies, newSource)
 		flows[i] = &g

@@ -1,7 +1,7 @@
 package sql
 
 import (
-	"strconv"
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -32,17 +32,22 @@ var generatedNames = map[string][]string{
 	"RANGE":                     {"id"},
 }
 
-// generatorColumn adds the operator for a generator, and returns a column that depends on all its
-// arguments.
+// generatorColumn adds the operator for a generator, and returns a column for a row of its result. Unless
+// the function is known, that depends on all arguments.
 func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 	r := f.r
 	acc := r.acquire()
 	defer r.release(acc)
 	name := strings.ToUpper(call.Func)
 	if receiver := r.xmlReceiver(call); receiver != nil {
-		r.walkExpr(receiver, f.scope, Identity, inFrom, acc)
+		r.walkExpr(receiver, f.scope, Transformation, inFrom, acc)
 	}
-	for _, a := range call.Args {
+	args := call.Args
+	namesTable := slices.ContainsFunc(args, func(a syntax.Expr) bool { return isRef(a) && f.mayBeTable(a.(*syntax.Ref)) })
+	if !namesTable && (evaluator{r, f.scope, inFrom, acc}).walkNestedCall(call, name, Identity, Transformation) {
+		args = nil
+	}
+	for _, a := range args {
 		if _, ok := a.(*syntax.Lambda); ok {
 			continue
 		}
@@ -51,25 +56,17 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 			r.addUnresolved(Unresolved{Span: ref.Span, Name: ref.Span.In(r.text), Reason: reason})
 			continue
 		}
-		r.walkExpr(a, f.scope, Identity, inFrom, acc)
+		r.walkExpr(a, f.scope, Transformation, inFrom, acc)
 	}
 	if call.Query != nil {
 		rel := r.resolveQuery(call.Query, f.scope.parent)
 		acc.subqueries = append(acc.subqueries, rel.node)
 		f.acc.deps = append(f.acc.deps, rel.deps...)
 		for _, c := range r.allColumns(rel) {
-			r.addColumn(c, Identity, acc)
+			r.addColumn(c, Transformation, acc)
 		}
 	}
 	f.acc.subqueries = append(f.acc.subqueries, acc.subqueries...)
-	flags := columnFlags(0)
-	if elementFunctions[name] && len(call.Args) == 1 && isPath(call.Args[0]) {
-		flags = isElement
-	}
-	deps := normalize(acc.deps)
-	for i := range deps {
-		deps[i].kinds = compose(Transformation, deps[i].kinds)
-	}
 	op := OpTableFunction
 	if elementFunctions[name] {
 		op = OpUnnest
@@ -77,13 +74,7 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 	node := r.newNode(op, call.Func, call)
 	r.addInput(node, f.node)
 	r.addInputs(node, acc.subqueries)
-	c := r.newColumn(column{
-		deps: r.deps.store(deps), inputs: r.ints.store(acc.inputs), node: node, item: call, flags: flags,
-	})
-	if flags == isElement && len(acc.inputs) == 1 && (name == "UNNEST" || name == "EXPLODE") {
-		r.recordOneOf(c, acc.inputs, Transformation)
-	}
-	return c
+	return r.computedColumn(acc, column{node: node, item: call})
 }
 
 // mayBeTable reports whether an argument of a function in FROM is a name that can be neither a column, because no table is
@@ -104,15 +95,6 @@ func (f *fromBuilder) mayBeTable(x *syntax.Ref) bool {
 	return f.scope.findScalar(x.Parts[0].Text) == nil
 }
 
-// isPath reports whether an expression is a column or a path into one.
-func isPath(e syntax.Expr) bool {
-	switch e.(type) {
-	case *syntax.Ref, *syntax.Field, *syntax.Index:
-		return true
-	}
-	return false
-}
-
 // elementFunctions are generators that return the elements of their argument.
 var elementFunctions = wordSet(`
 UNNEST EXPLODE EXPLODE_OUTER POSEXPLODE POSEXPLODE_OUTER FLATTEN INLINE INLINE_OUTER STACK JSON_TUPLE PARSE_URL_TUPLE
@@ -130,11 +112,8 @@ func (f *fromBuilder) bindElements(c int32, alias string, columns []syntax.Ident
 	node := r.newNode(OpUnnest, alias, at)
 	r.addInput(node, f.node)
 	col.node, col.inputs, col.scan = node, r.ints.store([]int32{c}), 0
-	col.flags |= isElement
-	deps := r.acquire()
-	deps.deps = appendDeps(deps.deps, col.deps, Transformation)
-	col.deps = r.storeDeps(deps)
-	r.release(deps)
+	v := r.oneOf(Transformation, r.nestedIn(c)).inArrays(-1)
+	col.deps, col.shape = v.deps, v.shape
 	col.item = at
 	element := r.newColumn(col)
 	rel := &relation{table: -1, node: node, openSources: [][]openSource{{{generator: element + 1}}}}
@@ -187,7 +166,7 @@ func setsParameters(call *syntax.Call) bool {
 	return ok && op.Op == "=" && len(call.Name.Parts) > 0
 }
 
-// bindGenerator binds the output columns of a generator. As a rule, each depends on all arguments.
+// bindGenerator binds the output columns of a generator.
 func (f *fromBuilder) bindGenerator(
 	call *syntax.Call, alias syntax.Alias, columns []syntax.ColumnDef, ordinality bool, offset syntax.Ident,
 ) int32 {
@@ -235,71 +214,7 @@ func (f *fromBuilder) bindGenerator(
 	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && r.xmlReceiver(call) == nil {
 		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text), Reason: "it is not known what the function reads"})
 	}
-	c := f.generatorColumn(call)
-	node := r.columns[c].node
-	rel := &relation{table: -1, node: node}
-	add := func(name string, col int32) {
-		rel.names, rel.cols = append(rel.names, name), append(rel.cols, col)
-	}
-	name := strings.ToUpper(call.Func)
-	many := len(call.Args) > 1 && (name == "UNNEST" || name == "EXPLODE" || name == "ARRAYS_ZIP")
-	switch {
-	case len(alias.Columns) > 0:
-		for i, n := range alias.Columns {
-			if ordinality && i > 0 && i == len(alias.Columns)-1 {
-				add(n.Text, r.newColumn(column{node: node, item: call}))
-				continue
-			}
-			if many && i < len(call.Args) {
-				add(n.Text, f.argumentColumn(call, i, node))
-				continue
-			}
-			add(n.Text, c)
-		}
-	case len(columns) > 0:
-		f.addDeclared(columns, c, add)
-	case len(generatedNames[name]) > 0:
-		for _, n := range generatedNames[name] {
-			add(n, c)
-		}
-		if name == "EXPLODE" || name == "EXPLODE_OUTER" || name == "POSEXPLODE" {
-			add("key", c)
-			add("value", c)
-			rel.hiddenCols = 2
-		}
-	case name == "JSON_TUPLE" || name == "PARSE_URL_TUPLE":
-		for i := range max(len(call.Args)-1, 1) {
-			add("c"+strconv.Itoa(i), c)
-		}
-	case name == "INLINE" || name == "STACK" || name == "INLINE_OUTER":
-		for i := range 8 {
-			add("col"+strconv.Itoa(i+1), c)
-		}
-		rel.hiddenCols = 8
-	case alias.Name.Text != "":
-		add(alias.Name.Text, c)
-	case many:
-		for i := range call.Args {
-			add("col"+strconv.Itoa(i), f.argumentColumn(call, i, node))
-		}
-	default:
-		add(strings.ToLower(lastPartOr(call.Name, call.Func)), c)
-		rel.hiddenCols = 1
-	}
-	named := len(columns) > 0 || len(alias.Columns) > 0 && name != "UNNEST" ||
-		len(generatedNames[name]) > 0 && name != "EXPLODE"
-	if !named {
-		rel.openSources = [][]openSource{{{generator: c + 1}}}
-	}
-	if ordinality && len(alias.Columns) <= 1 { // a single name is that of the value
-		add("ordinality", r.newColumn(column{node: node, item: call}))
-	}
-	if offset.Text != "" {
-		add(offset.Text, r.newColumn(column{node: node, item: offset}))
-	}
-	f.scope.tables = append(f.scope.tables, binding{alias: alias.Name.Text, rel: rel})
-	f.node = node
-	return node
+	return f.bindGenerated(call, alias, columns, ordinality, offset)
 }
 
 // foreignQueries are functions that run a query given as a string, read another system, or all tables that match a pattern.
@@ -330,52 +245,6 @@ PREDICT EXPLAIN_PREDICT ML_PREDICT GENERATE_TEXT GENERATE_TABLE GENERATE_EMBEDDI
 DETECT_ANOMALIES
 `)
 
-// argumentColumn adds a column for the elements of one argument, if a generator takes several
-// arrays.
-func (f *fromBuilder) argumentColumn(call *syntax.Call, i int, node int32) int32 {
-	r := f.r
-	acc := r.acquire()
-	defer r.release(acc)
-	r.walkExpr(call.Args[i], f.scope, Transformation, inFrom, acc)
-	return r.computedColumn(acc, column{node: node, item: call, flags: isElement})
-}
-
-// addDeclared calls add for the columns that JSON_TABLE, OPENJSON … WITH and similar clauses
-// declare, including nested ones.
-func (f *fromBuilder) addDeclared(columns []syntax.ColumnDef, c int32, add func(string, int32)) {
-	for i := range columns {
-		d := &columns[i]
-		if name := lastPart(d.Name); name != "" {
-			add(name, c)
-		}
-		if d.Type != nil && d.Type.Name == "NESTED" {
-			f.addDeclared(d.Type.Fields, c, add)
-		}
-	}
-}
-
-// generatedItemNames returns the names of the columns that a generator in the select list expands
-// to, or nil.
-func (r *resolver) generatedItemNames(e syntax.Expr) []string {
-	call, ok := e.(*syntax.Call)
-	if !ok || call.Over != nil {
-		return nil
-	}
-	switch name := strings.ToUpper(call.Func); name {
-	case "POSEXPLODE", "POSEXPLODE_OUTER", "EXPLODE", "EXPLODE_OUTER":
-		if r.rules.name == "hive" || r.rules.name == "spark" || r.rules.name == "ansi" {
-			return generatedNames[name]
-		}
-	case "JSON_TUPLE":
-		names := make([]string, max(len(call.Args)-1, 1))
-		for i := range names {
-			names[i] = "c" + strconv.Itoa(i)
-		}
-		return names
-	}
-	return nil
-}
-
 // bindArrayJoin binds an ARRAY JOIN of ClickHouse. The items are elements of arrays, under the name
 // of the array or an alias.
 func (f *fromBuilder) bindArrayJoin(x *syntax.ArrayJoin) int32 {
@@ -386,8 +255,8 @@ func (f *fromBuilder) bindArrayJoin(x *syntax.ArrayJoin) int32 {
 	for i := range x.Items {
 		it := &x.Items[i]
 		acc := r.acquire()
-		r.walkExpr(it.Expr, f.scope, Transformation, inFrom, acc)
-		c := r.computedColumn(acc, column{node: node, item: it, flags: isElement})
+		r.addKept(r.evaluate(it.Expr, f.scope, inFrom, acc).inArrays(-1), Identity, Transformation, acc)
+		c := r.computedColumn(acc, column{node: node, item: it})
 		r.release(acc)
 		name := it.Alias.Text
 		if name == "" {

@@ -61,6 +61,8 @@ func TestAnalyze(t *testing.T) {
 				return lineageText(a, a.Targets)
 			case "flows":
 				return lineageText(a, a.Flows)
+			case "fields":
+				return fieldsText(a)
 			case "plan":
 				return planText(a)
 			case "reads":

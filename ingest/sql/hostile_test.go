@@ -76,8 +76,8 @@ func TestCTEsReadTwiceAreLinear(t *testing.T) {
 	}
 }
 
-// nested returns middle between n repetitions of open and end.
-func nested(open, middle, end string, n int) string {
+// enclosed returns middle between n repetitions of open and end.
+func enclosed(open, middle, end string, n int) string {
 	return strings.Repeat(open, n) + middle + strings.Repeat(end, n)
 }
 
@@ -85,11 +85,11 @@ func nested(open, middle, end string, n int) string {
 func hostileScripts() map[string]string {
 	return map[string]string{
 		"a long IN list":     "SELECT a FROM t WHERE a IN (" + strings.Repeat("123456, ", 130_000) + "1)",
-		"many parentheses":   "SELECT " + nested("(", "a", ")", 5000) + " FROM t",
-		"many subqueries":    "SELECT a FROM " + nested("(SELECT a FROM ", "t", ") x", 2000),
-		"many functions":     "SELECT " + nested("f(", "a", ")", 5000) + " FROM t",
-		"nested COALESCE":    "SELECT " + nested("COALESCE(", "a", ", b)", 500) + " FROM t",
-		"nested CASE":        "SELECT " + nested("CASE WHEN a THEN ", "a", " ELSE b END", 1000) + " FROM t",
+		"many parentheses":   "SELECT " + enclosed("(", "a", ")", 5000) + " FROM t",
+		"many subqueries":    "SELECT a FROM " + enclosed("(SELECT a FROM ", "t", ") x", 2000),
+		"many functions":     "SELECT " + enclosed("f(", "a", ")", 5000) + " FROM t",
+		"nested COALESCE":    "SELECT " + enclosed("COALESCE(", "a", ", b)", 500) + " FROM t",
+		"nested CASE":        "SELECT " + enclosed("CASE WHEN a THEN ", "a", " ELSE b END", 1000) + " FROM t",
 		"a long sum":         "SELECT " + strings.Repeat("a + ", 50_000) + "a FROM t",
 		"many conjuncts":     "SELECT a FROM t WHERE " + strings.Repeat("a = 1 AND ", 10_000) + "b = 2",
 		"many columns":       "SELECT " + strings.Repeat("a, ", 20_000) + "a FROM t",
@@ -97,25 +97,25 @@ func hostileScripts() map[string]string {
 		"many commas":        "SELECT x FROM t" + strings.Repeat(", tab", 3000),
 		"many CTEs":          cteChain(3000),
 		"many statements":    strings.Repeat("INSERT INTO t SELECT a FROM s;", 3000),
-		"lambdas in lambdas": "SELECT " + nested("transform(a, x -> ", "x", ")", 300) + " FROM t",
+		"lambdas in lambdas": "SELECT " + enclosed("transform(a, x -> ", "x", ")", 300) + " FROM t",
 		"aliases of aliases": aliasChain(2000),
-		"scalar subqueries":  "SELECT " + nested("(SELECT max(b) + ", "1", " FROM t)", 800),
-		"structs of structs": nested("SELECT struct((", "SELECT 1", ") AS a).*", 40),
-		"structs of unions":  nested("SELECT struct((", "SELECT 1", ") AS a).*"+strings.Repeat(" UNION SELECT *", 100), 40),
-		"choices of choices": nested("SELECT coalesce((", "SELECT 1", "), b).*", 40),
-		"windows of windows": nested("SELECT sum(1) OVER w, sum(2) OVER w WINDOW w AS (ORDER BY (", "SELECT 1", "))", 40),
-		"REPLACE in REPLACE": nested("SELECT * REPLACE ((", "SELECT 1", ") AS a) FROM (SELECT 1 a, 2 a)", 40),
+		"scalar subqueries":  "SELECT " + enclosed("(SELECT max(b) + ", "1", " FROM t)", 800),
+		"structs of structs": enclosed("SELECT struct((", "SELECT 1", ") AS a).*", 40),
+		"structs of unions":  enclosed("SELECT struct((", "SELECT 1", ") AS a).*"+strings.Repeat(" UNION SELECT *", 100), 40),
+		"choices of choices": enclosed("SELECT coalesce((", "SELECT 1", "), b).*", 40),
+		"windows of windows": enclosed("SELECT sum(1) OVER w, sum(2) OVER w WINDOW w AS (ORDER BY (", "SELECT 1", "))", 40),
+		"REPLACE in REPLACE": enclosed("SELECT * REPLACE ((", "SELECT 1", ") AS a) FROM (SELECT 1 a, 2 a)", 40),
 		"lateral views":      "SELECT a FROM t" + strings.Repeat(" LATERAL VIEW explode(a) x AS b", 1000),
-		"stars of stars":     "SELECT * FROM " + nested("(SELECT *, a AS z FROM ", "t", ") x", 300),
+		"stars of stars":     "SELECT * FROM " + enclosed("(SELECT *, a AS z FROM ", "t", ") x", 300),
 		"recursion": "WITH RECURSIVE r AS (SELECT a, b FROM t UNION ALL SELECT b, a FROM r" +
 			" UNION ALL SELECT r1.a, r2.b FROM r r1, r r2) SELECT * FROM r",
 		"recursion alone":  "WITH RECURSIVE r AS (SELECT * FROM r) SELECT * FROM r",
 		"mutual recursion": "WITH RECURSIVE a AS (SELECT x FROM b), b AS (SELECT x FROM a) SELECT * FROM a",
 		"sums of sums":     sumsOfSums(1000),
-		"stars on stars":   "SELECT * FROM " + nested("(SELECT *, * FROM ", "(SELECT 1 AS a, 2 AS b) z", ") x", 40),
+		"stars on stars":   "SELECT * FROM " + enclosed("(SELECT *, * FROM ", "(SELECT 1 AS a, 2 AS b) z", ") x", 40),
 		"very many joins": "SELECT " + strings.Repeat("a, ", 20_000) + "b FROM t" +
 			strings.Repeat(" JOIN u ON u.a = t.a", 3900),
-		"many inserts": "FROM (SELECT a FROM " + nested("(SELECT a FROM ", "t", ") x", 500) + ") s" +
+		"many inserts": "FROM (SELECT a FROM " + enclosed("(SELECT a FROM ", "t", ") x", 500) + ") s" +
 			strings.Repeat(" INSERT INTO t SELECT a", 500),
 		"many unknown columns of many tables": "SELECT " + numbered("c%d, ", 20_000) + "a FROM t" + numbered(", t%d", 20_000),
 		"many temporary tables":               numbered("CREATE TEMP TABLE x%[1]d AS SELECT a, %[1]d AS b FROM x; CREATE TEMP TABLE x AS SELECT * FROM x%[1]d;", 3000),
@@ -147,7 +147,6 @@ func numbered(format string, n int) string {
 func TestLimitsAreReported(t *testing.T) {
 	for name, reason := range map[string]string{
 		"temporary tables of each other": "too many temporary or renamed tables",
-		"structs of structs":             "too many expressions",
 		"windows of windows":             "too many expressions",
 		"wide temporary tables":          "too many temporary or renamed tables",
 		"many renamed tables":            "too many temporary or renamed tables",

@@ -14,7 +14,7 @@ const (
 	// maxDepth limits the nesting of expressions and queries. A join counts as a level, so this allows the parser's levels and one row of joins.
 	maxDepth = 6000
 	// maxResolvedBytes limits how much text is resolved, plus 3 for each byte of the text. Some parts are resolved once for
-	// each use, such as named windows and fields of structs, so that nesting them doubles the work at each level.
+	// each use, such as named windows, so that nesting them doubles the work at each level.
 	maxResolvedBytes = 200_000
 	// maxStoredDeps limits the total size of dependency sets, plus 16 for each byte of the allowance.
 	maxStoredDeps = 400_000
@@ -111,6 +111,15 @@ func (r *resolver) allowFlows(at *Statement, o *Output, sources depSet) bool {
 		r.cutAtLimit(at, err)
 	}
 	return err == nil
+}
+
+// copyable counts the dependencies that an expression takes from a set, and returns those that the limit allows.
+func (r *resolver) copyable(s depSet) depSet {
+	r.copiedDeps += len(s)
+	if r.copiedDeps > maxCopiedDeps+4*r.allowance() {
+		return r.truncateDeps(s)
+	}
+	return s
 }
 
 // truncateDeps returns as much of a set as linear time and space allow. Only hostile texts need it.

@@ -67,7 +67,7 @@ func (r *resolver) assignOne(name string, e syntax.Expr, at syntax.Node, s *scop
 	r.walkExpr(e, s, Identity, inItems, acc)
 	r.addInputs(f.node, acc.subqueries)
 	c := r.computedColumn(acc, column{
-		node: f.node, item: e, flags: acc.flags &^ (isStar | isRow), masked: acc.masked,
+		node: f.node, item: e, flags: acc.flags &^ isStar, masked: acc.masked,
 	})
 	if strings.HasPrefix(name, "@") && r.isVariable(name) { // T-SQL's UPDATE t SET @a = b
 		r.setVariable(syntax.Name{Span: at.Range(), Parts: []syntax.Ident{{Text: name}}}, value{col: c, nodes: []int32{f.node}})

@@ -147,7 +147,8 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 	minus := x.Op == "EXCEPT" || x.Op == "MINUS"
 	for i, name := range out.names {
 		expression := strings.ContainsAny(name, "( ") // a column without a name, which a star cannot have
-		buf.deps, buf.inputs, buf.flags, buf.masked = buf.deps[:0], buf.inputs[:0], 0, ""
+		buf.nextValue()
+		buf.byName = x.ByName
 		for k, rel := range rels {
 			c := int32(-1)
 			switch {
@@ -174,9 +175,6 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 		out.cols[i] = r.computedColumn(buf, column{
 			node: node, item: item, flags: buf.flags, masked: buf.masked,
 		})
-		if r.structs != nil && strings.HasPrefix(r.nodes[node].label, "UNION") {
-			r.recordOneOf(out.cols[i], buf.inputs, Identity)
-		}
 	}
 	r.combineOpenSources(out, rels)
 	buf.deps = buf.deps[:0]
@@ -268,7 +266,7 @@ func (r *resolver) resolveValues(x *syntax.Values, s *scope) *relation {
 	defer r.release(acc)
 	for i := range width {
 		rel.names[i] = valuesName(r.rules.name, i)
-		acc.deps, acc.inputs, acc.flags = acc.deps[:0], acc.inputs[:0], 0
+		acc.nextValue()
 		var item syntax.Node
 		for _, row := range x.Rows {
 			if i < len(row) {

@@ -72,7 +72,7 @@ func (r *resolver) recordRelation(e syntax.Expr, table int32, s *scope) *relatio
 		}
 	}
 	add := func(name string, x value) outputColumn {
-		acc.deps, acc.inputs = acc.deps[:0], acc.inputs[:0]
+		acc.nextValue()
 		c := column{node: node, item: e}
 		if x.col >= 0 {
 			r.useVariable(&variable{value: x}, Identity, acc)
@@ -85,9 +85,9 @@ func (r *resolver) recordRelation(e syntax.Expr, table int32, s *scope) *relatio
 	}
 	isKnown := v != nil && whole.col < 0
 	if whole.col >= 0 {
-		if m, _ := r.structOf(whole.col); m != nil && m.row != nil {
+		if row := r.rowIn(whole.col); row != nil {
 			isKnown = true
-			for _, o := range r.expandTable(&binding{rel: m.row}, nil, &syntax.Star{Span: e.Range()}, nil) {
+			for _, o := range r.expandTable(&binding{rel: row}, nil, &syntax.Star{Span: e.Range()}, nil) {
 				list = append(list, add(o.name, value{col: o.col, rows: whole.rows, nodes: whole.nodes}))
 			}
 		}

@@ -81,18 +81,14 @@ func (r *resolver) solveRecursion(c *cte, rel *relation) *relation {
 	for i, id := range rel.cols {
 		sets[i] = r.columns[id].deps
 	}
-	placeholders := make(map[int32]int, n) // positions of the columns by base column
-	for i := range n {
-		placeholders[r.columns[c.selfRelation.cols[i]].deps[0].base] = i
-	}
 	solved := make([]depSet, len(sets))
 	for i, s := range sets {
-		solved[i] = withoutDeps(s, placeholders)
+		solved[i] = r.substitute(s, c.placeholder, nil, false)
 	}
-	for range 8 {
+	for round := range 8 {
 		changed := false
 		for i, s := range sets {
-			next := r.substitute(s, placeholders, solved)
+			next := r.substitute(s, c.placeholder, solved, round >= exactRounds)
 			if !slices.Equal(next, solved[i]) {
 				solved[i], changed = next, true
 			}
@@ -112,34 +108,48 @@ func (r *resolver) solveRecursion(c *cte, rel *relation) *relation {
 			r.columns[c.selfRelation.cols[i]].inputs = r.ints.store([]int32{id})
 		}
 	}
-	out.deps = r.substitute(rel.deps, placeholders, solved)
+	out.deps = r.substitute(rel.deps, c.placeholder, solved, false)
 	return &out
 }
 
-// withoutDeps returns s without the base columns in gone.
-func withoutDeps(s depSet, gone map[int32]int) depSet {
-	var out depSet
-	for _, d := range s {
-		if _, ok := gone[d.base]; !ok {
-			out = append(out, d)
-		}
-	}
-	return out
-}
+// exactRounds is how often solveRecursion follows fields. A query that descends into a value, or wraps it, makes longer
+// paths in each round, so that later rounds take such values as a whole.
+const exactRounds = 3
 
-// substitute replaces each base column that is a key of by with sets[by[column]].
-func (r *resolver) substitute(s depSet, by map[int32]int, sets []depSet) depSet {
+// substitute replaces column i of a placeholder table with sets[i], or with nothing if there is no such set. If
+// asWhole is set, fields that are read or constructed depend on their values as a whole.
+func (r *resolver) substitute(s depSet, table int32, sets []depSet, asWhole bool) depSet {
 	buf := r.acquire()
 	defer r.release(buf)
 	hit := false
 	for _, d := range s {
-		i, ok := by[d.base]
-		if !ok {
+		b := r.baseColumns[d.base]
+		if b.table != table {
 			buf.deps = append(buf.deps, d)
 			continue
 		}
 		hit = true
-		buf.deps = appendDepsInRoles(buf.deps, sets[i], d)
+		info := &r.infos[table]
+		r.steps += len(info.names)
+		r.checkDeadline()
+		i, path := slices.Index(info.baseColumns, d.base+1), ""
+		if i < 0 {
+			i = slices.IndexFunc(info.names, func(name string) bool { return isWithin(b.path, name) })
+			if i >= 0 {
+				path = b.path[len(info.names[i])+1:]
+			}
+		}
+		if i < 0 || i >= len(sets) {
+			continue
+		}
+		v := nested{deps: sets[i]}
+		if path != "" {
+			v = r.fieldAt(v, path)
+		}
+		if asWhole && (path != "" || d.at > 0) {
+			v = r.whole(v)
+		}
+		buf.deps = r.appendDepsInRoles(buf.deps, r.copyable(v.deps), d)
 	}
 	if !hit {
 		return s
@@ -148,7 +158,7 @@ func (r *resolver) substitute(s depSet, by map[int32]int, sets []depSet) depSet 
 }
 
 // appendDepsInRoles is like appendDeps for a value that is used in several roles, which are the kinds of use.
-func appendDepsInRoles(to []dep, s depSet, use dep) []dep {
+func (r *resolver) appendDepsInRoles(to []dep, s depSet, use dep) []dep {
 	for _, d := range s {
 		k := Kind(0)
 		for bit := Identity; bit <= Sort; bit <<= 1 {
@@ -157,7 +167,11 @@ func appendDepsInRoles(to []dep, s depSet, use dep) []dep {
 			}
 		}
 		d.masked = d.masked || use.masked
-		to = append(to, d.inRoles(k))
+		d.kinds = k
+		if use.opaque {
+			d = d.inRoles(k)
+		}
+		to = append(to, r.intoPlace(d, use.at))
 	}
 	return to
 }

@@ -15,6 +15,7 @@ type column struct {
 	scan   int32       // if it is a copy of a column of a scan, the node ID of the scan + 1, else 0
 	item   syntax.Node // the syntax that computes it
 	masked string      // name of a function that hides the values, or ""
+	shape  *shape      // see nested
 	flags  columnFlags
 }
 
@@ -24,10 +25,8 @@ type columnFlags uint8
 const (
 	hasAggregate columnFlags = 1 << iota
 	hasWindow
-	isStar    // represents an unknown number of columns
-	isRow     // represents a whole row
-	isCopy    // copies another column under its own name
-	isElement // element of an array, so that a field of it is a path into the array
+	isStar // represents an unknown number of columns
+	isCopy // copies another column under its own name
 )
 
 // A relation is what a table, a CTE or a query produces. It is immutable, except that the columns
@@ -71,7 +70,7 @@ func (r *resolver) newColumn(c column) int32 {
 
 // computedColumn adds column c, which depends on what a has collected, and returns its ID.
 func (r *resolver) computedColumn(a *accumulator, c column) int32 {
-	c.deps, c.inputs = r.storeDeps(a), r.ints.store(a.inputs)
+	c.deps, c.inputs, c.shape = r.storeDeps(a), r.ints.store(a.inputs), a.shape
 	return r.newColumn(c)
 }
 
@@ -79,6 +78,7 @@ func (r *resolver) computedColumn(a *accumulator, c column) int32 {
 func (r *resolver) scanColumn(rel *relation, base int32, node syntax.Node) int32 {
 	return r.newColumn(column{
 		deps: r.identityDep(base), node: rel.node, scan: rel.node + 1, item: node, flags: isCopy,
+		shape: r.storedShape(r.baseColumns[base].table, r.baseColumns[base].path),
 	})
 }
 
@@ -183,42 +183,6 @@ func (r *resolver) openColumnOf(rel *relation, o openSource, name string, at syn
 		return c
 	}
 	return r.openColumn(o.rel, name, at)
-}
-
-// fieldColumn returns the ID of a new column for a field of column c. If c is a copy of a base
-// column, the field is a path into it.
-func (r *resolver) fieldColumn(c int32, field string, at syntax.Node) int32 {
-	if f := r.structField(c, field); f >= 0 {
-		return f
-	}
-	// A variable that is set to the only column of a query may be that column, whose fields are not known.
-	if m, _ := r.structOf(c); m != nil && m.row != nil && (m.row.table >= 0 || len(m.row.cols) > 1) {
-		return r.missingField(m.row, field, at)
-	}
-	from := r.columns[c]
-	n := from
-	n.inputs, n.item = r.ints.store([]int32{c}), at
-	n.flags &^= isCopy
-	single := len(from.deps) == 1 && (from.flags&isElement != 0 || from.deps[0].kinds&^Identity == 0)
-	if from.flags&isRow != 0 || single {
-		buf := r.acquire()
-		for _, d := range from.deps {
-			b := r.baseColumns[d.base]
-			path := field
-			if b.path != "*" && b.path != "" {
-				path = b.path + "." + field
-			}
-			buf.deps = append(buf.deps, dep{r.internColumn(b.table, path), d.kinds, d.masked})
-		}
-		n.deps = r.storeDeps(buf)
-		n.flags &^= isRow
-		r.release(buf)
-	}
-	id := r.newColumn(n)
-	if r.fields != nil {
-		r.fields[id] = field
-	}
-	return id
 }
 
 // ambiguousColumn adds a column that one of several tables with unknown schemas may have, and

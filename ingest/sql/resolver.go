@@ -42,6 +42,7 @@ type resolver struct {
 	keyBuf      []byte // for the keys of byName
 	baseColumns []baseColumn
 	columns     []column
+	places      []place
 	nodes       []planNode
 	cteNodes    []cteNode
 	events      []event // writes and renames, in the order of the script
@@ -54,8 +55,10 @@ type resolver struct {
 	ambiguousColumns map[ambiguousKey]int32
 	scalars          map[scalarKey]int32
 	patterns         map[string]columnPattern
-	structs          map[int32]*structValue      // by column ID
-	structQueries    map[*syntax.Query]*relation // the latest rows of each SELECT AS STRUCT
+	rows             map[int32]*relation // by the ID of a column that is a whole row
+	placeIDs         map[place]int32
+	indexedSet       depSet // see depsNear
+	depsByField      map[string][]dep
 	sourceCache      map[*dep][]Source
 
 	// references are the columns that names in the text refer to, by the start of the name. It is nil unless
@@ -94,6 +97,7 @@ type resolver struct {
 	flowBytes     int // estimated size of the flows of this script
 	contraction   int // entries compared or copied to follow flows
 	starColumns   int // columns that stars expanded to
+	nestedFields  int // fields that this script has constructed, read or written
 	storedDeps    int // total size of the dependency sets
 }
 
@@ -109,6 +113,7 @@ type walkState struct {
 	activeFunctions []*syntax.CreateFunction // user functions whose bodies are being resolved
 	sharedSource    *fromBuilder             // the FROM of a multi-insert, for the next SELECT without one
 	insertedRow     *relation                // the row that an upsert tried to insert
+	refreshed       *syntax.Table            // the dynamic table whose refresh statement this is
 	inMeasures      bool                     // in MEASURES of MATCH_RECOGNIZE, where FIRST and LAST are no aggregates
 	recordRefs      bool                     // add each column reference to conjunctRefs
 	conjunctRefs    []conjunctRef
@@ -140,6 +145,7 @@ func newResolver(a *Analysis, o Options) *resolver {
 func (r *resolver) startScript(a *Analysis, o Options) {
 	r.analysis, r.text, r.schemas, r.defaults = a, a.Text, o.Catalog, o.Defaults
 	r.partial, r.resolvedBytes, r.copiedDeps, r.flowBytes = o.PartialSchemas, 0, 0, 0
+	r.nestedFields = 0
 	r.currentCatalog, r.currentDatabase = o.Defaults.Catalog, o.Defaults.Database
 	if r.rules == nil || r.rules.name != a.Dialect {
 		r.rules = rulesOf(a.Dialect)

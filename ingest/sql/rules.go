@@ -32,6 +32,10 @@ type dialectRules struct {
 	// runtimePaths is set if a path into a value is evaluated at run time, and never listed in a
 	// schema.
 	runtimePaths bool
+	// fieldsByName is set if casts, unions and inserts match the fields of structs by name, not by position.
+	fieldsByName bool
+	// unnestsFields is set if UNNEST in FROM makes a column of each field of the elements.
+	unnestsFields bool
 	// databaseHasSchemas is set if a database contains schemas, and USE names a database.
 	databaseHasSchemas bool
 	// barePseudoColumns is set if SYSDATE, USER and similar functions need no parentheses.
@@ -94,6 +98,8 @@ func rulesOf(dialect string) *dialectRules {
 	case "tsql", "oracle", "db2", "teradata", "snowflake", "exasol", "ansi":
 		r.implicitRecursive = true
 	}
+	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
+	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
 	r.dollarVariables = dialect == "snowflake" || dialect == "duckdb"
 	switch dialect {
 	case "doris", "mysql", "oracle", "clickhouse":

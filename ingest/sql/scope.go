@@ -137,7 +137,7 @@ func (r *resolver) resolveUnqualified(ref *syntax.Ref, s *scope, in selectClause
 	// The alias of a table refers to the whole row.
 	for at := s; at != nil; at = at.parent {
 		if b := at.findTable(r, ref.Parts[:1]); b != nil {
-			return resolution{r.rowColumn(b.rel, ref), 1, true}
+			return resolution{r.aliasedRow(b.rel, ref), 1, true}
 		}
 	}
 	if s == nil || !s.hasTables() {
@@ -203,6 +203,7 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 		r.checkDeadline()
 		found, matches := int32(-1), 0
 		openTables, lastOpen, generator := 0, -1, -1
+		var generators []*relation
 		for i := range at.tables {
 			b := &at.tables[i]
 			if b.qualifiedOnly && in != inFrom {
@@ -214,7 +215,7 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 				}
 				matches++
 			} else if b.rel.isGenerator() {
-				generator = i
+				generator, generators = i, append(generators, b.rel)
 			} else if len(b.rel.openSources) > 0 {
 				openTables++
 				lastOpen = i
@@ -253,6 +254,9 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 				// The alias of a table that is used as a row is not one of its columns.
 				if len(ref.Parts) == 1 && at.hasAlias(name) {
 					return resolution{}
+				}
+				if lastOpen == generator && len(generators) > 1 {
+					return resolution{r.generatedField(generators, name, ref), 1, true}
 				}
 				if c := r.openColumn(at.tables[lastOpen].rel, name, ref); c >= 0 {
 					return resolution{c, 1, true}
@@ -346,27 +350,4 @@ func (r *resolver) matchesName(b *binding, q []syntax.Ident) bool {
 		}
 	}
 	return true
-}
-
-// rowColumn adds a column that represents a whole row of rel.
-func (r *resolver) rowColumn(rel *relation, at syntax.Node) int32 {
-	buf := r.acquire()
-	defer r.release(buf)
-	if rel.table >= 0 && len(rel.names) == 0 {
-		buf.deps = append(buf.deps, dep{base: r.internColumn(rel.table, "*"), kinds: Identity})
-		c := column{deps: r.deps.store(buf.deps), node: rel.node, item: at, flags: isRow}
-		return r.recordRow(r.newColumn(c), rel)
-	}
-	for _, c := range r.allColumns(rel) {
-		buf.deps = appendDeps(buf.deps, r.columns[c].deps, Identity)
-	}
-	flags := columnFlags(0)
-	if len(rel.cols) == 1 {
-		flags = r.columns[rel.cols[0]].flags & isElement
-	}
-	c := r.newColumn(column{deps: r.storeDeps(buf), inputs: rel.cols, node: rel.node, item: at, flags: flags})
-	if rel.isGenerator() {
-		return c
-	}
-	return r.recordRow(c, rel)
 }

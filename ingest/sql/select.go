@@ -140,23 +140,20 @@ func (s *selectList) exprColumn(r *resolver, e syntax.Expr, item syntax.Node) in
 	acc := r.acquire()
 	r.walkExpr(e, s.scope, Identity, inItems, acc)
 	c := column{deps: r.storeDeps(acc), inputs: r.ints.store(acc.inputs), node: -1, item: item, masked: acc.masked}
-	c.flags = acc.flags &^ (isStar | isRow)
+	c.flags, c.shape = acc.flags&^isStar, acc.shape
 	if ref, ok := e.(*syntax.Ref); ok && len(acc.inputs) == 1 {
 		from := &r.columns[acc.inputs[0]]
 		c.scan = from.scan
-		c.flags = from.flags & (isElement | isRow)
+		c.flags = 0
 		if len(ref.Parts) > 0 {
 			c.flags |= isCopy
 		}
-	} else {
-		c.flags &^= isElement
 	}
 	s.flags |= acc.flags & (hasAggregate | hasWindow)
 	s.subqueries = append(s.subqueries, acc.subqueries...)
 	r.release(acc)
 	id := r.newColumn(c)
 	s.created = append(s.created, id)
-	r.recordStruct(id, e, s.scope)
 	return id
 }
 
@@ -291,20 +288,14 @@ func (s *selectList) resolveItems(r *resolver, list []outputColumn) []outputColu
 		if c < 0 {
 			continue
 		}
-		if len(it.Aliases) > 0 {
-			for _, a := range it.Aliases {
-				list = append(list, outputColumn{a.Text, c, false})
+		if generated := r.generatedItems(it, c); generated != nil {
+			for _, o := range generated {
+				list, s.created = append(list, o), append(s.created, o.col)
 			}
 			continue
 		}
 		if it.Alias.Text != "" {
 			list = append(list, outputColumn{it.Alias.Text, c, false})
-			continue
-		}
-		if names := r.generatedItemNames(it.Expr); len(names) > 0 {
-			for _, n := range names {
-				list = append(list, outputColumn{n, c, false})
-			}
 			continue
 		}
 		name, own := r.impliedName(it.Expr, len(list))

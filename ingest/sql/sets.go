@@ -1,22 +1,45 @@
 package sql
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // A dep is a dependency on one base column.
 type dep struct {
 	base  int32
+	at    int32 // the ID of the place in the value that depends on it; see nested
 	kinds Kind
 	// masked is set if kinds has a direct kind, and all direct paths lead through a function that masks or counts.
 	masked bool
+	// opaque is set unless the fields of the base column keep their paths below that place.
+	opaque bool
 }
 
-// inRoles returns d with the kinds k that result from using it.
-func (d dep) inRoles(k Kind) dep { return dep{d.base, k, d.masked && k&Direct != 0} }
+// inRoles returns d with the kinds k that result from using its value as a whole.
+func (d dep) inRoles(k Kind) dep {
+	return dep{base: d.base, kinds: k, masked: d.masked && k&Direct != 0, opaque: true}
+}
+
+// keepsFields reports whether the value has the fields of the base column under the same paths.
+func (d dep) keepsFields() bool { return d.at == 0 && !d.opaque }
+
+// order returns the key by which sets are sorted.
+func (d dep) order() int64 { return int64(d.base)<<32 | int64(d.at) }
+
+// merge adds another dependency on the same base column.
+func (d *dep) merge(other dep) {
+	d.masked = (d.masked || other.masked) && !d.shows() && !other.shows()
+	if other.kinds&Direct != 0 {
+		d.opaque = other.opaque || d.opaque && d.kinds&Direct != 0
+	}
+	d.kinds |= other.kinds
+}
 
 // shows reports whether the values of the base column are visible in the value.
 func (d dep) shows() bool { return d.kinds&Direct != 0 && !d.masked }
 
-// A depSet is a set of dependencies, sorted by base column, with one entry per base column. It is
+// A depSet is a set of dependencies, sorted by base column, with one entry per base column and place. It is
 // immutable, so that columns can share it.
 type depSet []dep
 
@@ -83,7 +106,7 @@ func normalize(s []dep) []dep {
 	}
 	sorted := true
 	for i := 1; i < len(s); i++ {
-		if s[i].base <= s[i-1].base {
+		if s[i].order() <= s[i-1].order() {
 			sorted = false
 			break
 		}
@@ -93,18 +116,17 @@ func normalize(s []dep) []dep {
 	}
 	if len(s) <= 12 {
 		for i := 1; i < len(s); i++ {
-			for j := i; j > 0 && s[j].base < s[j-1].base; j-- {
+			for j := i; j > 0 && s[j].order() < s[j-1].order(); j-- {
 				s[j], s[j-1] = s[j-1], s[j]
 			}
 		}
 	} else {
-		slices.SortFunc(s, func(a, b dep) int { return int(a.base) - int(b.base) })
+		slices.SortFunc(s, func(a, b dep) int { return cmp.Compare(a.order(), b.order()) })
 	}
 	out := s[:1]
 	for _, d := range s[1:] {
-		if last := &out[len(out)-1]; last.base == d.base {
-			last.masked = (last.masked || d.masked) && !last.shows() && !d.shows()
-			last.kinds |= d.kinds
+		if last := &out[len(out)-1]; last.order() == d.order() {
+			last.merge(d)
 		} else {
 			out = append(out, d)
 		}
@@ -114,6 +136,9 @@ func normalize(s []dep) []dep {
 
 // appendDeps appends the dependencies of a value that uses s in a role.
 func appendDeps(to []dep, s depSet, role Kind) []dep {
+	if role == Identity {
+		return append(to, s...)
+	}
 	for _, d := range s {
 		to = append(to, d.inRoles(compose(role, d.kinds)))
 	}

@@ -163,47 +163,38 @@ func (r *resolver) expandFieldStar(x *syntax.Field, s *selectList, item syntax.N
 	return r.applyStarModifiers(x.Modifiers, s.scope, list, start)
 }
 
-// expandFields appends the fields of struct c that the schema lists. If there are none, it appends
-// one column for all fields.
+// expandFields appends the known fields of struct c, and one column for all others if it may have any.
 func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []outputColumn {
-	set := r.columns[c].deps
-	n := len(list)
-	if m, in := r.structOf(c); m != nil {
-		names := m.fieldNames(r, at)
-		if !r.allowStar(len(names), at) {
+	v := r.nestedIn(c)
+	if row := r.rowIn(c); row != nil {
+		v = r.rowOfColumns(row)
+	}
+	if v.shape.hasFields() {
+		if !r.allowStar(len(v.shape.fields), at) {
 			return list
 		}
-		for _, name := range names {
-			field := m.field(r, in, name)
-			if name == "*" && field >= 0 {
-				field = r.otherFields(field, c)
-			}
-			list = append(list, outputColumn{name, field, false})
+		for _, f := range v.shape.fields {
+			list = append(list, outputColumn{f.name, r.fieldColumn(c, f.name, at), false})
 		}
-	} else if len(set) == 1 {
-		b := r.baseColumns[set[0].base]
-		prefix := b.path + "."
-		for _, name := range r.infos[b.table].names {
-			rest, ok := strings.CutPrefix(name, prefix)
-			rest, _, _ = strings.Cut(rest, ".")
-			if ok && !slices.ContainsFunc(list[n:], func(o outputColumn) bool { return o.name == rest }) {
-				list = append(list, outputColumn{rest, r.fieldColumn(c, rest, at), false})
-			}
+		if !v.shape.is(hasOthers) {
+			return list
+		}
+		v.deps = slices.DeleteFunc(slices.Clone(v.deps), func(d dep) bool {
+			return d.at > 0 && v.shape.find(r.places[d.at-1].name) != nil
+		})
+	}
+	u := Unresolved{Span: at.Range(), Name: "*", Reason: "the fields of the struct are not known"}
+	for _, d := range v.deps {
+		if b := r.baseColumns[d.base]; b.path == "*" && d.keepsFields() {
+			u.Table, u.Reason = r.tables[b.table], "the schema of "+r.tables[b.table].String()+" is not known"
 		}
 	}
-	if len(list) == n {
-		r.addUnresolved(Unresolved{Span: at.Range(), Name: "*", Reason: "the fields of the struct are not known"})
-		list = append(list, outputColumn{"*", r.otherFields(c, c), false})
-	}
-	return list
-}
+	r.addUnresolved(u)
 
-// otherFields returns a copy of column c that represents the fields of a struct whose names are not known. Its input is the struct, in
-// which inheritOpenSources lets later queries find them.
-func (r *resolver) otherFields(c, of int32) int32 {
-	col := r.columns[c]
-	col.inputs, col.flags = r.ints.store([]int32{of}), col.flags|isStar
-	return r.newColumn(col)
+	// Its input is the struct, in which inheritOpenSources lets later queries find the fields.
+	others := r.withValue(c, nested{deps: v.deps, masked: v.masked})
+	r.columns[others].flags |= isStar
+	return append(list, outputColumn{"*", others, false})
 }
 
 // applyStarModifiers applies EXCEPT, REPLACE, RENAME and patterns to list[start:].
@@ -282,6 +273,7 @@ func (r *resolver) inheritOpenSources(rel *relation, s *scope, items []syntax.Se
 			hasStructStar = true
 			r.inheritChosenRows(rel, field, s)
 		}
+		hasStructStar = hasStructStar || isInline(items[i].Expr)
 		star, ok := items[i].Expr.(*syntax.Star)
 		if !ok {
 			continue

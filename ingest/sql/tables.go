@@ -19,8 +19,9 @@ type tableInfo struct {
 	// flatNames is set if the script declares the columns. A dot in a name then does not separate a
 	// field.
 	flatNames     bool
-	index         map[string]int32 // position in names by lower-case name; only for wide tables
-	unlistedIndex map[string]int32 // IDs of unlisted by lower-case name; only if there are many
+	index         map[string]int32  // position in names by lower-case name; only for wide tables
+	unlistedIndex map[string]int32  // IDs of unlisted by lower-case name; only if there are many
+	shapes        map[string]*shape // of the nested columns, by lower-case name
 	// fills has the columns that the database fills by itself, by lower-case name, if the script declares any.
 	fills map[string]syntax.Fill
 	// contents of a temporary table while flows are contracted, see flows.go
@@ -105,6 +106,9 @@ var fileFormats = wordSet(`PARQUET CSV JSON ORC TEXT AVRO DELTA BINARYFILE ICEBE
 // catalog and database.
 func (r *resolver) internTableRef(t *syntax.Table) int32 {
 	r.mentions.mark(t.Name.Start)
+	if r.isSelf(t) {
+		t = r.refreshed
+	}
 	if t.Path != "" && !t.Stage {
 		return r.internPath(t.Path)
 	}
@@ -177,12 +181,19 @@ func (r *resolver) loadSchema(id int32) *tableInfo {
 	var known bool
 	if r.stopwatch.ask(func() { names, known = columnsOf(r.schemas, t) }); known {
 		info.flatNames = r.rules.name == "tsql" || r.rules.name == "mysql" // these have no nested columns, so a dot is a part of the name
+		all := names
+		if !info.flatNames {
+			r.listShapes(id, names)
+		}
+		if info.shapes != nil && !info.isTopic {
+			names = withoutFields(names)
+		}
 		if last := len(names) - 1; last > 0 && names[last] == "*" {
 			info.names = names[:last:last]
 			return info
 		}
 		info.names, info.known = names, true
-		t.Columns, t.Known = names, true
+		t.Columns, t.Known = all, true
 	}
 	return info
 }

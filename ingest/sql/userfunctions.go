@@ -133,7 +133,7 @@ func (r *resolver) functionScope(
 		to.subqueries = append(to.subqueries, acc.subqueries...)
 		to.flags |= acc.flags & (hasAggregate | hasWindow)
 		c := r.computedColumn(acc, column{
-			node: -1, item: arg, masked: acc.masked, flags: acc.flags & (isRow | isElement),
+			node: -1, item: arg, masked: acc.masked,
 		})
 		r.release(acc)
 		inner.params[i].col = c

@@ -151,7 +151,7 @@ func (r *resolver) fieldValue(row value, name string, at syntax.Node) value {
 	if row.col < 0 {
 		return noValue
 	}
-	if m, _ := r.structOf(row.col); m != nil && m.row != nil && r.columnOf(m.row, name, at) < 0 {
+	if rel := r.rowIn(row.col); rel != nil && r.columnOf(rel, name, at) < 0 {
 		return noValue
 	}
 	row.col = r.fieldColumn(row.col, name, at)
@@ -297,11 +297,11 @@ func (r *resolver) assignFields(to []syntax.Name, x value) bool {
 	if x.col < 0 {
 		return false
 	}
-	m, _ := r.structOf(x.col)
-	if m == nil || m.row == nil {
+	row := r.rowIn(x.col)
+	if row == nil {
 		return false
 	}
-	cols := r.allColumns(m.row)
+	cols := r.allColumns(row)
 	for i, name := range to {
 		if len(cols) > 0 {
 			x.col = cols[min(i, len(cols)-1)]
@@ -381,9 +381,9 @@ func (r *resolver) triggerTable(t *syntax.Table) *relation {
 		return nil
 	}
 	if v := r.findVariable(name); v != nil && v.col >= 0 {
-		if m, _ := r.structOf(v.col); m != nil {
-			r.addInputTable(m.row.table)
-			return m.row
+		if row := r.rowIn(v.col); row != nil {
+			r.addInputTable(row.table)
+			return row
 		}
 	}
 	return nil

@@ -252,7 +252,7 @@ func (r *resolver) scalarColumn(def *syntax.CTE, s *scope) int32 {
 	defer r.release(acc)
 	r.walkExpr(def.Scalar, s, Identity, inItems, acc)
 	c := r.computedColumn(acc, column{
-		node: -1, item: def, flags: acc.flags &^ (isStar | isRow), masked: acc.masked,
+		node: -1, item: def, flags: acc.flags &^ isStar, masked: acc.masked,
 	})
 	r.scalars[key] = c
 	return c

@@ -116,6 +116,7 @@ func (r *resolver) addOutputs(t *Target, w tableWrite) {
 // them, and returns it.
 func (r *resolver) addOutput(t *Target, name string, c int32, tree syntax.Node, slab []Source) []Source {
 	r.checkDeadline()
+	c = r.asStored(t, name, c)
 	col := &r.columns[c]
 	if col.flags&isStar != 0 {
 		name = "*"
@@ -138,6 +139,9 @@ func (r *resolver) addOutput(t *Target, name string, c int32, tree syntax.Node, 
 		start := len(slab)
 		slab = r.appendSources(slab, col.deps)
 		o.Sources = slab[start:len(slab):len(slab)]
+	}
+	if !o.Star && !r.analysis.TimedOut {
+		o.Fields = r.outputFields(r.nestedIn(c))
 	}
 	t.Outputs = append(t.Outputs, o)
 	t.columns = append(t.columns, c)
@@ -166,10 +170,11 @@ func (r *resolver) addAssigned(t *Target, a assignedColumn, index map[string]int
 		r.addOutput(t, a.name, c, a.tree, nil)
 		return
 	}
+	c = r.asStored(t, a.name, c)
 	acc := r.acquire()
 	acc.deps = append(append(acc.deps, r.columns[t.columns[i]].deps...), r.columns[c].deps...)
 	combined := r.columns[t.columns[i]]
-	combined.deps = r.storeDeps(acc)
+	combined.deps, combined.shape = r.storeDeps(acc), r.mergeShapes(combined.shape, r.columns[c].shape)
 	combined.inputs = r.ints.store([]int32{t.columns[i], c})
 	if combined.masked == "" {
 		combined.masked = r.columns[c].masked
@@ -178,6 +183,7 @@ func (r *resolver) addAssigned(t *Target, a assignedColumn, index map[string]int
 	t.columns[i] = r.newColumn(combined)
 	if r.allowFlows(r.current, &t.Outputs[i], r.columns[c].deps) {
 		t.Outputs[i].Sources = r.sourcesOf(combined.deps)
+		t.Outputs[i].Fields = r.outputFields(r.nestedIn(t.columns[i]))
 	}
 	t.Outputs[i].MaskedBy = combined.masked
 }
@@ -206,9 +212,21 @@ func (r *resolver) cachedSources(s depSet) []Source {
 
 // appendSources appends the exported form of a set.
 func (r *resolver) appendSources(to []Source, s depSet) []Source {
-	for _, d := range s {
+	var all dep // of a base column, at all places
+	for i, d := range s {
+		if d.at > 0 {
+			d = d.inRoles(compose(Transformation, d.kinds))
+		}
+		if i > 0 && d.base == all.base {
+			all.merge(d)
+			to = to[:len(to)-1]
+		} else {
+			all = d
+		}
 		b := r.baseColumns[d.base]
-		to = append(to, Source{Table: r.tables[b.table], Column: b.path, Kinds: d.kinds, Masked: d.masked})
+		to = append(to, Source{
+			Table: r.tables[b.table], Column: b.path, Kinds: all.kinds, Masked: all.masked, KeepsFields: !all.opaque,
+		})
 	}
 	return to
 }
@@ -224,6 +242,7 @@ func (r *resolver) declareResult(id int32, rel *relation, names []string) {
 	for i, c := range r.allColumns(rel)[:shown] {
 		if i < len(names) && r.columns[c].flags&isStar == 0 {
 			known = append(known, names[i])
+			r.declareShape(id, names[i], r.columns[c].shape)
 		}
 	}
 	r.declareColumns(id, known, complete)

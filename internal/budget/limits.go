@@ -150,6 +150,9 @@ var (
 	SQLTokens     = count(1_000_000, "tokens in a text of SQL")
 	SQLStatements = count(200_000, "statements in a text of SQL")
 	SQLColumns    = count(500_000, "columns that a text of SQL reads or computes")
+	// Beyond SQLFieldDepth and SQLFields, a nested value is followed as a whole.
+	SQLFieldDepth = count(32, "levels of fields in a value of SQL")
+	SQLFields     = count(200_000, "fields that a text of SQL constructs, reads or writes")
 	// SQLSteps counts names that are looked up or compared, and parts that are resolved.
 	SQLSteps = count(200_000_000, "steps to analyze a text of SQL")
 	// SQLStars applies beyond an allowance for the length of the text.

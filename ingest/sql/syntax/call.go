@@ -166,6 +166,7 @@ func (p *parser) argument(c *Call) {
 		c.Args = append(c.Args, p.expr())
 		return
 	}
+	p.argumentAt, p.argumentOf = p.i, c.Func
 	x := p.expr()
 	if c.Func == "DESCRIPTOR" && p.tok().kind == tWord {
 		p.dataType()

@@ -241,6 +241,10 @@ func inspectDefinition(n Body, f func(Node) bool) {
 		inspectCreate(x.Name, x.Columns, x.Like, x.Parent, nil, x.PartitionedBy, nil, x.Options, x.Query, f)
 	case *CreateView:
 		inspectCreate(x.Name, x.Columns, nil, nil, x.To, nil, x.PartitionedBy, x.Options, x.Query, f)
+		visitTable(x.Backfill, f)
+		if x.Refresh != nil {
+			Inspect(x.Refresh, f)
+		}
 	case *Alter:
 		visitTable(x.Table, f)
 		for i := range x.Actions {

@@ -1,5 +1,17 @@
 package syntax
 
+import "regexp"
+
+// takesLambda matches the names of functions that have a lambda among their arguments.
+var takesLambda = regexp.MustCompile(`^(LIST_|ARRAY_)?(TRANSFORM|FILTER|APPLY|EXISTS|FORALL|COLUMNS)$|_(MAP|MATCH|SORTBY)$`)
+
+// atJSONArrow reports whether the -> after a name selects from JSON, in a dialect that also has lambdas.
+func (p *parser) atJSONArrow() bool {
+	kind, hasBoth := p.ahead(1).kind, p.d.Name == "duckdb" || p.d.Name == "doris"
+	isKey := kind == tString && (hasBoth || p.d.ColonPath) || kind == tNumber && p.d.Name == "duckdb"
+	return isKey && (p.argumentAt != p.i-1 || !takesLambda.MatchString(p.argumentOf))
+}
+
 // jsonClause parses a clause of a JSON or XML function.
 func (p *parser) jsonClause(c *Call) bool {
 	switch p.word() {

@@ -10,6 +10,10 @@ import (
 // on. Those named …Ahead look at a token n places further; take and eat consume
 // words and symbols if they match.
 type parser struct {
+	// argumentAt is the first token of the latest argument, and argumentOf the name of its function.
+	argumentAt int
+	argumentOf string
+
 	// castType is the index of the token after the last ::, where a < after the type may be a comparison.
 	castType   int
 	text       string

@@ -189,7 +189,7 @@ func (p *parser) nameExpr() Expr {
 		p.identAhead(1) && p.d.classes[p.ahead(1).word]&(notAliasWord|notExprWord) == 0) {
 		return p.afterCall(start, &Call{Name: n, Func: funcName(n)}) // a measure defined in a window
 	}
-	if p.d.Lambda && p.op("->") && len(n.Parts) == 1 && (p.ahead(1).kind != tString || !p.d.ColonPath) {
+	if p.d.Lambda && p.op("->") && len(n.Parts) == 1 && !p.atJSONArrow() {
 		p.next()
 		body := p.expr()
 		return &Lambda{Span: p.spanFrom(start), Params: n.Parts, Body: body}

@@ -102,3 +102,26 @@ func (p *parser) skipToQuery() {
 		p.skip()
 	}
 }
+
+// dynamicOption parses REFRESH USING (…), BACKFILL FROM t or START AT (…) of a dynamic table, if one follows.
+func (p *parser) dynamicOption(v *CreateView) bool {
+	switch {
+	case p.seq("REFRESH", "USING") && p.atAhead(2, '('):
+		p.step(2)
+		p.inParens(func() {
+			if p.is("MERGE") {
+				v.Refresh = p.merge(p.pos(), nil)
+			} else if p.is("INSERT") {
+				v.Refresh = p.insert(p.pos(), nil)
+			}
+		})
+	case p.take("BACKFILL", "FROM"):
+		v.Backfill = p.tableName()
+	case p.seq("START", "AT") && p.atAhead(2, '('):
+		p.step(2)
+		p.skip()
+	default:
+		return false
+	}
+	return true
+}

@@ -30,6 +30,7 @@ func (p *parser) definition(t *definition) {
 			p.step(3)
 			p.skip()
 		case p.d.Name == "snowflake" && p.policyOption():
+		case t.view != nil && t.view.Dynamic && p.dynamicOption(t.view):
 		case p.at('('):
 			p.definitionParen(t)
 		case p.is("AS") && (p.startsQuery(p.i+1) || p.startsParenQuery(p.i+1)):

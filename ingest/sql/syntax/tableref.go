@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/budget"
+
 // parenRef parses a table reference in parentheses: a subquery or joins.
 func (p *parser) parenRef(start int32, lateral bool) TableRef {
 	if p.startsParenQuery(p.i) {
@@ -309,12 +311,15 @@ func (p *parser) columnClauses(f *TableFunc) {
 		if p.is("NESTED") && !p.at(')') && (p.isAhead(1, "PATH") || p.ahead(1).kind == tString) {
 			p.next()
 			p.take("PATH")
-			p.stringLiteral()
+			path, first := p.stringLiteral().Value, len(f.Columns)
 			if p.take("AS") {
 				p.next()
 			}
 			p.take("COLUMNS")
 			p.columnClauses(f)
+			for i := first; i < len(f.Columns); i++ {
+				f.Columns[i].nestIn(path)
+			}
 			return
 		}
 		if !p.identAhead(0) {
@@ -323,7 +328,7 @@ func (p *parser) columnClauses(f *TableFunc) {
 		id := p.ident()
 		def := ColumnDef{Name: Name{Span: id.Span, Parts: []Ident{id}}}
 		if p.take("FOR", "ORDINALITY") {
-			def.Span = p.spanFrom(start)
+			def.Span, def.Paths = p.spanFrom(start), []string{anyPath}
 			f.Columns = append(f.Columns, def)
 			return
 		}
@@ -331,7 +336,11 @@ func (p *parser) columnClauses(f *TableFunc) {
 			def.Type = p.dataType()
 		}
 		for !p.at(',') && !p.atCloser() && !p.atEnd() && !p.failed {
-			p.skip() // PATH '…' DEFAULT … ON EMPTY
+			if def.Paths == nil && p.tok().kind == tString && !p.toks[p.i-1].wordIs(p.text, "DEFAULT") {
+				def.Paths = []string{p.stringLiteral().Value}
+				continue
+			}
+			p.skip() // DEFAULT … ON EMPTY
 		}
 		def.Span = p.spanFrom(start)
 		f.Columns = append(f.Columns, def)
@@ -339,4 +348,18 @@ func (p *parser) columnClauses(f *TableFunc) {
 	if !p.inParens(func() { p.list(one) }) {
 		p.list(one)
 	}
+}
+
+// anyPath is the JSON path of a column that depends on all of a value.
+const anyPath = "$.*"
+
+// nestIn puts the path of a NESTED clause before those of a column.
+func (d *ColumnDef) nestIn(path string) {
+	switch {
+	case d.Paths == nil:
+		d.Paths = []string{`$."` + d.Name.Parts[0].Text + `"`}
+	case len(d.Paths) > budget.SQLFieldDepth.Max():
+		d.Paths = []string{anyPath}
+	}
+	d.Paths = append([]string{path}, d.Paths...)
 }

@@ -45,6 +45,10 @@ type (
 		// … reads instead of a query.
 		Using    string
 		Location string
+		// Refresh is the INSERT or MERGE that fills a dynamic table of Snowflake instead of a query, and calls it SELF.
+		// Backfill is the table that its first rows are copied from. Both may be nil.
+		Refresh  Body
+		Backfill *Table
 	}
 
 	// A ColumnDef declares a column.
@@ -56,6 +60,8 @@ type (
 		Metadata bool  // Flink's METADATA column
 		Fill     Fill
 		Comment  string
+		// Paths lead to the value of a column of JSON_TABLE or OPENJSON, one after the other. They are nil if its name does.
+		Paths []string
 	}
 
 	// A Type is a data type.

@@ -1,0 +1,321 @@
+package sql
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+)
+
+// A nesting is what a function does with the fields of its arguments.
+type nesting uint8
+
+const (
+	readsPath      nesting = iota + 1 // f(json, '$.a.b')
+	readsKeys                         // f(json, 'a', 0, 'b')
+	readsKey                          // f(map, 'a', default), f(array, 1)
+	readsTuple                        // f(json, 'a', 'b') has a column for each key
+	mapsElements                      // f(array, x -> …)
+	keepsFirst                        // returns its first argument, or some of that
+	keepsAll                          // returns its arguments in one value
+	concatenates                      // like keepsAll, unless they are strings
+	ordersFirst                       // like keepsFirst, by comparing all fields
+	takesElement                      // returns elements of its first argument
+	collectsFirst                     // returns an array of the values of its first argument
+	collectsAll                       // returns an array of its arguments
+	convertsJSON                      // writes or parses JSON
+	parsesBySchema                    // f(text, 'a INT')
+	packsArguments                    // f(a, b)
+	pairsToStruct                     // f('a', a, 'b', b)
+	pairsToJSON
+	pairsToMap
+	setsFields  // f(json, '$.a', a)
+	addsFields  // like setsFields, but an old value may remain
+	dropsFields // f(json, '$.a')
+	stacksRows  // f(2, a, b, c, d)
+)
+
+// nestings has the functions that keep fields apart.
+var nestings = byFunction(map[nesting]string{
+	readsPath: `GET_JSON_OBJECT GET_JSON_STRING GET_JSON_INT GET_JSON_BIGINT GET_JSON_DOUBLE GET_JSON_BOOL GET_PATH
+		JSON_VALUE JSON_QUERY JSON_VALUE_ARRAY JSON_QUERY_ARRAY JSON_EXTRACT JSONB_EXTRACT JSON_EXTRACT_SCALAR
+		JSON_EXTRACT_STRING JSON_EXTRACT_ARRAY JSON_EXTRACT_STRING_ARRAY JSON_EXTRACT_INT JSON_EXTRACT_BIGINT
+		JSON_EXTRACT_DOUBLE JSON_EXTRACT_BOOL JSONB_EXTRACT_STRING JSONB_PATH_QUERY JSONB_PATH_QUERY_FIRST
+		JSONB_PATH_QUERY_ARRAY VARIANT_GET TRY_VARIANT_GET JSON_EXISTS JSON_LENGTH JSON_SIZE OPENJSON JSON_TABLE`,
+	readsKeys: `JSON_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH JSONB_EXTRACT_PATH_TEXT JSONEXTRACT
+		JSONEXTRACTSTRING JSONEXTRACTINT JSONEXTRACTUINT JSONEXTRACTFLOAT JSONEXTRACTBOOL JSONEXTRACTRAW
+		JSONEXTRACTARRAYRAW JSONHAS`,
+	readsKey: `ELEMENT_AT TRY_ELEMENT_AT GET GET_IGNORE_CASE STRUCT_EXTRACT STRUCT_ELEMENT MAP_EXTRACT MAP_EXTRACT_VALUE
+		LIST_EXTRACT LIST_ELEMENT ARRAY_EXTRACT ARRAYELEMENT TUPLEELEMENT JSON_ARRAY_GET MAPLOOKUP
+		JSON_EXTRACT_ARRAY_ELEMENT_TEXT`,
+	readsTuple:   `JSON_TUPLE`,
+	mapsElements: `TRANSFORM LIST_TRANSFORM ARRAY_TRANSFORM LIST_APPLY ARRAY_APPLY ARRAY_MAP ARRAYMAP ZIP_WITH`,
+	keepsFirst: `ANY_VALUE ARBITRARY ANY ANYLAST FIRST LAST FIRST_VALUE LAST_VALUE NTH_VALUE LAG LEAD MAX_BY MIN_BY
+		ARG_MAX ARG_MIN ARGMAX ARGMIN SLICE ARRAY_SLICE LIST_SLICE ARRAYSLICE ARRAY_DISTINCT LIST_DISTINCT ARRAY_COMPACT
+		ARRAY_REVERSE LIST_REVERSE SHUFFLE ARRAY_CONCAT_AGG ARRAY_UNION_AGG ARRAY_FLATTEN ARRAYFLATTEN JSON_STRIP_NULLS
+		JSONB_STRIP_NULLS JSON_UNQUOTE OBJECT_PICK STRIP_NULL_VALUE AS_OBJECT AS_ARRAY
+		TO_ARRAY ASSUMENOTNULL`,
+	dropsFields: `DROPFIELDS OBJECT_DELETE MAP_DELETE JSON_REMOVE`,
+	keepsAll: `ARRAY_CONCAT ARRAY_CAT ARRAYCONCAT LIST_CONCAT LIST_CAT ARRAY_UNION ARRAY_APPEND ARRAY_PREPEND
+		LIST_APPEND LIST_PREPEND MAP_CONCAT MAP_CAT JSON_MERGE JSON_MERGE_PATCH JSON_MERGE_PRESERVE STRUCT_CONCAT`,
+	concatenates: `CONCAT`,
+	ordersFirst:  `MIN MAX SORT_ARRAY ARRAY_SORT LIST_SORT ARRAYSORT`,
+	takesElement: `UNNEST EXPLODE EXPLODE_OUTER POSEXPLODE POSEXPLODE_OUTER INLINE INLINE_OUTER FLATTEN ARRAYJOIN
+		ARRAY_FIRST ARRAY_LAST JSON_ARRAY_ELEMENTS JSONB_ARRAY_ELEMENTS JSON_ARRAY_ELEMENTS_TEXT
+		JSONB_ARRAY_ELEMENTS_TEXT EXPLODE_JSON_ARRAY_STRING EXPLODE_JSON_ARRAY_JSON JSON_TO_RECORD JSONB_TO_RECORD
+		JSON_TO_RECORDSET JSONB_TO_RECORDSET`,
+	collectsFirst: `ARRAY_AGG ARRAYAGG COLLECT_LIST COLLECT_SET COLLECT LIST GROUPARRAY GROUPUNIQARRAY ARRAY_UNIQUE_AGG
+		JSON_AGG JSONB_AGG JSON_ARRAYAGG JSON_GROUP_ARRAY ARRAY_REPEAT`,
+	collectsAll: `ARRAY ARRAY_CONSTRUCT ARRAY_CONSTRUCT_COMPACT LIST_VALUE LIST_PACK JSON_ARRAY JSON_BUILD_ARRAY
+		JSONB_BUILD_ARRAY`,
+	convertsJSON: `TO_JSON TO_JSONB TO_JSON_STRING TOJSONSTRING ROW_TO_JSON ARRAY_TO_JSON JSON JSONB JSON_FORMAT
+		JSON_PARSE JSON_SERIALIZE JSON_STRING PARSE_JSON TRY_PARSE_JSON TO_VARIANT TO_VARIANT_OBJECT TO_OBJECT`,
+	parsesBySchema: `FROM_JSON FROM_CSV`,
+	packsArguments: `STRUCT STRUCT_PACK ROW TUPLE ARRAYS_ZIP ARRAYZIP LIST_ZIP ZIP`,
+	pairsToStruct:  `NAMED_STRUCT`,
+	pairsToJSON:    `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT JSONB_BUILD_OBJECT`,
+	pairsToMap:     `MAP MAP_FROM_ARRAYS`,
+	setsFields:     `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSON_REPLACE`,
+	addsFields:     `JSON_INSERT JSONB_INSERT JSON_MODIFY`,
+	stacksRows:     `STACK`,
+})
+
+// byFunction returns the nesting of each function in some lists.
+func byFunction(lists map[nesting]string) map[string]nesting {
+	m := map[string]nesting{}
+	for n, list := range lists {
+		for name := range strings.FieldsSeq(list) {
+			m[name] = n
+		}
+	}
+	return m
+}
+
+func isLambda(e syntax.Expr) bool {
+	_, ok := e.(*syntax.Lambda)
+	return ok
+}
+
+// walkNestedCall is walkArgs for the functions in nestings. It returns false if it has not added the call.
+func (e evaluator) walkNestedCall(x *syntax.Call, name string, role, inner Kind) bool {
+	n := nestings[name]
+	if n == 0 || len(x.Args) == 0 && !(x.Star && n == pairsToJSON) ||
+		slices.ContainsFunc(x.Args, isLambda) != (n == mapsElements) {
+		return false
+	}
+	if n > mapsElements && role != Identity { // the result has all of the arguments, and is used as a whole
+		return false
+	}
+	v := e.call(x, name, n)
+	switch {
+	case role != Identity:
+		e.addNested(v, inner, e.to)
+	case n >= packsArguments && n <= pairsToMap: // a field is a copy of its argument
+		e.addNested(v, Identity, e.to)
+	default:
+		e.addKept(v, role, inner, e.to)
+	}
+	return true
+}
+
+// call returns the value of a call of one of nestings.
+func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
+	switch n {
+	case mapsElements:
+		return e.mapElements(x.Args)
+	case concatenates:
+		return e.concatenation(x.Args)
+	case keepsAll, collectsAll:
+		acc := e.acquire()
+		acc.byName = name == "STRUCT_CONCAT" || strings.HasPrefix(name, "JSON")
+		e.walkKept(e.scope, Identity, Transformation, e.in, acc, x.Args...)
+		if n == collectsAll {
+			return e.collect(acc, e.to).inArrays(1)
+		}
+		return e.collect(acc, e.to)
+	case packsArguments:
+		return e.pack(x, name)
+	case pairsToStruct:
+		return e.pairs(x, structShape)
+	case pairsToJSON:
+		return e.pairs(x, jsonShape)
+	case pairsToMap:
+		return e.pairs(x, mapShape)
+	case setsFields, addsFields:
+		return e.update(x, n == setsFields)
+	case stacksRows:
+		return e.stack(x.Args)
+	case takesElement:
+		return e.element(x, name)
+	}
+
+	// The others work on their first argument, which may be a whole row: to_json(t.*).
+	var v nested
+	if n == convertsJSON && isBareStar(x.Args[0]) {
+		v = e.pack(&syntax.Call{Args: x.Args[:1]}, "STRUCT")
+	} else {
+		v = e.value(x.Args[0])
+	}
+	rest := x.Args[1:]
+	switch n {
+	case readsPath, readsKeys, readsKey, readsTuple:
+		return e.read(v, rest, name, n)
+	case dropsFields:
+		v = e.without(v, rest)
+	case ordersFirst:
+		v = e.ordered(v)
+	case collectsFirst:
+		v = v.inArrays(1)
+	case convertsJSON:
+		v = v.asJSON(&shape{kind: jsonShape})
+	case parsesBySchema:
+		if name == "FROM_CSV" {
+			v = e.whole(v)
+		}
+		v.shape = e.shapeOfSchema(first(rest))
+	}
+	return e.choose(v, rest...)
+}
+
+// read returns the part of a value that the other arguments of a function select.
+func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) nested {
+	switch {
+	case len(args) == 0:
+		return v
+	case n == readsTuple && len(args) > 1:
+		b := e.newBuilder(structShape)
+		for i, key := range args {
+			b.add(shapeField{name: "c" + strconv.Itoa(i)}, e.subscript(v, key))
+		}
+		return b.finish()
+	case name == "TUPLEELEMENT" && isNumeric(args[0]):
+		return e.choose(e.fieldByPosition(v, args[0].Range().In(e.text)), args...)
+	case n == readsKey || n == readsTuple:
+		return e.choose(e.subscript(v, args[0]), args[1:]...)
+	case name == "JSON_EXISTS" || name == "JSON_LENGTH" || name == "JSON_SIZE":
+		return e.choose(e.whole(e.path(v, args[0])), args[1:]...)
+	case name == "JSON_EXTRACT": // it can have several paths
+		var parts []nested
+		for _, path := range args {
+			parts = append(parts, e.path(v, path))
+		}
+		return e.oneOf(Identity, parts...)
+	case n == readsPath || e.rules.name == "snowflake" || e.rules.name == "duckdb":
+		return e.choose(e.path(v, args[0]), args[1:]...)
+	case name == "JSONEXTRACT":
+		args = args[:len(args)-1] // the type
+	}
+	for _, key := range args {
+		if l, ok := key.(*syntax.Literal); !ok || l.Kind != "BOOL" && !isInteger(l.Value) {
+			v = e.subscript(v, key)
+		}
+	}
+	return v
+}
+
+// concatenation returns the value of a || b or concat(a, b). It has fields if the operands are evidently no strings.
+func (e evaluator) concatenation(args []syntax.Expr) nested {
+	values := e.values(args)
+	v := e.oneOf(Transformation, values...)
+	isJSON := e.rules.name == "postgres" && v.shape != nil
+	hasConstant := slices.ContainsFunc(values, func(v nested) bool { return v.shape == nil && len(v.deps) == 0 })
+	if hasConstant || !isJSON && !v.shape.isArray() {
+		return e.whole(v)
+	}
+	return v
+}
+
+// ordered returns what is picked from values or arranged by comparing them, in which all fields of a struct take part.
+func (e evaluator) ordered(v nested) nested {
+	if !v.shape.hasFields() || slices.ContainsFunc(v.deps, dep.keepsFields) {
+		return nested{e.whole(v).deps, v.shape, v.masked}
+	}
+	acc := e.acquire()
+	e.addNested(v, Identity, acc)
+	e.addNested(v, Conditional, acc)
+	return e.collect(acc, nil)
+}
+
+// element returns an element of the array that a generator takes. The entries of a map depend on all of that.
+func (e evaluator) element(x *syntax.Call, name string) nested {
+	input := max(slices.IndexFunc(x.Names, func(n string) bool { return strings.EqualFold(n, "input") }), 0)
+	v := e.value(x.Args[min(input, len(x.Args)-1)])
+	for i, a := range x.Args {
+		option := strings.ToUpper(argumentName(x, i))
+		text := strings.ToUpper(a.Range().In(e.text))
+		switch {
+		case i == input || option == "OUTER" || text == "FALSE" || option == "MODE" && text != "'OBJECT'":
+		case name == "UNNEST" && option != "":
+		case name == "FLATTEN" && (option == "PATH" || option == "" && i == 1):
+			v = e.path(v, a)
+		default:
+			v = e.choose(e.whole(v), a)
+		}
+	}
+	switch {
+	case v.shape.isMap() || name == "FLATTEN" && v.shape.isObject():
+		return e.whole(v)
+	case name == "UNNEST" && v.shape.isObject():
+		v.shape = v.shape.with(isUnnested)
+	}
+	return v.inArrays(-1)
+}
+
+// stack returns a row of stack(n, …), which divides its other arguments among n rows.
+func (e evaluator) stack(args []syntax.Expr) nested {
+	rows := ordinalIndex(args[0]) + 1
+	if rows <= 0 {
+		return e.choose(nested{}, args...)
+	}
+	width := (len(args) - 1 + rows - 1) / rows
+	if width <= 1 {
+		return e.oneOf(Identity, e.values(args[1:])...)
+	}
+	b := e.newBuilder(structShape)
+	for i, a := range args[1:] {
+		e.addItem(b, "col"+strconv.Itoa(i%width), a)
+	}
+	return b.finish()
+}
+
+// mapElements returns the array of the results of a lambda, whose parameters are the elements of the other arguments.
+func (e evaluator) mapElements(args []syntax.Expr) nested {
+	at := slices.IndexFunc(args, isLambda)
+	lambda := args[at].(*syntax.Lambda)
+	inner := &scope{parent: e.scope}
+	for _, p := range lambda.Params {
+		inner.params = append(inner.params, param{p.Text, -1}) // one without an array is the index
+	}
+	var elements []int32
+	for i, a := range slices.Concat(args[:at], args[at+1:]) {
+		start := len(e.to.inputs)
+		v := e.value(a).inArrays(-1)
+		elements = append(elements, e.newColumn(column{
+			deps: v.deps, shape: v.shape, masked: v.masked, inputs: e.ints.store(e.to.inputs[start:]), node: -1,
+		}))
+		if i < len(inner.params) {
+			inner.params[i].col = elements[i]
+		}
+	}
+
+	// An array of which the lambda uses nothing still decides the length.
+	acc := e.acquire()
+	e.walkExpr(lambda.Body, inner, Identity, e.in, acc)
+	for _, c := range elements {
+		if !slices.ContainsFunc(acc.inputs, func(in int32) bool { return e.isPartOf(in, c) }) {
+			e.addColumn(c, Transformation, acc)
+		}
+	}
+	return e.collect(acc, e.to).inArrays(1)
+}
+
+// isPartOf reports whether a column is another one or a field of that.
+func (r *resolver) isPartOf(part, of int32) bool {
+	for part > of && len(r.columns[part].inputs) > 0 {
+		r.checkDeadline()
+		inputs := r.columns[part].inputs
+		part = min(inputs[len(inputs)-1], part-1)
+	}
+	return part == of
+}

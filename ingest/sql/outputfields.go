@@ -1,0 +1,94 @@
+package sql
+
+import (
+	"slices"
+	"strings"
+)
+
+// outputFields returns Output.Fields for a value.
+func (r *resolver) outputFields(v nested) []OutputField {
+	isConstructed := v.shape.hasFields() && v.shape.fields[0].isAssigned && !v.shape.is(isMixed)
+	if !isConstructed && !slices.ContainsFunc(v.deps, func(d dep) bool { return d.at > 0 }) {
+		return nil
+	}
+	l := fieldList{r: r, index: map[string]int{}}
+	l.addAssigned("", v.shape)
+	for _, d := range v.deps {
+		// A field without a name counts for its parent, since readers know it by another.
+		var path []string
+		for ; d.at > 0 && !r.places[d.at-1].unnamed; d.at = r.places[d.at-1].rest {
+			path = append(path, r.places[d.at-1].name)
+		}
+		i := l.find(strings.Join(path, "."))
+		if i < 0 {
+			return nil
+		}
+		l.sets[i] = append(l.sets[i], d)
+	}
+	if len(l.fields) == 1 && l.fields[0].Path == "" {
+		return nil
+	}
+	for i, set := range l.sets {
+		l.fields[i].Sources = r.sourcesOf(normalize(set))
+	}
+	return l.fields
+}
+
+// A fieldList collects the fields of an output.
+type fieldList struct {
+	r      *resolver
+	fields []OutputField
+	sets   [][]dep        // parallel to fields
+	index  map[string]int // by lower-case path
+}
+
+// find returns the position of a field, which it adds if it is new. It returns -1 beyond the limit on fields.
+func (l *fieldList) find(path string) int {
+	if !l.r.allowNesting(0, 1+len(path)/bytesPerField) {
+		return -1
+	}
+	i, ok := l.index[lower(path)]
+	if !ok {
+		i = len(l.fields)
+		l.index[lower(path)] = i
+		l.fields, l.sets = append(l.fields, OutputField{Path: path}), append(l.sets, nil)
+	}
+	return i
+}
+
+// addAssigned adds the innermost fields that constructors name, in their order. It returns false if there is none.
+func (l *fieldList) addAssigned(prefix string, s *shape) (added bool) {
+	if !s.hasFields() || s.is(isStored) || !l.r.allowNesting(0, 0) {
+		return false
+	}
+	for _, f := range s.fields {
+		if !f.isAssigned || f.unnamed {
+			continue
+		}
+		added = true
+		if l.addAssigned(prefix+f.name+".", f.shape) {
+			continue
+		}
+		if i := l.find(prefix + f.name); i >= 0 {
+			l.fields[i].MaskedBy = f.masked
+		}
+	}
+	return added
+}
+
+// asStored returns column c with the names that its fields get in a column of the table that a statement writes.
+func (r *resolver) asStored(t *Target, name string, c int32) int32 {
+	if r.columns[c].shape == nil || t.Mode == "CREATE" || t.Mode == "QUERY" || strings.HasSuffix(t.Mode, "VIEW") {
+		return c
+	}
+	r.loadSchema(t.Table.id)
+	return r.conformColumn(c, r.storedShape(t.Table.id, name))
+}
+
+// conformColumn is conform for a column.
+func (r *resolver) conformColumn(c int32, to *shape) int32 {
+	if r.needsRenaming(r.columns[c].shape, to) {
+		return r.withValue(c, r.conform(r.nestedIn(c), to))
+	}
+	return c
+}
