@@ -41,6 +41,9 @@ func (r *resolver) assign(a *syntax.Assignment, s *scope, f *fromBuilder, w *tab
 	}
 	for _, t := range a.Targets {
 		r.assignOne(lastPart(t), a.Value, a, s, f, w)
+		if path := r.assignedPath(t, s); len(path) > 1 && len(w.assigned) > 0 {
+			r.assignField(&w.assigned[len(w.assigned)-1], path)
+		}
 		if r.isCompoundAssignment(t, a.Value) {
 			// a += b also depends on a.
 			old := &syntax.Op{Span: t.Span, Op: "+", Args: []syntax.Expr{&syntax.Ref{Name: t}}}

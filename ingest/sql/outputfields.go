@@ -3,6 +3,8 @@ package sql
 import (
 	"slices"
 	"strings"
+
+	"headwater/ingest/sql/syntax"
 )
 
 // outputFields returns Output.Fields for a value.
@@ -91,4 +93,26 @@ func (r *resolver) conformColumn(c int32, to *shape) int32 {
 		return r.withValue(c, r.conform(r.nestedIn(c), to))
 	}
 	return c
+}
+
+// assignedPath returns the target of an assignment without its table, or nil if the dialect cannot set a field.
+func (r *resolver) assignedPath(target syntax.Name, s *scope) []syntax.Ident {
+	if r.rules.name != "spark" && r.rules.name != "bigquery" && r.rules.name != "postgres" {
+		return nil
+	}
+	for ; s != nil; s = s.parent {
+		for k := len(target.Parts) - 1; k > 0; k-- {
+			if s.findTable(r, target.Parts[:k]) != nil {
+				return target.Parts[k:]
+			}
+		}
+	}
+	return target.Parts
+}
+
+// assignField turns the assignment of SET s.a = x into one of column s, of which it sets only that field.
+func (r *resolver) assignField(a *assignedColumn, path []syntax.Ident) {
+	b := r.newBuilder(jsonShape)
+	b.addColumn(strings.Join(textsOf(path[1:]), "."), a.col)
+	a.name, a.col = path[0].Text, r.withValue(a.col, b.finish())
 }
