@@ -71,6 +71,12 @@ func TestImpliedFields(t *testing.T) {
 		c.restrict()
 		reader.want(lineage("letters", ""), `"name":"crm.users","path":"restricted-`)
 		reader.want(lineage("towns#town", ""), `"path":"member.town"`)
+		c.copyColumn("eu", "forms#mail", "packed#all.zqxmail")
+		c.copyColumn("eu", "packed#all", "sent#all")
+		admin.await(lineage("forms#mail", ""), `"sent"`)
+		admin.change(`kind: TAG, of: %s, value: "pii"`, dbRef("packed#all.zqxmail"))
+		reader.await(`{ paths(from: `+dbRef("forms#mail")+`, to: `+dbRef("sent#all")+`, granularity: COLUMN) {
+			nodes { name ... on Column { path } } } }`, `"name":"sent","path":"restricted-`)
 		search()
 
 		// A tagged column hides all its fields.

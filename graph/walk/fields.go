@@ -24,6 +24,11 @@ func withHandles[T any](v view.View, ids []graph.ID, search func(view.HandleGrap
 // or a column that contains it.
 type columnPaths map[graph.ID]string
 
+// A restrictedView has placeholders for some nodes of another view.
+type restrictedView interface {
+	Unrestricted(...graph.ID) (view.View, []graph.ID)
+}
+
 // load adds the columns among ids. It ignores gaps, which the search finds by itself.
 func (p columnPaths) load(ctx context.Context, v view.View, ids []graph.ID) error {
 	var missing []graph.ID
@@ -35,8 +40,17 @@ func (p columnPaths) load(ctx context.Context, v view.View, ids []graph.ID) erro
 	if len(missing) == 0 {
 		return nil
 	}
-	_, err := v.Nodes(ctx, graph.SortedSet(missing), view.WantBrief, func(n view.Node) error {
-		p[n.ID] = n.Name.Column
+
+	// A placeholder has no real path. Those that are read here are only compared, and reach no answer.
+	nodes, shown := missing, map[graph.ID]graph.ID{}
+	if restricted, ok := v.(restrictedView); ok {
+		v, nodes = restricted.Unrestricted(missing...)
+	}
+	for i, id := range nodes {
+		shown[id] = missing[i]
+	}
+	_, err := v.Nodes(ctx, graph.SortedSet(nodes), view.WantBrief, func(n view.Node) error {
+		p[shown[n.ID]] = n.Name.Column
 		return nil
 	})
 	if ctx.Err() != nil {

@@ -46,9 +46,13 @@ func (p *NestedPipeline) AddJob(region string) graph.Delta {
 	r := p.random
 	node := func(table int) string {
 		paths := []string{"a", "a", "a", "ab", "ab", "a.x", "a.xy", "ab.x", "a.x.p", "a.x.q"}
-		return fmt.Sprintf("t%d#%s", table, paths[r.IntN(len(paths))])
+		path := paths[r.IntN(len(paths))]
+		if table == 3 { // the model does not cut a path that has a segment four times
+			path = strings.NewReplacer("x", "z", "p", "m", "q", "n").Replace(path)
+		}
+		return fmt.Sprintf("t%d#%s", table, path)
 	}
-	from := r.IntN(3) // longer chains could reach the limits of paths
+	from := r.IntN(3)
 	f := nestedFlow{node(from), node(from + 1), r.IntN(4) > 0}
 	p.flows = append(p.flows, f)
 
