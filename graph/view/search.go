@@ -14,6 +14,9 @@ func (v *rowView) Search(ctx context.Context, q SearchQuery) (SearchPage, error)
 	if err != nil {
 		return SearchPage{}, err
 	}
+	if !q.Ancestor.IsZero() {
+		return v.searchDescendants(ctx, &q, after)
+	}
 	var page SearchPage
 	given := map[graph.ID]bool{}
 	take := func(engine RowReader, r Rank) (bool, error) {

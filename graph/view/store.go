@@ -215,6 +215,9 @@ type SearchQuery struct {
 	Namespace, Tag, Owner, Type string
 	// Region selects nodes of a region, unless it is empty. Behind a gateway it is the region that the catalog says.
 	Region string
+	// Ancestor, unless it is zero, selects the processes whose chain of parents leads to it within one region. Regions of
+	// earlier releases ignore it.
+	Ancestor graph.ID
 	// Limit is the maximum number of results. After is SearchPage.Next of the page before, or empty.
 	Limit int
 	After string

@@ -2,6 +2,7 @@ package view
 
 import (
 	"context"
+	"slices"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -10,39 +11,44 @@ import (
 // maxTaskCandidates is how many processes each search of Tasks examines.
 const maxTaskCandidates = 5000
 
-// Tasks returns the descendants of a process that uses no data store itself, such as the tasks of a DAG. It returns
-// none for any other node.
-//
-// Only children name their parent, so they are searched among the processes that have its name in theirs, and among
-// those of its namespace. cut is set if some may be missing because there are too many of these.
+// Tasks returns the descendants of a process that writes no data store itself, such as the tasks of a DAG and the jobs
+// that these start. It returns none for any other node. cut is set if some may be missing because there are too many.
 func Tasks(ctx context.Context, v View, parent *Node) (tasks []graph.ID, cut bool, gaps []Gap, _ error) {
 	if parent.ID.Kind() != graph.ProcessKind {
 		return nil, false, nil, nil
 	}
-	for _, dir := range []graph.Direction{graph.Downstream, graph.Upstream} {
-		if used, gaps, err := Uses(ctx, v, []graph.ID{parent.ID}, dir); err != nil || len(used) > 0 {
-			return nil, false, gaps, err
-		}
+	if written, gaps, err := Uses(ctx, v, []graph.ID{parent.ID}, graph.Downstream); err != nil || len(written) > 0 {
+		return nil, false, gaps, err
 	}
 
-	// A producer that names some tasks after their parent names all of them so, which spares the wider search.
-	for _, q := range []SearchQuery{{Text: parent.Name.Name}, {Namespace: parent.Name.Namespace}} {
+	// Each region finds the descendants of its own name for the parent. The search by name adds those whose chain of
+	// parents crosses a border.
+	queries := []SearchQuery{{Ancestor: parent.ID}}
+	names, regions := []graph.ID{parent.ID}, []string{parent.Name.Region}
+	for _, alias := range parent.Aliases {
+		names = append(names, alias.ID())
+		if !slices.Contains(regions, alias.Region) {
+			queries, regions = append(queries, SearchQuery{Ancestor: alias.ID()}), append(regions, alias.Region)
+		}
+	}
+	var candidates []graph.ID
+	for _, q := range append(queries, SearchQuery{Text: parent.Name.Name}) {
+		if q.Ancestor.IsZero() && len(candidates) == 0 {
+			return nil, false, gaps, nil
+		}
 		q.Processes, q.Limit = true, maxTaskCandidates
 		page, err := v.Search(ctx, q)
 		if err != nil {
 			return nil, false, nil, err
 		}
-		found, more, err := descendants(ctx, v, parent, page.IDs)
-		tasks, cut, gaps = found, page.Next != "", append(append(gaps, page.Gaps...), more...)
-		if err != nil || len(tasks) > 0 {
-			return tasks, cut, gaps, err
-		}
+		candidates, cut, gaps = append(candidates, page.IDs...), cut || page.Next != "", append(gaps, page.Gaps...)
 	}
-	return nil, cut, gaps, nil
+	tasks, more, err := descendants(ctx, v, names, graph.SortedSet(candidates))
+	return tasks, cut, append(gaps, more...), err
 }
 
-// descendants returns those of some processes whose chain of parents leads to a node.
-func descendants(ctx context.Context, v View, parent *Node, among []graph.ID) (found []graph.ID, _ []Gap, _ error) {
+// descendants returns those of some processes whose chain of parents leads to one of some names.
+func descendants(ctx context.Context, v View, names, among []graph.ID) (found []graph.ID, _ []Gap, _ error) {
 	children := map[graph.ID][]graph.ID{}
 	gaps, err := v.Contributions(ctx, among, func(c plan.Version) error {
 		if c.Content != nil && !c.Content.Parent.IsZero() {
@@ -54,17 +60,13 @@ func descendants(ctx context.Context, v View, parent *Node, among []graph.ID) (f
 	if err != nil {
 		return nil, nil, err
 	}
-	queue := []graph.ID{parent.ID}
-	for _, alias := range parent.Aliases {
-		queue = append(queue, alias.ID())
-	}
-	for ; len(queue) > 0; queue = queue[1:] {
+	for queue := slices.Clip(names); len(queue) > 0; queue = queue[1:] {
 		for _, name := range children[queue[0]] {
 			child, err := v.Resolve(ctx, name)
 			if err != nil {
 				return nil, nil, err
 			}
-			if child != parent.ID {
+			if !slices.Contains(names, child) {
 				found, queue = append(found, child), append(queue, name, child)
 			}
 		}

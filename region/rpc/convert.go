@@ -187,14 +187,14 @@ func parseConflict(m *pb.Conflict) view.Conflict {
 
 func searchRequest(m *pb.View, q *view.SearchQuery) *pb.SearchRequest {
 	return &pb.SearchRequest{
-		View: m, Text: q.Text, DataStores: q.DataStores, Columns: q.Columns, Processes: q.Processes,
+		View: m, Text: q.Text, DataStores: q.DataStores, Columns: q.Columns, Processes: q.Processes, Ancestor: idBytes(q.Ancestor),
 		Namespace: q.Namespace, Tag: q.Tag, Owner: q.Owner, Type: q.Type, Region: q.Region, Limit: int64(q.Limit), After: q.After,
 	}
 }
 
 func parseSearchRequest(m *pb.SearchRequest) view.SearchQuery {
 	return view.SearchQuery{
-		Text: m.Text, DataStores: m.DataStores, Columns: m.Columns, Processes: m.Processes,
+		Text: m.Text, DataStores: m.DataStores, Columns: m.Columns, Processes: m.Processes, Ancestor: parseID(m.Ancestor),
 		Namespace: m.Namespace, Tag: m.Tag, Owner: m.Owner, Type: m.Type, Region: m.Region, Limit: int(m.Limit), After: m.After,
 	}
 }

@@ -790,7 +790,9 @@ type NodeDetails struct {
 	// reports is a view.Reports, encoded with gob.
 	Reports []byte `protobuf:"bytes,11,opt,name=reports,proto3" json:"reports,omitempty"`
 	// environment is empty for production.
-	Environment   string `protobuf:"bytes,12,opt,name=environment,proto3" json:"environment,omitempty"`
+	Environment string `protobuf:"bytes,12,opt,name=environment,proto3" json:"environment,omitempty"`
+	// fields are the declared fields that columns does not list.
+	Fields        []*Field `protobuf:"bytes,13,rep,name=fields,proto3" json:"fields,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -907,6 +909,13 @@ func (x *NodeDetails) GetEnvironment() string {
 		return x.Environment
 	}
 	return ""
+}
+
+func (x *NodeDetails) GetFields() []*Field {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
 }
 
 // DeclaredFacts are what graph.Declaration.Facts returns.
@@ -1675,6 +1684,7 @@ type SearchRequest struct {
 	Owner         string                 `protobuf:"bytes,10,opt,name=owner,proto3" json:"owner,omitempty"`
 	Type          string                 `protobuf:"bytes,11,opt,name=type,proto3" json:"type,omitempty"`
 	Region        string                 `protobuf:"bytes,12,opt,name=region,proto3" json:"region,omitempty"`
+	Ancestor      []byte                 `protobuf:"bytes,13,opt,name=ancestor,proto3" json:"ancestor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1791,6 +1801,13 @@ func (x *SearchRequest) GetRegion() string {
 		return x.Region
 	}
 	return ""
+}
+
+func (x *SearchRequest) GetAncestor() []byte {
+	if x != nil {
+		return x.Ancestor
+	}
+	return nil
 }
 
 type SearchResponse struct {
@@ -4043,7 +4060,7 @@ const file_region_proto_rawDesc = "" +
 	"\tin_schema\x18\x10 \x03(\bR\binSchema\x12\x18\n" +
 	"\aupdated\x18\x11 \x03(\x12R\aupdated\x12\x18\n" +
 	"\adeleted\x18\x12 \x03(\x12R\adeleted\x12:\n" +
-	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xde\x04\n" +
+	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\x92\x05\n" +
 	"\vNodeDetails\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\rR\x04node\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x16\n" +
@@ -4059,7 +4076,8 @@ const file_region_proto_rawDesc = "" +
 	"\bdeclared\x18\n" +
 	" \x03(\v2\".headwater.region.v1.DeclaredFactsR\bdeclared\x12\x18\n" +
 	"\areports\x18\v \x01(\fR\areports\x12 \n" +
-	"\venvironment\x18\f \x01(\tR\venvironment\x1a;\n" +
+	"\venvironment\x18\f \x01(\tR\venvironment\x122\n" +
+	"\x06fields\x18\r \x03(\v2\x1a.headwater.region.v1.FieldR\x06fields\x1a;\n" +
 	"\rObservedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"\xdb\x01\n" +
@@ -4125,7 +4143,7 @@ const file_region_proto_rawDesc = "" +
 	"\breported\x18\x05 \x01(\v2\x19.headwater.region.v1.NameR\breported\x12\x1a\n" +
 	"\bevidence\x18\x06 \x01(\tR\bevidenceB\n" +
 	"\n" +
-	"\b_content\"\xc9\x02\n" +
+	"\b_content\"\xe5\x02\n" +
 	"\rSearchRequest\x12-\n" +
 	"\x04view\x18\x01 \x01(\v2\x19.headwater.region.v1.ViewR\x04view\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12\x1f\n" +
@@ -4140,7 +4158,8 @@ const file_region_proto_rawDesc = "" +
 	"\x05owner\x18\n" +
 	" \x01(\tR\x05owner\x12\x12\n" +
 	"\x04type\x18\v \x01(\tR\x04type\x12\x16\n" +
-	"\x06region\x18\f \x01(\tR\x06region\"\x9a\x01\n" +
+	"\x06region\x18\f \x01(\tR\x06region\x12\x1a\n" +
+	"\bancestor\x18\r \x01(\fR\bancestor\"\x9a\x01\n" +
 	"\x0eSearchResponse\x124\n" +
 	"\x05state\x18\x01 \x01(\v2\x1e.headwater.region.v1.ViewStateR\x05state\x12,\n" +
 	"\x04gaps\x18\x02 \x03(\v2\x18.headwater.region.v1.GapR\x04gaps\x12\x10\n" +
@@ -4419,87 +4438,88 @@ var file_region_proto_depIdxs = []int32{
 	57, // 13: headwater.region.v1.NodeDetails.observed:type_name -> headwater.region.v1.NodeDetails.ObservedEntry
 	14, // 14: headwater.region.v1.NodeDetails.partitions:type_name -> headwater.region.v1.Partition
 	11, // 15: headwater.region.v1.NodeDetails.declared:type_name -> headwater.region.v1.DeclaredFacts
-	13, // 16: headwater.region.v1.DeclaredFacts.columns:type_name -> headwater.region.v1.Field
-	12, // 17: headwater.region.v1.DeclaredFacts.tags:type_name -> headwater.region.v1.Tag
-	0,  // 18: headwater.region.v1.FlowsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 19: headwater.region.v1.FlowsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 20: headwater.region.v1.FlowsResponse.gaps:type_name -> headwater.region.v1.Gap
-	17, // 21: headwater.region.v1.FlowsResponse.flows:type_name -> headwater.region.v1.Flow
-	0,  // 22: headwater.region.v1.ContributionsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 23: headwater.region.v1.ContributionsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 24: headwater.region.v1.ContributionsResponse.gaps:type_name -> headwater.region.v1.Gap
-	20, // 25: headwater.region.v1.ContributionsResponse.contributions:type_name -> headwater.region.v1.Contribution
-	8,  // 26: headwater.region.v1.Contribution.reported:type_name -> headwater.region.v1.Name
-	0,  // 27: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
-	1,  // 28: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 29: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
-	0,  // 30: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
-	1,  // 31: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 32: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
-	25, // 33: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
-	8,  // 34: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
-	8,  // 35: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
-	0,  // 36: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
-	1,  // 37: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 38: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
-	28, // 39: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
-	0,  // 40: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
-	1,  // 41: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 42: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
-	31, // 43: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
-	0,  // 44: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
-	33, // 45: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
-	34, // 46: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
-	1,  // 47: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
-	3,  // 48: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
-	36, // 49: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
-	9,  // 50: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
-	37, // 51: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
-	58, // 52: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
-	40, // 53: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
-	41, // 54: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
-	8,  // 55: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
-	45, // 56: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
-	46, // 57: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
-	8,  // 58: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
-	8,  // 59: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
-	2,  // 60: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	2,  // 61: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
-	4,  // 62: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
-	6,  // 63: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
-	15, // 64: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
-	18, // 65: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
-	21, // 66: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
-	23, // 67: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
-	26, // 68: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
-	29, // 69: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
-	32, // 70: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
-	38, // 71: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
-	42, // 72: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
-	44, // 73: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
-	48, // 74: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
-	52, // 75: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
-	50, // 76: headwater.region.v1.Region.Doubts:input_type -> headwater.region.v1.DoubtsRequest
-	5,  // 77: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
-	7,  // 78: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
-	16, // 79: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
-	19, // 80: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
-	22, // 81: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
-	24, // 82: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
-	27, // 83: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
-	30, // 84: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
-	35, // 85: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
-	39, // 86: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
-	43, // 87: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
-	47, // 88: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
-	49, // 89: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
-	53, // 90: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
-	51, // 91: headwater.region.v1.Region.Doubts:output_type -> headwater.region.v1.DoubtsResponse
-	77, // [77:92] is the sub-list for method output_type
-	62, // [62:77] is the sub-list for method input_type
-	62, // [62:62] is the sub-list for extension type_name
-	62, // [62:62] is the sub-list for extension extendee
-	0,  // [0:62] is the sub-list for field type_name
+	13, // 16: headwater.region.v1.NodeDetails.fields:type_name -> headwater.region.v1.Field
+	13, // 17: headwater.region.v1.DeclaredFacts.columns:type_name -> headwater.region.v1.Field
+	12, // 18: headwater.region.v1.DeclaredFacts.tags:type_name -> headwater.region.v1.Tag
+	0,  // 19: headwater.region.v1.FlowsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 20: headwater.region.v1.FlowsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 21: headwater.region.v1.FlowsResponse.gaps:type_name -> headwater.region.v1.Gap
+	17, // 22: headwater.region.v1.FlowsResponse.flows:type_name -> headwater.region.v1.Flow
+	0,  // 23: headwater.region.v1.ContributionsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 24: headwater.region.v1.ContributionsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 25: headwater.region.v1.ContributionsResponse.gaps:type_name -> headwater.region.v1.Gap
+	20, // 26: headwater.region.v1.ContributionsResponse.contributions:type_name -> headwater.region.v1.Contribution
+	8,  // 27: headwater.region.v1.Contribution.reported:type_name -> headwater.region.v1.Name
+	0,  // 28: headwater.region.v1.SearchRequest.view:type_name -> headwater.region.v1.View
+	1,  // 29: headwater.region.v1.SearchResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 30: headwater.region.v1.SearchResponse.gaps:type_name -> headwater.region.v1.Gap
+	0,  // 31: headwater.region.v1.ConflictsRequest.view:type_name -> headwater.region.v1.View
+	1,  // 32: headwater.region.v1.ConflictsResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 33: headwater.region.v1.ConflictsResponse.gaps:type_name -> headwater.region.v1.Gap
+	25, // 34: headwater.region.v1.ConflictsResponse.conflicts:type_name -> headwater.region.v1.Conflict
+	8,  // 35: headwater.region.v1.Conflict.name:type_name -> headwater.region.v1.Name
+	8,  // 36: headwater.region.v1.Conflict.targets:type_name -> headwater.region.v1.Name
+	0,  // 37: headwater.region.v1.ChangesRequest.view:type_name -> headwater.region.v1.View
+	1,  // 38: headwater.region.v1.ChangesResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 39: headwater.region.v1.ChangesResponse.gaps:type_name -> headwater.region.v1.Gap
+	28, // 40: headwater.region.v1.ChangesResponse.changes:type_name -> headwater.region.v1.Change
+	0,  // 41: headwater.region.v1.OverviewRequest.view:type_name -> headwater.region.v1.View
+	1,  // 42: headwater.region.v1.OverviewResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 43: headwater.region.v1.OverviewResponse.gaps:type_name -> headwater.region.v1.Gap
+	31, // 44: headwater.region.v1.OverviewResponse.containers:type_name -> headwater.region.v1.Container
+	0,  // 45: headwater.region.v1.PartialWalkRequest.view:type_name -> headwater.region.v1.View
+	33, // 46: headwater.region.v1.PartialWalkRequest.seeds:type_name -> headwater.region.v1.Entry
+	34, // 47: headwater.region.v1.PartialWalkRequest.lists:type_name -> headwater.region.v1.ListRequest
+	1,  // 48: headwater.region.v1.PartialWalkResponse.state:type_name -> headwater.region.v1.ViewState
+	3,  // 49: headwater.region.v1.PartialWalkResponse.gaps:type_name -> headwater.region.v1.Gap
+	36, // 50: headwater.region.v1.PartialWalkResponse.flows:type_name -> headwater.region.v1.WalkedFlows
+	9,  // 51: headwater.region.v1.PartialWalkResponse.nodes:type_name -> headwater.region.v1.Nodes
+	37, // 52: headwater.region.v1.WalkedFlows.names:type_name -> headwater.region.v1.NodeNames
+	58, // 53: headwater.region.v1.StatusResponse.marks:type_name -> headwater.region.v1.StatusResponse.MarksEntry
+	40, // 54: headwater.region.v1.StatusResponse.sources:type_name -> headwater.region.v1.Source
+	41, // 55: headwater.region.v1.Source.problems:type_name -> headwater.region.v1.SourceProblem
+	8,  // 56: headwater.region.v1.WriteRequest.delete:type_name -> headwater.region.v1.Name
+	45, // 57: headwater.region.v1.WriteRequest.declare:type_name -> headwater.region.v1.Declarations
+	46, // 58: headwater.region.v1.Declarations.list:type_name -> headwater.region.v1.Declaration
+	8,  // 59: headwater.region.v1.Declaration.of:type_name -> headwater.region.v1.Name
+	8,  // 60: headwater.region.v1.Declaration.from:type_name -> headwater.region.v1.Name
+	2,  // 61: headwater.region.v1.ViewState.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	2,  // 62: headwater.region.v1.StatusResponse.MarksEntry.value:type_name -> headwater.region.v1.Mark
+	4,  // 63: headwater.region.v1.Region.Resolve:input_type -> headwater.region.v1.ResolveRequest
+	6,  // 64: headwater.region.v1.Region.Nodes:input_type -> headwater.region.v1.NodesRequest
+	15, // 65: headwater.region.v1.Region.Flows:input_type -> headwater.region.v1.FlowsRequest
+	18, // 66: headwater.region.v1.Region.Contributions:input_type -> headwater.region.v1.ContributionsRequest
+	21, // 67: headwater.region.v1.Region.Search:input_type -> headwater.region.v1.SearchRequest
+	23, // 68: headwater.region.v1.Region.Conflicts:input_type -> headwater.region.v1.ConflictsRequest
+	26, // 69: headwater.region.v1.Region.Changes:input_type -> headwater.region.v1.ChangesRequest
+	29, // 70: headwater.region.v1.Region.Overview:input_type -> headwater.region.v1.OverviewRequest
+	32, // 71: headwater.region.v1.Region.PartialWalk:input_type -> headwater.region.v1.PartialWalkRequest
+	38, // 72: headwater.region.v1.Region.Status:input_type -> headwater.region.v1.StatusRequest
+	42, // 73: headwater.region.v1.Region.CloseViews:input_type -> headwater.region.v1.CloseViewsRequest
+	44, // 74: headwater.region.v1.Region.Write:input_type -> headwater.region.v1.WriteRequest
+	48, // 75: headwater.region.v1.Region.Usage:input_type -> headwater.region.v1.UsageRequest
+	52, // 76: headwater.region.v1.Region.Runs:input_type -> headwater.region.v1.RunsRequest
+	50, // 77: headwater.region.v1.Region.Doubts:input_type -> headwater.region.v1.DoubtsRequest
+	5,  // 78: headwater.region.v1.Region.Resolve:output_type -> headwater.region.v1.ResolveResponse
+	7,  // 79: headwater.region.v1.Region.Nodes:output_type -> headwater.region.v1.NodesResponse
+	16, // 80: headwater.region.v1.Region.Flows:output_type -> headwater.region.v1.FlowsResponse
+	19, // 81: headwater.region.v1.Region.Contributions:output_type -> headwater.region.v1.ContributionsResponse
+	22, // 82: headwater.region.v1.Region.Search:output_type -> headwater.region.v1.SearchResponse
+	24, // 83: headwater.region.v1.Region.Conflicts:output_type -> headwater.region.v1.ConflictsResponse
+	27, // 84: headwater.region.v1.Region.Changes:output_type -> headwater.region.v1.ChangesResponse
+	30, // 85: headwater.region.v1.Region.Overview:output_type -> headwater.region.v1.OverviewResponse
+	35, // 86: headwater.region.v1.Region.PartialWalk:output_type -> headwater.region.v1.PartialWalkResponse
+	39, // 87: headwater.region.v1.Region.Status:output_type -> headwater.region.v1.StatusResponse
+	43, // 88: headwater.region.v1.Region.CloseViews:output_type -> headwater.region.v1.CloseViewsResponse
+	47, // 89: headwater.region.v1.Region.Write:output_type -> headwater.region.v1.WriteResponse
+	49, // 90: headwater.region.v1.Region.Usage:output_type -> headwater.region.v1.UsageResponse
+	53, // 91: headwater.region.v1.Region.Runs:output_type -> headwater.region.v1.RunsResponse
+	51, // 92: headwater.region.v1.Region.Doubts:output_type -> headwater.region.v1.DoubtsResponse
+	78, // [78:93] is the sub-list for method output_type
+	63, // [63:78] is the sub-list for method input_type
+	63, // [63:63] is the sub-list for extension type_name
+	63, // [63:63] is the sub-list for extension extendee
+	0,  // [0:63] is the sub-list for field type_name
 }
 
 func init() { file_region_proto_init() }
