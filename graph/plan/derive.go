@@ -310,14 +310,9 @@ func (d *deriver) rows() derivation {
 	r := derivation{flows: make([]flowRow, 0, rows), facts: d.facts}
 	for i := 0; i < len(d.ends); {
 		row, from := d.ends[i].row, len(targets)
-		for ; i < len(d.ends) && d.ends[i].row == row; i++ {
-			t := d.ends[i].target
-			if n := len(targets); n > from && targets[n-1].ID == t.ID { // merge flows between the same two nodes
-				targets[n-1].Kinds |= t.Kinds
-				targets[n-1].Coarse = targets[n-1].Coarse && t.Coarse
-				continue
-			}
-			targets = append(targets, t)
+		for i < len(d.ends) && d.ends[i].row == row {
+			t, count := mergeFirst(d.ends[i:])
+			targets, i = append(targets, t), i+count
 		}
 		r.flows = append(r.flows, flowRow{row, targets[from:len(targets):len(targets)]})
 	}
@@ -328,6 +323,24 @@ func (d *deriver) rows() derivation {
 	slices.SortFunc(d.aliases, compareAliases)
 	r.aliases = slices.Compact(d.aliases)
 	return r
+}
+
+// mergeFirst merges the first of some sorted flows with those between the same two nodes, and returns their number.
+//
+// A column of unknown kind may carry values. So if the known kinds between two tables only select rows, the result is
+// unknown too; otherwise a WHERE would hide the flow from a walk along values.
+func mergeFirst(ends []flowEnd) (merged graph.Target, count int) {
+	merged, row, unknown := ends[0].target, &ends[0].row, false
+	for ; count < len(ends) && ends[count].target.ID == merged.ID && ends[count].row == *row; count++ {
+		t := &ends[count].target
+		merged.Kinds |= t.Kinds
+		merged.Coarse = merged.Coarse && t.Coarse
+		unknown = unknown || t.Kinds == 0 && !t.Coarse
+	}
+	if unknown && row.Layer == graph.TableLayer && merged.Kinds&^graph.RowKinds == 0 {
+		merged.Kinds = 0
+	}
+	return merged, count
 }
 
 // compare orders facts by node and rank.
