@@ -137,7 +137,11 @@ func (f *logFollower) readFile(ctx context.Context, path string, before, after m
 		return err
 	}
 	isPacked := bytes.HasPrefix(head, []byte("\x1f\x8b"))
-	if first, _, whole := bytes.Cut(head, []byte("\n")); whole && !isPacked && f.options.Format != "queries" {
+	first, _, whole := bytes.Cut(head, []byte("\n"))
+	if !whole { // its lines may end in carriage returns
+		first, _, whole = bytes.Cut(head, []byte("\r"))
+	}
+	if whole && !isPacked && f.options.Format != "queries" {
 		head = first
 	} else if !whole && !isPacked && len(head) < headBytes {
 		return nil // its first line is being written

@@ -179,7 +179,7 @@ func Read(in io.Reader, o Options, emit func(Record) error) error {
 	} else if in, err = gzip.NewReader(buffered); err != nil {
 		return emit(Record{Line: 1, Fault: "the compressed file is cut or damaged: " + err.Error()})
 	}
-	r.lines = newLines(usertext.NewReader(in))
+	r.lines = newLines(withLineFeeds(usertext.NewReader(in), o.Format == "queries"))
 	if err := formats[o.Format](r); err != nil {
 		return err
 	}
