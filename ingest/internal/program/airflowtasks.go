@@ -84,13 +84,7 @@ func (o *operator) follow() {
 		t.waitFor(o.dag.id + "." + up.id)
 	}
 	r.airflow.running = o
-	r.within(t, func() {
-		r.read(r.assets(o.setting("inlets"))...)
-		for _, to := range r.assets(o.setting("outlets")) {
-			r.write(to)
-		}
-		o.run()
-	})
+	r.within(t, o.runWithAssets)
 	r.airflow.running = nil
 }
 
@@ -141,6 +135,12 @@ func (r *reader) schedule(d *dag) (cron, zone string) {
 // assets returns the data stores of those in a value. One that is only a name is in a namespace of Airflow.
 func (r *reader) assets(v eval.Value) (refs []task.Ref) {
 	for _, item := range r.flat(v) {
+		if named, ok := item.(*namedAsset); ok {
+			ref := task.Ref{Namespace: r.text(named.namespace), Name: r.text(named.name)}
+			if r.checked("table", ref.Namespace) && r.checked("table", ref.Name) {
+				refs = append(refs, ref)
+			}
+		}
 		a, _ := item.(*asset)
 		for i := 0; a != nil && i < len(a.uris); i++ {
 			uri := r.text(a.uris[i])
