@@ -242,7 +242,7 @@ func ReadFile(file string, c Config) error {
 	d := yaml.NewDecoder(bytes.NewReader(b))
 	d.KnownFields(true)
 	if err := d.Decode(c); err != nil && !errors.Is(err, io.EOF) {
-		return fmt.Errorf("%s: %w", file, explainYAML(err))
+		return fmt.Errorf("%s: %w", file, explainYAML(usertext.ExplainYAML(string(b), err)))
 	}
 	if err := d.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
 		return fmt.Errorf("%s: expected one YAML document, found a second one", file)

@@ -125,9 +125,9 @@ func readScript(in io.Reader, file string) (string, error) {
 }
 
 func decodeScript(file string, b []byte) string {
-	script, guessed := sql.Decode(b)
-	if guessed {
-		fmt.Fprintf(os.Stderr, "%s is not UTF-8; it is read as Windows-1252\n", escapeControls(file))
+	script, guess := usertext.Text(b, "")
+	if guess.Name != "" {
+		fmt.Fprintf(os.Stderr, "%s is not UTF-8; it is read as %s\n", escapeControls(file), guess.Name)
 	}
 	return script
 }

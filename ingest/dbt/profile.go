@@ -145,7 +145,7 @@ func unmarshalYAML(b []byte, env func(string) (string, bool), to any) (err error
 	if err := budget.YAML(text); err != nil {
 		return err
 	}
-	return plainYAMLError(yaml.Unmarshal([]byte(text), to))
+	return plainYAMLError(usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), to)))
 }
 
 // profiles are the contents of a profiles.yml, by name.

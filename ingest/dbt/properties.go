@@ -12,6 +12,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // propertyFolders are the kinds of folders in which dbt looks for YAML files and doc blocks.
@@ -87,12 +88,12 @@ func parseProperties(text string) (root *jinja.Dict, document *yaml.Node, err er
 	if err := budget.YAML(text); err != nil {
 		return nil, document, err
 	}
-	if err := yaml.Unmarshal([]byte(text), document); err != nil {
+	if err := usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), document)); err != nil {
 		return nil, new(yaml.Node), plainYAMLError(err)
 	}
 	var lists struct{ Models, Seeds, Snapshots, Sources, Exposures, Groups []yaml.Node }
 	if wrong, ok := errors.AsType[*yaml.TypeError](document.Decode(&lists)); ok && !strings.Contains(wrong.Errors[0], "already defined") {
-		err = plainYAMLError(wrong)
+		err = plainYAMLError(usertext.ExplainYAML(text, wrong))
 	}
 	return dictOf(jinja.FromNode(document)), document, err
 }

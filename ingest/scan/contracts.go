@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // contractKind is the kind of a file in the Open Data Contract Standard, version 3.
@@ -66,6 +67,7 @@ func (s *scanner) readContract(f *file) error {
 		err = root.Decode(&c)
 	}
 	if err != nil {
+		err = usertext.ExplainYAML(f.text, err)
 		reason := misplacedValue.ReplaceAllString(strings.TrimPrefix(err.Error(), "yaml: unmarshal errors:"), "the standard has another kind of value here")
 		return errors.New("the contract could not be read: " + strings.Join(strings.Fields(reason), " "))
 	}

@@ -58,8 +58,12 @@ func (s *scanner) countFiles(projects []*project) {
 		}
 	}
 	for _, f := range s.files {
-		if f.guessed && slices.ContainsFunc(l.Items, func(i ingest.Item) bool { return i.Where == f.path }) {
-			l.Problems = append(l.Problems, ingest.Problem{Where: f.path, Reason: "the file is not in UTF-8, and was read as Windows-1252"})
+		switch {
+		case f.guessed.Name == "" || !slices.ContainsFunc(l.Items, func(i ingest.Item) bool { return i.Where == f.path }):
+		case f.guessed.Clear:
+			s.guess("files that look like %s were read in that encoding (encoding in %s)", f.guessed.Name, SettingsFile)
+		default:
+			l.Problems = append(l.Problems, ingest.Problem{Where: f.path, Reason: "the file is not in UTF-8, and was read as " + f.guessed.Name})
 		}
 	}
 }

@@ -19,7 +19,6 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
-	"headwater/internal/usertext"
 )
 
 // exportKind is the kind of the files that Superset, Metabase and Grafana export.
@@ -107,7 +106,7 @@ func (s *scanner) unpack(archive string, kept int, wanted func(name string) bool
 		if top, rest, ok := strings.Cut(name, "/"); ok && strings.Contains(top, "_export_") {
 			name = rest
 		}
-		text, _ := decode(usertext.Convert(b))
+		text, _ := decode(b, "")
 		f(tool.File{Path: archive + path.Clean("/"+name), Text: text})
 	}
 	return nil

@@ -25,6 +25,9 @@ type Files struct {
 	Paths []string
 	// Read returns the bytes of a file, which need not be among Paths. It is called concurrently.
 	Read func(path string) ([]byte, error)
+
+	// settings are nil until they have been read.
+	settings *settings
 }
 
 // MaxFile is the size of the largest file that is read. maxArtifact is that of an artifact of dbt.
@@ -39,18 +42,18 @@ var (
 	errHuge    = fmt.Errorf("the file is larger than %d MiB", MaxFile>>20)
 )
 
-// text returns the text of a file in UTF-8. guessed is set if the file is in a code page.
-func (f *Files) text(file string) (text string, guessed bool, err error) {
+// text returns the text of a file in UTF-8. guessed is set if the file is in a code page that nothing names.
+func (f *Files) text(file string) (text string, guessed usertext.Guess, err error) {
 	b, err := f.Read(file)
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return "", false, fmt.Errorf("the file can't be read: %w", e.Err)
+		return "", guessed, fmt.Errorf("the file can't be read: %w", e.Err)
 	} else if err != nil {
-		return "", false, err
+		return "", guessed, err
 	}
 	if b = usertext.Convert(b); bytes.IndexByte(b, 0) >= 0 {
-		return "", false, errBinary
+		return "", guessed, errBinary
 	}
-	text, guessed = decode(b)
+	text, guessed = decode(b, f.settings.encodingOf(file))
 	return text, guessed, nil
 }
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"headwater/ingest/dashboard/tool"
-	"headwater/ingest/sql"
 	"headwater/ingest/task/parser"
+	"headwater/internal/usertext"
 )
 
 func hasExtension(file string, extensions ...string) bool {
@@ -150,8 +150,8 @@ func dependsOnEncoding(text string) bool {
 
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
-// decode returns a text that has been converted from UTF-16 with the line breaks of Unix.
-func decode(b []byte) (text string, guessed bool) {
-	text, guessed = sql.Decode(b)
+// decode returns a text in UTF-8 with the line breaks of Unix. encoding is the setting for its file, if any.
+func decode(b []byte, encoding string) (text string, guessed usertext.Guess) {
+	text, guessed = usertext.Text(b, encoding)
 	return lineBreaks.Replace(text), guessed
 }

@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/usertext"
 )
 
 // leadingMessage matches the beginning of a file of messages, which may be in an array.
@@ -115,7 +116,7 @@ func syntaxProblem(file, text string) ingest.Problem {
 	case hasExtension(file, ".yml", ".yaml"):
 		in, err := yaml.NewDecoder(strings.NewReader(text)), error(nil)
 		for err == nil {
-			err = in.Decode(new(yaml.Node))
+			err = usertext.ExplainYAML(text, in.Decode(new(yaml.Node)))
 		}
 		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil && !strings.Contains(text, ": @") { // Maven fills in @name@
 			p.Line, _ = strconv.Atoi(m[1])

@@ -34,6 +34,7 @@ import (
 	"headwater/ingest/internal/program"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
+	"headwater/internal/usertext"
 )
 
 // A scanner is the state of one scan.
@@ -89,8 +90,8 @@ type scanner struct {
 // A file is one that has been recognized.
 type file struct {
 	path, kind, text string
-	// guessed is set if the file is in a code page.
-	guessed bool
+	// guessed is set if the file is in a code page that nothing names.
+	guessed usertext.Guess
 	dialect string
 }
 
@@ -139,6 +140,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}
+	s.all.settings = s.settings
 	s.settings.implied = map[string]rule{}
 	s.settings.options = rule{Namespaces: o.Namespaces, Dialect: o.Dialect, Variables: o.Variables}
 	s.all.Paths = slices.DeleteFunc(slices.Clone(files.Paths), s.settings.excludes)
@@ -208,7 +210,9 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	}
 	switch kind := recognize(name, text); {
 	case kind == sqlKind:
-		guessed = guessed && dependsOnEncoding(text)
+		if guessed.Name != "" && !dependsOnEncoding(text) {
+			guessed = usertext.Guess{}
+		}
 		return file{path: name, kind: kind, text: withSchemaVariables(undoSection.ReplaceAllString(text, "")), guessed: guessed}, p
 	case kind != "":
 		return file{path: name, kind: kind, text: text, guessed: guessed}, p

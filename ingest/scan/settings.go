@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task/parser"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // SettingsFile is the optional file in the root of a folder that overrides guesses.
@@ -57,10 +58,13 @@ type settings struct {
 	Exclude []string `yaml:"exclude"`
 	// Queries are patterns for the paths of bare queries, with the names of their tables.
 	Queries List `yaml:"queries"`
-	rule    `yaml:",inline"`
-	Paths   []struct {
-		Match string `yaml:"match"`
-		rule  `yaml:",inline"`
+	// Encoding is that of the files that are not in Unicode and declare none.
+	Encoding string `yaml:"encoding"`
+	rule     `yaml:",inline"`
+	Paths    []struct {
+		Match    string `yaml:"match"`
+		Encoding string `yaml:"encoding"`
+		rule     `yaml:",inline"`
 	} `yaml:"paths"`
 
 	patterns, excluded, targets []*regexp.Regexp
@@ -100,7 +104,7 @@ func parseSettings(text string) (*settings, error) {
 	s := new(settings)
 	d := yaml.NewDecoder(strings.NewReader(text))
 	d.KnownFields(true)
-	err := d.Decode(s)
+	err := usertext.ExplainYAML(text, d.Decode(s))
 	if errors.Is(err, io.EOF) {
 		err = nil
 	}
@@ -111,9 +115,9 @@ func parseSettings(text string) (*settings, error) {
 	if err := budget.Patterns.Check(len(strings.Join(patterns, " "))); err != nil {
 		return nil, fmt.Errorf("%s %w", SettingsFile, err)
 	}
-	err = cmp.Or(err, checkDialect(s.Dialect))
+	err = cmp.Or(err, checkDialect(s.Dialect), usertext.CheckEncoding(s.Encoding))
 	for i, p := range s.Paths {
-		if err = cmp.Or(err, checkDialect(p.Dialect)); err == nil && p.Match == "" {
+		if err = cmp.Or(err, checkDialect(p.Dialect), usertext.CheckEncoding(p.Encoding)); err == nil && p.Match == "" {
 			err = fmt.Errorf("element %d of paths has no match", i+1)
 		}
 		s.patterns = append(s.patterns, pathPattern(p.Match))
@@ -134,6 +138,19 @@ func parseSettings(text string) (*settings, error) {
 
 func (s *settings) excludes(file string) bool {
 	return slices.ContainsFunc(s.excluded, func(p *regexp.Regexp) bool { return p.MatchString(file) })
+}
+
+// encodingOf returns the encoding that is set for a file, or an empty string. s may be nil.
+func (s *settings) encodingOf(file string) string {
+	if s == nil {
+		return ""
+	}
+	for i, p := range slices.Backward(s.Paths) {
+		if p.Encoding != "" && s.patterns[i].MatchString(file) {
+			return p.Encoding
+		}
+	}
+	return s.Encoding
 }
 
 // targetOf returns the table that the first pattern in Queries gives a file, or an empty string.

@@ -1,5 +1,5 @@
 // Package usertext reads text as editors and shells save it: in UTF-8, UTF-16 or UTF-32, with a byte order mark or
-// without.
+// without, or in a code page.
 package usertext
 
 import (

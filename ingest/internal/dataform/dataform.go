@@ -23,6 +23,7 @@ import (
 	"headwater/ingest/internal/javascript"
 	"headwater/ingest/internal/models"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // Tool is the type of the tasks.
@@ -148,7 +149,7 @@ func decodeYAML(text string, into any) error {
 	if err := budget.YAML(text); err != nil {
 		return err
 	}
-	return yaml.Unmarshal([]byte(text), into)
+	return usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), into))
 }
 
 // settings are those of a project. Their names in JSON are those of dataform.json, which scripts see as dataform.projectConfig.

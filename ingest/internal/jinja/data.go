@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // FromYAML returns the value of a document in YAML or JSON as Python reads it: keys keep their order, the last of two equal ones
@@ -21,7 +22,7 @@ func FromYAML(text string) (v Value, err error) {
 		return nil, err
 	}
 	var document yaml.Node
-	if err := yaml.Unmarshal([]byte(text), &document); err != nil {
+	if err := usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), &document)); err != nil {
 		return nil, errors.New("the YAML is broken: " + strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	return FromNode(&document), nil

@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 func init() {
@@ -188,7 +189,7 @@ func (r *reader) strictYAML(text string, into any) bool {
 	}
 	in := yaml.NewDecoder(strings.NewReader(text))
 	in.KnownFields(true)
-	err := in.Decode(into)
+	err := usertext.ExplainYAML(text, in.Decode(into))
 	if err == nil {
 		return true
 	}

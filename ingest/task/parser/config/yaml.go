@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // yamlError matches the line and the reason in an error of the YAML parser, up to where it quotes the text.
@@ -23,7 +24,7 @@ func YAML(text string) (*Value, error) {
 	}
 	if err != nil {
 		e := &Error{Line: 1, Reason: "syntax error"}
-		if match := yamlError.FindStringSubmatch(err.Error()); match != nil {
+		if match := yamlError.FindStringSubmatch(usertext.ExplainYAML(text, err).Error()); match != nil {
 			line, _ := strconv.Atoi(match[1])
 			e.Line, e.Reason = max(1, line), strings.TrimSpace(match[2])
 		}
