@@ -91,6 +91,8 @@ type Result struct {
 	Scripts *script.Loader
 
 	nodes map[graph.ID]*state
+	// gone has the columns that are dropped or renamed, by data store. One without a name is the data store itself.
+	gone map[graph.ID][]alteration
 }
 
 // A Flow leads from one data store to another. Task is the subject that reports it: a process, or a data store such as a view.

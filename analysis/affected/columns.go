@@ -96,6 +96,9 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 		}
 		frontier = graph.SortedSet(frontier)
 	}
+	if s.Change != Retype {
+		s.result.gone = altered
+	}
 	var failures []failure
 	for _, task := range slices.SortedFunc(maps.Keys(findings), graph.ID.Compare) {
 		failures = append(failures, apiFailures[task]...)

@@ -174,6 +174,7 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 		s.mark(root.ID, changed, at)
 	case !root.ID.IsColumn():
 		s.mark(root.ID, missing, at)
+		s.result.gone = map[graph.ID][]alteration{root.ID: {{step: at}}}
 		return s.breakTableWriters(ctx, at)
 	default:
 		if s.Change == Retype {

@@ -139,6 +139,15 @@ func (r *affectedReport) print(out io.Writer) error {
 		cut = " (or more: the answer is not whole)"
 	}
 	w.line("breaks: %d, changes: %d, in doubt: %d%s", breaks, len(entries)-breaks, doubts, cut)
+	if len(r.Tests) > 0 {
+		w.line("tests that break: %d", len(r.Tests))
+	}
+	for _, t := range r.Tests {
+		w.line("  %s: %s", t.Name, t.Reason)
+		if t.Doubt != "" {
+			w.line("    in doubt: %s", t.Doubt)
+		}
+	}
 	if len(r.Affected) == 0 {
 		w.line(examinedLine, "readers of "+r.Root.Name)
 	}

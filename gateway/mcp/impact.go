@@ -93,31 +93,21 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	for _, effect := range []string{"BREAKS", "CHANGES", inactive} {
 		c.unlisted.add(effectSections[effect], max(effects[effect], 0))
 	}
-	if root.Type == "Column" && (change == "drop" || change == "rename") {
-		return noteTests(ctx, c, of)
-	}
-	return nil
-}
 
-// noteTests names the tests that may need a column. They are no nodes, so no count has them.
-func noteTests(ctx context.Context, c *call, column apiclient.NodeRef) error {
-	data, err := apiclient.Describe(ctx, c.api, column)
-	if err != nil || data.Node == nil {
-		return err
-	}
-	var own, ofTable []string
-	for _, test := range data.Node.DataStore.Tests {
-		if test.Column == "" {
-			ofTable = append(ofTable, test.Name)
-		} else if strings.EqualFold(test.Column, data.Node.Path) {
-			own = append(own, test.Name)
+	// Tests are no nodes, so no count has them.
+	var broken, doubted []string
+	for _, test := range listed.Tests {
+		if test.Doubt == "" {
+			broken = append(broken, test.Name)
+		} else {
+			doubted = append(doubted, test.Name)
 		}
 	}
-	if len(own) > 0 {
-		c.note("Its tests break too: %s.", enumerate(own))
+	if len(broken) > 0 {
+		c.note("Its tests break too: %s.", enumerate(broken))
 	}
-	if len(ofTable) > 0 {
-		c.note("These tests of its table were not examined, and may name it: %s.", enumerate(ofTable))
+	if len(doubted) > 0 {
+		c.note("These tests may name it: %s.", enumerate(doubted))
 	}
 	return nil
 }

@@ -48,6 +48,7 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 				n.Column = &graph.Field{Path: n.Column.Path, Type: n.Column.Type, Ordinal: n.Column.Ordinal}
 			}
 		}
+		n.Observed = withoutTestReads(n.Observed)
 		if !v.hides(n.ID) && (hasText(n) || v.loadedNode(n.ID.Base()) != nil) {
 			withText = append(withText, n.ID.Base())
 		}

@@ -138,6 +138,11 @@ type Node struct {
 	// hooks are those that move data. hookTemplates has all in a manifest of dbt, by their setting.
 	hooks         []models.Hook
 	hookTemplates map[string][]any
+	// testArguments are those of a generic test that have columns, and compared the IDs of the further nodes in its
+	// arguments. testSQL is the rendered query of a singular test.
+	testArguments map[string][]string
+	compared      []string
+	testSQL       string
 }
 
 // VersionedName returns the name of a model with its version, if it has one: orders_v2.

@@ -168,6 +168,9 @@ func (c *converter) addDataset(m *models.Model) {
 	if d.Facets[metadata.TestsFacet] = (object{"tests": tests}); len(tests) > 0 {
 		d.Facets["dataQualityAssertions"] = object{"assertions": assertions}
 	}
+	if len(m.TestReads) > 0 {
+		d.Facets[metadata.TestsFacet].(object)["reads"] = m.TestReads
+	}
 	c.add(event{EventTime: c.Manifest.Metadata.GeneratedAt, Dataset: &d})
 }
 

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"headwater/ingest/internal/jinja"
 )
 
 // A storedNode is a Node with the members of a manifest that this has in another form.
@@ -36,6 +38,15 @@ func (s *storedNode) node(adapter string) Node {
 	configured, _ := s.Config["meta"].(map[string]any)
 	n.Meta = joinMeta(s.SourceMeta, n.Meta, configured)
 	n.TestMetadata.Name, n.ColumnName = s.TestMetadata.Name, cmp.Or(n.ColumnName, textOf(s.TestMetadata.Arguments["column_name"]))
+	if n.ResourceType == "test" {
+		arguments := joinMeta(map[string]any{"where": s.Config["where"]}, s.TestMetadata.Arguments)
+		n.testArguments = testArgumentsOf(func(name string) []string {
+			if list, ok := arguments[name].([]any); ok {
+				return textsOf(&jinja.List{Items: list})
+			}
+			return textsOf(arguments[name])
+		})
+	}
 	n.customSchema, _ = s.Config["schema"].(string)
 	n.external, n.buildSettings = externalOf(s.Config, n.Meta, s.External), buildSettings(n.ResourceType, s.Config)
 	n.Columns = make(map[string]Column, len(s.Columns))

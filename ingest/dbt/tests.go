@@ -89,6 +89,16 @@ func (p *project) addTest(n *node, test jinja.Value, column string) {
 
 	t := Node{ResourceType: "test", Name: name, PackageName: n.PackageName, AttachedNode: n.id, ColumnName: textOf(args.At("column_name"))}
 	t.TestMetadata.Name, t.DependsOn.Nodes = kind, []string{n.id}
+	t.testArguments = testArgumentsOf(func(name string) []string {
+		return textsOf(firstOf(args.At(name), dictOf(args.At("config")).At(name)))
+	})
+	for _, key := range keys {
+		if r := parseReference(textOf(args.At(key))); r.function != "" {
+			if other := p.resolve(n.pkg, r); other != nil {
+				t.compared = append(t.compared, other.id)
+			}
+		}
+	}
 	p.Manifest.Nodes[join("test", n.PackageName, name, n.id)] = t
 }
 
@@ -126,6 +136,9 @@ func (p *project) addSingularTests(k *pkg) {
 			} else {
 				whole = false
 			}
+		}
+		if err == nil {
+			t.testSQL = sql
 		}
 		if whole {
 			p.Manifest.Nodes[n.id] = t

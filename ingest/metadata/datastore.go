@@ -52,6 +52,8 @@ type DataStore struct {
 	Partial bool `json:"partial,omitzero"`
 	// Tests, unless nil, replace those that were reported before.
 	Tests []Test `json:"tests,omitzero"`
+	// TestReads go with Tests. A test without one reads just its column.
+	TestReads []TestRead `json:"testReads,omitempty"`
 	// Schema has the columns instead; see SchemaColumns.
 	Schema Text `json:"schema,omitempty"`
 	// Location is the URL of the folder with its files, which becomes an alias.
@@ -79,7 +81,16 @@ type Test struct {
 	Column string `json:"column,omitempty"`
 }
 
-// TestsFacet is the name of the facet of a data store whose member tests has its Tests.
+// A TestRead has the columns of a data store that a test needs. The test may belong to another data store.
+type TestRead struct {
+	Test    string   `json:"test"`
+	Columns []string `json:"columns,omitempty"`
+	// Partial is set if it may read further columns, and Ambiguous if some may be those of another data store.
+	Partial   bool `json:"partial,omitzero"`
+	Ambiguous bool `json:"ambiguous,omitzero"`
+}
+
+// TestsFacet is the name of the facet of a data store whose member tests has its Tests, and reads its TestReads.
 const TestsFacet = "definedTests"
 
 // Message returns the message that reports the data store.
@@ -174,7 +185,11 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 		d.Observed = []graph.Observation{{Name: name, Partitions: s.Partitions}}
 	}
 	if s.Tests != nil {
-		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, map[string]any{"tests": s.Tests})})
+		facet := map[string]any{"tests": s.Tests}
+		if len(s.TestReads) > 0 {
+			facet["reads"] = s.TestReads
+		}
+		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, facet)})
 	}
 	d.Content.Writes = []graph.Dataset{w}
 	return d

@@ -125,7 +125,7 @@ func (p *modelSet) tableOf(m *models.Model) *table {
 	t := &table{file: m.File}
 	t.DataStore = metadata.DataStore{
 		Ref: p.ref(m.Table), Kind: string(m.Kind), Description: m.Description, Owners: m.Owners, Tags: m.Tags, Tests: []metadata.Test{},
-		Location: m.Location, Partial: !m.Complete && len(m.Columns) > 0,
+		Location: m.Location, Partial: !m.Complete && len(m.Columns) > 0, TestReads: m.TestReads,
 	}
 	switch m.Kind {
 	case models.Seed: // no task builds it, so nothing else tells it from a source

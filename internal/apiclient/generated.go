@@ -2053,6 +2053,9 @@ type ImpactAnswer struct {
 	Affected []Affected `json:"affected"`
 	// The same by owner: those for whom the most breaks first, and what has no owner last.
 	Owners []ImpactAnswerOwnersAffectedOwner `json:"owners"`
+	// The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
+	// are the present ones, also with `asOf`. Readers whom a policy restricts get only those that belong to these data stores.
+	Tests []ImpactAnswerTestsBrokenTest `json:"tests"`
 	// The flows that the scope leaves out.
 	Excluded []ImpactAnswerExcludedExcludedFlow `json:"excluded"`
 	// Whether no limit was reached and all regions responded.
@@ -2075,6 +2078,9 @@ func (v *ImpactAnswer) GetAffected() []Affected { return v.Affected }
 
 // GetOwners returns ImpactAnswer.Owners, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetOwners() []ImpactAnswerOwnersAffectedOwner { return v.Owners }
+
+// GetTests returns ImpactAnswer.Tests, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetTests() []ImpactAnswerTestsBrokenTest { return v.Tests }
 
 // GetExcluded returns ImpactAnswer.Excluded, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetExcluded() []ImpactAnswerExcludedExcludedFlow { return v.Excluded }
@@ -2142,6 +2148,28 @@ func (v *ImpactAnswerOwnersAffectedOwner) GetChanges() int { return v.Changes }
 
 // GetNodes returns ImpactAnswerOwnersAffectedOwner.Nodes, and is useful for accessing the field via an interface.
 func (v *ImpactAnswerOwnersAffectedOwner) GetNodes() []string { return v.Nodes }
+
+// ImpactAnswerTestsBrokenTest includes the requested fields of the GraphQL type BrokenTest.
+// The GraphQL type's documentation follows.
+//
+// A test of data that can no longer run after a change.
+type ImpactAnswerTestsBrokenTest struct {
+	// The name of the test.
+	Name string `json:"name"`
+	// What it reads, in words.
+	Reason string `json:"reason"`
+	// Why it may still run, or null if it certainly breaks.
+	Doubt string `json:"doubt"`
+}
+
+// GetName returns ImpactAnswerTestsBrokenTest.Name, and is useful for accessing the field via an interface.
+func (v *ImpactAnswerTestsBrokenTest) GetName() string { return v.Name }
+
+// GetReason returns ImpactAnswerTestsBrokenTest.Reason, and is useful for accessing the field via an interface.
+func (v *ImpactAnswerTestsBrokenTest) GetReason() string { return v.Reason }
+
+// GetDoubt returns ImpactAnswerTestsBrokenTest.Doubt, and is useful for accessing the field via an interface.
+func (v *ImpactAnswerTestsBrokenTest) GetDoubt() string { return v.Doubt }
 
 // ImpactCounts includes the GraphQL fields of Impact requested by the fragment ImpactCounts.
 // The GraphQL type's documentation follows.
@@ -3030,10 +3058,16 @@ func (v *LineageRun) GetOutputs() []RunData { return v.Outputs }
 // What a change breaks, and what it merely changes.
 type ListImpactImpact struct {
 	ImpactCounts `json:"-"`
+	// The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
+	// are the present ones, also with `asOf`. Readers whom a policy restricts get only those that belong to these data stores.
+	Tests []ListImpactImpactTestsBrokenTest `json:"tests"`
 	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
 	// filters of the catalog hide.
 	Affected []ListImpactImpactAffected `json:"affected"`
 }
+
+// GetTests returns ListImpactImpact.Tests, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetTests() []ListImpactImpactTestsBrokenTest { return v.Tests }
 
 // GetAffected returns ListImpactImpact.Affected, and is useful for accessing the field via an interface.
 func (v *ListImpactImpact) GetAffected() []ListImpactImpactAffected { return v.Affected }
@@ -3084,6 +3118,8 @@ func (v *ListImpactImpact) UnmarshalJSON(b []byte) error {
 }
 
 type __premarshalListImpactImpact struct {
+	Tests []ListImpactImpactTestsBrokenTest `json:"tests"`
+
 	Affected []ListImpactImpactAffected `json:"affected"`
 
 	Complete bool `json:"complete"`
@@ -3110,6 +3146,7 @@ func (v *ListImpactImpact) MarshalJSON() ([]byte, error) {
 func (v *ListImpactImpact) __premarshalJSON() (*__premarshalListImpactImpact, error) {
 	var retval __premarshalListImpactImpact
 
+	retval.Tests = v.Tests
 	retval.Affected = v.Affected
 	retval.Complete = v.ImpactCounts.Complete
 	retval.Gaps = v.ImpactCounts.Gaps
@@ -3182,6 +3219,23 @@ func (v *ListImpactImpactAffected) GetProcess() *Node { return v.Process }
 
 // GetColumns returns ListImpactImpactAffected.Columns, and is useful for accessing the field via an interface.
 func (v *ListImpactImpactAffected) GetColumns() []Node { return v.Columns }
+
+// ListImpactImpactTestsBrokenTest includes the requested fields of the GraphQL type BrokenTest.
+// The GraphQL type's documentation follows.
+//
+// A test of data that can no longer run after a change.
+type ListImpactImpactTestsBrokenTest struct {
+	// The name of the test.
+	Name string `json:"name"`
+	// Why it may still run, or null if it certainly breaks.
+	Doubt string `json:"doubt"`
+}
+
+// GetName returns ListImpactImpactTestsBrokenTest.Name, and is useful for accessing the field via an interface.
+func (v *ListImpactImpactTestsBrokenTest) GetName() string { return v.Name }
+
+// GetDoubt returns ListImpactImpactTestsBrokenTest.Doubt, and is useful for accessing the field via an interface.
+func (v *ListImpactImpactTestsBrokenTest) GetDoubt() string { return v.Doubt }
 
 // ListImpactResponse is returned by ListImpact on success.
 type ListImpactResponse struct {
@@ -10370,7 +10424,7 @@ query Describe ($of: NodeRef!) {
 				kind
 				column
 			}
-			columns(first: 10000) {
+			columns(first: 10000, nested: true) {
 				totalCount
 				nodes {
 					path
@@ -11129,6 +11183,11 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 			breaks
 			changes
 			nodes
+		}
+		tests {
+			name
+			reason
+			doubt
 		}
 		excluded {
 			from {
@@ -11983,6 +12042,10 @@ const ListImpact_Operation = `
 query ListImpact ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
 	impact(of: $of, change: $change, to: $to, limit: $limit) {
 		... ImpactCounts
+		tests {
+			name
+			doubt
+		}
 		affected {
 			node {
 				__typename

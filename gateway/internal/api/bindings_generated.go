@@ -291,6 +291,12 @@ var objectBindings = []executor.Object{
 		{Name: "unknownWindow", Go: "UnknownWindow"},
 		{Name: "doubt", Go: "Doubt"},
 	}},
+	{Name: "BrokenTest", Go: (*brokenTest)(nil), Fields: []executor.Field{
+		{Name: "name", Go: "Name"},
+		{Name: "dataStore", Go: "DataStore"},
+		{Name: "reason", Go: "Reason"},
+		{Name: "doubt", Go: "Doubt"},
+	}},
 	{Name: "BrowseConnection", Go: (*connection[*BrowseEntry])(nil), Fields: []executor.Field{
 		{Name: "nodes", Go: "Nodes"},
 		{Name: "edges", Go: (*connection[*BrowseEntry]).Edges},
@@ -468,7 +474,7 @@ var objectBindings = []executor.Object{
 		{Name: "tests", Go: (*dataStore).Tests},
 		{Name: "aliases", Go: (*dataStore).Aliases},
 		{Name: "columnTags", Go: (*dataStore).ColumnTags},
-		{Name: "columns", Go: (*dataStore).Columns, Args: []string{"first", "after"}},
+		{Name: "columns", Go: (*dataStore).Columns, Args: []string{"first", "after", "nested"}},
 		{Name: "partitions", Go: (*dataStore).Partitions, Args: []string{"first", "after"}},
 		{Name: "producers", Go: (*dataStore).Producers},
 		{Name: "consumers", Go: (*dataStore).Consumers},
@@ -680,6 +686,7 @@ var objectBindings = []executor.Object{
 		{Name: "root", Go: "Root"},
 		{Name: "affected", Go: (*impact).Affected},
 		{Name: "owners", Go: (*impact).Owners},
+		{Name: "tests", Go: "Tests"},
 		{Name: "excluded", Go: "Excluded"},
 		{Name: "complete", Go: "Complete"},
 		{Name: "doubts", Go: "Doubts"},
@@ -2328,6 +2335,11 @@ type DataStore implements Node {
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
+    """
+    Whether to add all fields that a source declares within the columns, such as those in the type ` + "`" + `struct<email:string>` + "`" + `. Each
+    column is then followed by its fields.
+    """
+    nested: Boolean! = false
   ): ColumnConnection! @filtered @cost(times: "or(first, 100)")
   "The partitions of the data store, in descending order of their names."
   partitions(
@@ -2927,6 +2939,11 @@ type Impact {
   affected: [Affected!]! @filtered
   "The same by owner: those for whom the most breaks first, and what has no owner last."
   owners: [AffectedOwner!]! @filtered
+  """
+  The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
+  are the present ones, also with ` + "`" + `asOf` + "`" + `. Readers whom a policy restricts get only those that belong to these data stores.
+  """
+  tests: [BrokenTest!]! @filtered
   "The flows that the scope leaves out."
   excluded: [ExcludedFlow!]! @filtered
   "Whether no limit was reached and all regions responded."
@@ -2939,6 +2956,18 @@ type Impact {
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
+}
+
+"A test of data that can no longer run after a change."
+type BrokenTest {
+  "The name of the test."
+  name: String! @filtered
+  "The data store that is gone, or that loses a column which the test needs."
+  dataStore: ID! @filtered
+  "What it reads, in words."
+  reason: String! @filtered
+  "Why it may still run, or null if it certainly breaks."
+  doubt: String @filtered
 }
 
 "A node that a change affects."

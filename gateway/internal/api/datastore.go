@@ -69,20 +69,20 @@ func (d dataStore) Partitions(first *int, after *string) (*PartitionConnection, 
 }
 
 // Columns implements the GraphQL field DataStore.columns.
-func (d dataStore) Columns(first *int, after *string, nested *bool) (*ColumnConnection, error) {
+func (d dataStore) Columns(first *int, after *string, nested bool) (*ColumnConnection, error) {
 	p, err := newPage("columns", first, after, defaultColumns)
 	if err != nil {
 		return nil, err
 	}
 	// The pages of all data stores of a list form one list of columns.
-	r, err := d.list.relate("columns "+p.String()+strconv.FormatBool(deref(nested)), func(r *relatedNodes) error {
-		r.nodeList = d.list.columnsOn(p, deref(nested))
+	r, err := d.list.relate("columns "+p.String()+strconv.FormatBool(nested), func(r *relatedNodes) error {
+		r.nodeList = d.list.columnsOn(p, nested)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	all := listedColumns(d.Node, deref(nested))
+	all := listedColumns(d.Node, nested)
 	total := len(all)
 	c, _ := newConnection[*column](p, all, fieldPath)
 	c.TotalCount = &total

@@ -80,6 +80,7 @@ models:
   Impact: {model: headwater/gateway/internal/api.impact}
   Affected: {model: headwater/gateway/internal/api.affectedNode}
   AffectedOwner: {model: headwater/gateway/internal/api.affectedOwner}
+  BrokenTest: {model: headwater/gateway/internal/api.brokenTest}
   ExcludedFlow: {model: headwater/gateway/internal/api.excludedFlow}
   Backfill: {model: headwater/gateway/internal/api.backfillPlan}
   BackfillStep: {model: headwater/gateway/internal/api.backfillStep}

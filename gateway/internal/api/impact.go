@@ -25,6 +25,7 @@ const (
 // An impact implements the GraphQL type Impact.
 type impact struct {
 	Root      node
+	Tests     []*brokenTest
 	Excluded  []*excludedFlow
 	Complete  bool
 	Doubts    []*Doubt
@@ -188,6 +189,13 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 	m.Root, m.Excluded = others.typed(root), []*excludedFlow{}
 	for _, x := range m.result.Excluded {
 		m.Excluded = append(m.Excluded, &excludedFlow{others.typed(x.From), others.typed(x.To), x.Reason})
+	}
+	if sel.has("tests") {
+		gaps, err := m.loadTests(ctx, v)
+		if err != nil {
+			return nil, err
+		}
+		l.gaps = append(l.gaps, gaps...)
 	}
 	if each.has("lastRunAt", "doubt") {
 		if err := m.dependOnLastRuns(ctx, s, v); err != nil {

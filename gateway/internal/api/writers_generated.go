@@ -242,6 +242,28 @@ func backfillStepField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field BackfillStep." + f.Name) // unreachable: such a query is invalid
 }
 
+var brokenTestImplementors = []string{"BrokenTest"}
+
+// newBrokenTestWriter returns a writer of the selected fields of BrokenTest.
+func newBrokenTestWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*brokenTest] {
+	return newObjectWriter(ctx, selected, brokenTestImplementors, brokenTestField)
+}
+
+// brokenTestField returns the writer of one selected field of BrokenTest.
+func brokenTestField(ctx context.Context, f graphql.CollectedField) fieldWriter[*brokenTest] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *brokenTest) { w.string(v.Name) }
+	case "dataStore":
+		return func(w *jsonWriter, v *brokenTest) { w.id(v.DataStore) }
+	case "reason":
+		return func(w *jsonWriter, v *brokenTest) { w.string(v.Reason) }
+	case "doubt":
+		return func(w *jsonWriter, v *brokenTest) { w.optionalString(v.Doubt) }
+	}
+	panic("no field BrokenTest." + f.Name) // unreachable: such a query is invalid
+}
+
 var browseConnectionImplementors = []string{"BrowseConnection"}
 
 // newBrowseConnectionWriter returns a writer of the selected fields of BrowseConnection.
@@ -584,7 +606,7 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 			if err != nil {
 				return none, err
 			}
-			return v.Columns(args["first"].(*int), args["after"].(*string))
+			return v.Columns(args["first"].(*int), args["after"].(*string), args["nested"].(bool))
 		}, newColumnConnectionWriter(ctx, f.Selections).write)
 	case "partitions":
 		args, err := ParseArguments(ctx, "DataStore.partitions", f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
@@ -1038,6 +1060,8 @@ func impactField(ctx context.Context, f graphql.CollectedField) fieldWriter[*imp
 		return writeField(f, (*impact).affected, eachOf(newAffectedWriter(ctx, f.Selections).write))
 	case "owners":
 		return writeField(f, (*impact).Owners, each(newAffectedOwnerWriter(ctx, f.Selections).write))
+	case "tests":
+		return writeField(f, func(v *impact) []*brokenTest { return v.Tests }, each(newBrokenTestWriter(ctx, f.Selections).write))
 	case "excluded":
 		return writeField(f, func(v *impact) []*excludedFlow { return v.Excluded }, each(newExcludedFlowWriter(ctx, f.Selections).write))
 	case "complete":

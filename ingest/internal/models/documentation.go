@@ -14,6 +14,7 @@ func (m *Model) AddDocumentation(source *Model) {
 	if len(m.Owners) == 0 {
 		m.Owners = source.Owners
 	}
+	m.TestReads = slices.Concat(m.TestReads, source.TestReads)
 	for _, test := range source.Tests {
 		if !slices.Contains(m.Tests, test) {
 			m.Tests = append(slices.Clip(m.Tests), test)

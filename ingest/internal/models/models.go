@@ -2,6 +2,8 @@
 // rows become a table. A reader of such a project only fills these types. Scans and loads make lineage of them.
 package models
 
+import "headwater/ingest/metadata"
+
 // A Project has what a tool would build.
 type Project struct {
 	// Tool is dbt, sqlmesh or dataform. It becomes the type of the tasks.
@@ -60,6 +62,8 @@ type Model struct {
 	// Added are the columns that the tool adds to those of the query.
 	Added []string
 	Tests []Test
+	// TestReads has what tests need of it, also those of other tables.
+	TestReads []metadata.TestRead
 	// Checks read the columns that its tests and settings need.
 	Checks []Check
 	// Settings say how the table is built, such as its unique_key. They become the tags of its job.

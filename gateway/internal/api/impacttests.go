@@ -1,0 +1,24 @@
+package api
+
+import (
+	"context"
+
+	"headwater/graph/view"
+)
+
+// A brokenTest implements the GraphQL type BrokenTest.
+type brokenTest struct {
+	Name, Reason string
+	DataStore    NodeID
+	Doubt        *string
+}
+
+// loadTests finds the tests that break.
+func (m *impact) loadTests(ctx context.Context, v *sharedView) ([]view.Gap, error) {
+	tests, gaps, err := m.result.BrokenTests(ctx, v.View)
+	m.Tests = []*brokenTest{}
+	for _, t := range tests {
+		m.Tests = append(m.Tests, &brokenTest{t.Name, t.Reason, NodeID{t.Store, m.asOf}, optional(t.Doubt)})
+	}
+	return gaps, err
+}
