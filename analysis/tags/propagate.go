@@ -59,7 +59,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 	x := &Index{
 		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
-		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{},
+		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{}, outers: map[graph.ID][]graph.ID{},
 	}
 	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit}
 	rules := &Matcher{Rules: q.Config.Rules}
@@ -192,6 +192,7 @@ func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
 			return nil
 		}
 		x.marks[a.node], x.size = append(x.marks[a.node], a.Mark), x.size+1
+		p.addOuters(a.node)
 		if d, _ := x.Config.Definition(a.Name); !d.Stays {
 			frontier, stores = append(frontier, a), append(stores, a.node.Base())
 		}
