@@ -45,6 +45,20 @@ func (p *propagation) addTaggedFields(n *view.Node) {
 	}
 }
 
+// mayNest reports whether a node may be a field or have fields.
+func (p *propagation) mayNest(id graph.ID) bool {
+	return p.stores[id.Base()].nested || p.index.fields[id] != ""
+}
+
+// addOuters adds a node to Index.outers if it is a field.
+func (p *propagation) addOuters(id graph.ID) {
+	if x := p.index; p.mayNest(id) && x.outers[id] == nil {
+		for outer := range fieldpath.Outers(p.stores[id.Base()].pathOf(id)) {
+			x.outers[id] = append(x.outers[id], id.Column(outer))
+		}
+	}
+}
+
 // A columnPath is a column with its path in the usual spelling.
 type columnPath struct {
 	id   graph.ID
@@ -71,7 +85,7 @@ func (s *store) columnsFrom(prefix string) []columnPath {
 
 // passOnNested sends the mark of a column along the flows of its fields, and of the columns that contain it.
 func (p *propagation) passOnNested(a *arrival, s *store) {
-	if !s.nested && p.index.fields[a.node] == "" {
+	if !p.mayNest(a.node) {
 		return
 	}
 	own := columntype.Path(s.pathOf(a.node))
