@@ -125,7 +125,7 @@ func (j judge) reached(t *testing.T, from, direction string) (names []string) {
 	var answer struct{ Nodes []struct{ Node apiclient.Node } }
 	j.command(t, &answer, "lineage", from, direction, "--values-only", "--depth", "20")
 	for _, n := range answer.Nodes {
-		names = append(names, modelOf(n.Node))
+		names = append(names, modelOf(n.Node)+"#"+n.Node.Path)
 	}
 	return names
 }

@@ -149,7 +149,7 @@ func (f *fromBuilder) bindGenerated(
 	case slices.Contains(generatedNames[name], "col"): // it may explode a map
 		entry := r.wholeColumn(c)
 		hidden = []outputColumn{{name: "key", col: entry}, {name: "value", col: entry}}
-	case list == nil && alias.Name.Text != "" && !isInline(call):
+	case list == nil && (alias.Name.Text != "" || ordinality || offset.Text != "") && !isInline(call):
 		list = []outputColumn{own}
 	case list == nil || name == "UNNEST":
 		hidden = []outputColumn{own}
