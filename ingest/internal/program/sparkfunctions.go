@@ -84,7 +84,7 @@ var sqlNames = split(map[string]string{
 
 // resultNames has the names of the columns of functions that are not named after their arguments.
 var resultNames = split(map[string]string{
-	"explode explode_outer": "col", "posexplode posexplode_outer": "pos col", "window": "window", "session_window": "session_window",
+	"window": "window", "session_window": "session_window",
 })
 
 // sparkFunction returns the column that one of pyspark.sql.functions makes.
