@@ -23,7 +23,8 @@ func TestNestedLineageAgreesWithDuckDB(t *testing.T) {
 	judgePipelines(t, "duckdb", longtest.Sizes(200, 10, 3), func(steps []sqlproject.Step) map[string]string {
 		result := sqlproject.Run(t, steps)
 		if len(result.Errors) > 0 {
-			t.Fatal(result.Errors)
+			failed := steps[slices.IndexFunc(steps, func(s sqlproject.Step) bool { return result.Errors[s.Name] != "" })]
+			t.Fatal(failed, result.Errors[failed.Name])
 		}
 		return result.Output
 	})
@@ -83,7 +84,7 @@ func judgePipelines(t *testing.T, dialect string, n int, engine func([]sqlprojec
 	var down, up agreement
 	for _, p := range pipelines {
 		values := leafValues{}
-		for _, job := range append([]sqlproject.Step{p.Source}, p.Jobs...) {
+		for _, job := range append([]sqlproject.Step{p.Source, p.Reader}, p.Jobs...) {
 			definition := task.Task{Namespace: sqlproject.Jobs, ID: job.Name, SQL: job.SQL, Dialect: dialect,
 				Database: task.Database{Namespace: sqlproject.Namespace, Schema: sqlproject.Schema}}
 			post(t, j.url, "["+string(definition.Message())+"]")
@@ -122,9 +123,13 @@ func judgePipelines(t *testing.T, dialect string, n int, engine func([]sqlprojec
 
 // reached returns the columns and fields that have the values of another, or give them to it, as table#path.
 func (j judge) reached(t *testing.T, from, direction string) (names []string) {
-	var answer struct{ Nodes []struct{ Node apiclient.Node } }
+	var answer struct {
+		Lineage struct {
+			Nodes []struct{ Node apiclient.Node }
+		}
+	}
 	j.command(t, &answer, "lineage", from, direction, "--values-only", "--depth", "20")
-	for _, n := range answer.Nodes {
+	for _, n := range answer.Lineage.Nodes {
 		names = append(names, modelOf(n.Node)+"#"+n.Node.Path)
 	}
 	return names

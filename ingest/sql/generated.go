@@ -86,7 +86,12 @@ func (r *resolver) generatedItems(it *syntax.SelectItem, c int32) []outputColumn
 		return r.expandFields(c, it, nil)
 	case name == "JSON_TUPLE", name == "STACK", strings.HasSuffix(strings.TrimSuffix(name, "_OUTER"), "EXPLODE") &&
 		(r.rules.name == "hive" || r.rules.name == "spark" || r.rules.name == "ansi"):
-		return r.generatedColumns(call, c)
+		list := r.generatedColumns(call, c)
+		if last := len(list) - 1; last >= 0 && list[last].name == "col" && r.explodesMap(call, c) {
+			entry := r.wholeColumn(c)
+			return append(list[:last], outputColumn{name: "key", col: entry}, outputColumn{name: "value", col: entry})
+		}
+		return list
 	}
 	return nil
 }
@@ -122,7 +127,7 @@ func (f *fromBuilder) bindGenerated(
 	r, name := f.r, strings.ToUpper(call.Func)
 	c := f.generatorColumn(call)
 	node := r.columns[c].node
-	if name == "FLATTEN" && r.readsKeyOf(alias.Name.Text) {
+	if name == "FLATTEN" && r.refersTo(alias.Name.Text, "key", call) { // its input is no array
 		c = r.wholeColumn(c)
 	}
 	names, position := alias.Columns, "ordinality"
@@ -173,17 +178,33 @@ func (f *fromBuilder) bindGenerated(
 	return node
 }
 
-// readsKeyOf reports whether the statement uses the column KEY of a FLATTEN, whose input is then no array.
-func (r *resolver) readsKeyOf(alias string) (found bool) {
+// explodesMap reports whether a generator with the result c takes a map. If the type is not known, that shows in the
+// names by which the statement refers to its columns.
+func (r *resolver) explodesMap(call *syntax.Call, c int32) bool {
+	if s := r.columns[c].shape; s != nil {
+		return s.is(isEntry)
+	}
+	return isRef(first(call.Args)) && r.refersTo("", "key", call) && !r.refersTo("", "col", call)
+}
+
+// refersTo reports whether the statement names a column outside of a call, without a qualifier or with an alias.
+func (r *resolver) refersTo(alias, column string, call *syntax.Call) (found bool) {
 	if r.current == nil {
 		return false
 	}
 	syntax.Inspect(r.current.Tree, func(n syntax.Node) bool {
 		r.steps += 10 // a visit takes as long as several steps
-		if ref, ok := n.(*syntax.Ref); ok && strings.EqualFold(lastPart(ref.Name), "key") {
-			found = found || len(ref.Parts) == 1 || strings.EqualFold(ref.Parts[0].Text, alias)
+		switch x := n.(type) {
+		case *syntax.Select:
+			// The other items of the same list cannot see its columns.
+			return !slices.ContainsFunc(x.Items, func(it syntax.SelectItem) bool { return it.Expr == syntax.Expr(call) })
+		case *syntax.Ref:
+			for i, part := range x.Parts[:min(len(x.Parts), 2)] {
+				isVisible := i == 0 || alias == "" || strings.EqualFold(x.Parts[0].Text, alias)
+				found = found || isVisible && strings.EqualFold(part.Text, column)
+			}
 		}
-		return !found
+		return !found && n != syntax.Node(call)
 	})
 	return found
 }

@@ -255,7 +255,8 @@ func (e evaluator) element(x *syntax.Call, name string) nested {
 	}
 	switch {
 	case v.shape.isMap() || name == "FLATTEN" && v.shape.isObject():
-		return e.whole(v)
+		v = e.whole(v)
+		v.shape = &shape{flags: isEntry}
 	case name == "UNNEST" && v.shape.isObject():
 		v.shape = v.shape.with(isUnnested)
 	}

@@ -39,6 +39,7 @@ const (
 	isListed                          // it is from a Catalog, which does not show arrays and may lack fields
 	isStored                          // the value is read from a table
 	isUnnested                        // DuckDB's unnest makes a column of each field
+	isEntry                           // a generator has taken the value from a map
 	hasOthers                         // a struct has fields that are not known
 )
 

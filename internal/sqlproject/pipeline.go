@@ -16,6 +16,8 @@ type Pipeline struct {
 	Rows   string
 	// Fields are the dotted paths of the innermost values of the source.
 	Fields []string
+	// Reader is a job beside the chain that reads all Fields. It names the keys, which no type declares.
+	Reader Step
 	// Jobs each create the table that they are named after. The last table has no nested column.
 	Jobs []Step
 }
@@ -66,6 +68,8 @@ func GeneratePipeline(seed int, dialect string) Pipeline {
 		rows = append(rows, fmt.Sprintf("(%d, %s)", id, values))
 	}
 	p.Rows = "INSERT INTO " + table + " VALUES " + strings.Join(rows, ", ")
+	all, _ := selectTerms(w.readAll(columns), table)
+	p.Reader = Step{table + "_all", "CREATE TABLE " + table + "_all AS " + all}
 
 	for i, n := 1, 3+w.IntN(3); i <= n; i++ {
 		var query, before, with string
@@ -191,7 +195,7 @@ func (w pipelineWriter) read(t, field term) term {
 	case structForm:
 		format = w.either("(%s).%s;%s['%s'];struct_extract(%s, '%s')", "%s.%s;%s['%s']")
 	case arrayForm:
-		format = w.either("(%s[1]).%s;list_transform(%s, x -> x.%s)[1]",
+		format = w.either("(%s[1]).%s;list_transform(%s, lambda x: x.%s)[1]",
 			"%s[0].%s;element_at(%s, 1).%s;transform(%s, x -> x.%s)[0]")
 	case mapForm:
 		format = w.either("%s['%s'];map_extract(%s, '%s')[1]", "%s['%s'];element_at(%s, '%s')")

@@ -169,6 +169,7 @@ func (w *writer) item(b *block, line int, c *Column) string {
 		if s, path := w.locate(b, c.ref); len(path) == 1 && (s == nil || len(b.sources) == 1) {
 			text = starMark
 		}
+	case c.isUnnamedGenerator():
 	case len(names) > 1:
 		text += " AS (" + quoteAll(names, ", ") + ")"
 	case c.ref == nil || text != Quote(names[0]) && !strings.HasSuffix(text, "."+Quote(names[0])):

@@ -200,6 +200,18 @@ func (c *Column) HasAlias() bool { return c.names != nil }
 // IsStar reports whether it expands to several columns.
 func (c *Column) IsStar() bool { return c.ref != nil && c.ref.path[len(c.ref.path)-1] == "*" }
 
+// generatorCall matches the start of a call whose columns depend on the number or the types of its arguments.
+var generatorCall = regexp.MustCompile(`(?i)^((inline|explode|posexplode)(_outer)?|json_tuple|stack)\s*\(`)
+
+// isUnnamedGenerator reports whether only the analysis of the query can name its columns.
+func (c *Column) isUnnamedGenerator() bool {
+	if c.names != nil || len(c.parts) == 0 {
+		return false
+	}
+	start, _ := c.parts[0].(string)
+	return generatorCall.MatchString(start)
+}
+
 // Names returns the names that the column has in a frame.
 func (c *Column) Names() []string {
 	switch {

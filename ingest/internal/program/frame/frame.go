@@ -231,7 +231,7 @@ func (f *Frame) findColumns(known Catalog) (names []string) {
 		return f.names
 	case selectOp, groupOp:
 		for _, c := range slices.Concat(f.keys, f.items) {
-			if c.IsStar() {
+			if c.IsStar() || c.isUnnamedGenerator() {
 				return known(f)
 			}
 			names = append(names, c.Names()...)

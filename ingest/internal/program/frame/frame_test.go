@@ -36,6 +36,8 @@ func TestSelect(t *testing.T) {
 			"WITH step AS (SELECT DISTINCT * FROM db.x) SELECT * FROM step UNION ALL SELECT * FROM step"},
 		{"a query has its views", Query(2, "with w as (select 1) select * from v, w -- end", []View{{"v", x}}),
 			"WITH v AS (SELECT * FROM db.x) SELECT * FROM (with w as (select 1) select * from v, w -- end )"},
+		{"a generator names its columns", x.Select(2, []*Column{Call("inline", Named("a")), Parse("json_tuple(j, 'k')")}),
+			"SELECT inline(a), json_tuple(j, 'k') FROM db.x"},
 		{"names and strings are quoted", x.Select(2, []*Column{Ref(nil, "`a.b`.order"), Operand(String(`it's`)).As("a`b")}),
 			"SELECT `a.b`.`order`, 'it\\'s' AS `a``b` FROM db.x"},
 	} {
