@@ -163,7 +163,7 @@ func (s *search) markChanged(task graph.ID, f *finding) {
 func (s *search) passedReason(column string) string {
 	copies := "selects * from %t"
 	if fieldpath.IsNested(column) {
-		copies = "copies it from %t"
+		copies = "copies a column of %t"
 	}
 	switch s.Change {
 	case Drop:

@@ -21,12 +21,15 @@ var layout = map[string][]string{
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
 	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec", "internal/columntype"},
-	"graph/view":  {"graph", "graph/plan", "internal/columntype"},
-	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
+	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
+	"graph/walk":  {"internal/fieldpath", "internal/jobstate", "graph", "graph/view"},
+
+	// The paths of nested fields.
+	"internal/fieldpath": {"graph"},
 
 	// Store engines.
-	"graph/topology": {"graph", "graph/plan", "graph/view"},
-	"graph/pebble":   {"graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
+	"graph/topology": {"internal/fieldpath", "graph", "graph/plan", "graph/view"},
+	"graph/pebble":   {"internal/fieldpath", "graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
 	// Databases on disk, for the graph and for the log.
 	"graph/pebble/disk": {},
 	"graph/nebula":      {"graph", "graph/pebble", "graph/plan", "graph/view", "internal/retry"},
@@ -45,7 +48,7 @@ var layout = map[string][]string{
 	"ingest/trace":       {"internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
-	"ingest/derive":      {"internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
+	"ingest/derive":      {"internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
@@ -90,7 +93,7 @@ var layout = map[string][]string{
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
 	"ingest/audit":     {"internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
-	"ingest/temporary": {"graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
+	"ingest/temporary": {"internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
@@ -106,8 +109,8 @@ var layout = map[string][]string{
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
 	// What a change affects, and what must run again.
-	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
-	"analysis/affected": {"internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
+	"analysis/script":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
+	"analysis/affected": {"internal/fieldpath", "internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/backfill": {"internal/jobstate", "internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
@@ -142,7 +145,7 @@ var layout = map[string][]string{
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
-	"analysis/tags":   {"analysis/report", "graph", "graph/plan", "graph/view"},
+	"analysis/tags":   {"internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
 	"gateway/tagging": {"internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
 
 	// Searches by words.
@@ -164,7 +167,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
+	"region":                    {"internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
 	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
@@ -200,17 +203,17 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
+	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/remote"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
-	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
+	"gateway/policy":       {"internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
+	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.

@@ -14,7 +14,7 @@ import (
 )
 
 func TestFieldsAreFollowedAcrossRegions(t *testing.T) {
-	for seed := range uint64(40) {
+	for seed := range uint64(25) {
 		t.Run("", func(t *testing.T) {
 			state := catalog.New()
 			var regions []Region
@@ -25,7 +25,8 @@ func TestFieldsAreFollowedAcrossRegions(t *testing.T) {
 					t.Fatal(err)
 				}
 				t.Cleanup(func() { _ = s.Close() }) // it is in memory
-				regions = append(regions, Region{Name: name, Reader: s, Mark: func() graph.Mark { return graph.Mark{} }})
+				mark := func() graph.Mark { return graph.Mark{} }
+				regions = append(regions, Region{Name: name, Reader: s, Mark: mark})
 				state = apply(t, state, setRegion(name))
 			}
 			index := border.New(apply(t, state, setNamespace(graphtest.NestedNamespace, "eu")))

@@ -42,6 +42,8 @@ type relative struct {
 	column, of graph.ID
 	// outer is the column's path if it contains the node, whose own is path.
 	outer, path string
+	// isField is set if the column lies within the node.
+	isField bool
 }
 
 // load reads the columns of the data stores of some nodes, unless that has been done.
@@ -139,7 +141,7 @@ func (c *Containment) relatives(ctx context.Context, v View, columns []graph.ID)
 		}
 		for outer := range fieldpath.Outers(path) {
 			if s.lists(outer) {
-				found = append(found, relative{id.Column(outer), id, outer, path})
+				found = append(found, relative{column: id.Column(outer), of: id, outer: outer, path: path})
 			}
 		}
 		found = s.appendFields(found, id, path)
@@ -152,7 +154,7 @@ func (s *storePaths) appendFields(found []relative, id graph.ID, path string) []
 	prefix := strings.ToLower(path) + "."
 	i, _ := slices.BinarySearch(s.listed, prefix)
 	for ; i < len(s.listed) && strings.HasPrefix(s.listed[i], prefix); i++ {
-		found = append(found, relative{column: id.Column(s.listed[i]), of: id})
+		found = append(found, relative{column: id.Column(s.listed[i]), of: id, isField: true})
 	}
 	return found
 }
@@ -203,7 +205,10 @@ func (c *Containment) nestedFlows(
 	for i, r := range relatives {
 		ids[i] = r.column
 	}
-	stored := map[graph.ID][]Flow{}
+	stored, wanted := map[graph.ID][]Flow{}, cmp.Or(q.Kinds, graph.AllKinds)
+	if q.Kinds&graph.Transformation != 0 { // see appendFlow
+		q.Kinds |= graph.Identity
+	}
 	gaps, err := v.Flows(ctx, graph.SortedSet(ids), q, func(batch []Flow) error {
 		for _, f := range batch {
 			stored[f.From] = append(stored[f.From], f)
@@ -231,7 +236,7 @@ func (c *Containment) nestedFlows(
 	defer c.mu.Unlock()
 	for _, r := range relatives {
 		for _, f := range stored[r.column] {
-			flows = c.appendFlow(flows, r, f, q.Kinds)
+			flows = c.appendFlow(flows, r, f, wanted)
 		}
 	}
 	for _, id := range read {
@@ -253,13 +258,21 @@ func (c *Containment) appendFlow(flows []Flow, r relative, f Flow, wanted graph.
 	if r.column != r.of {
 		f.Stored, f.From = StoredEnds{f.From.ColumnHash(), f.To.ColumnHash()}, r.of
 	}
+	if r.isField { // a copy of a field is no copy of its column
+		if f.Kinds&graph.Identity != 0 {
+			f.Kinds |= graph.Transformation
+		}
+		f.Kinds &^= graph.Identity | graph.FieldsKept
+	}
+	if f.Kinds != 0 && f.Kinds&wanted == 0 {
+		return flows
+	}
 	if !r.isCarriedBy(&f) || c.pathOf(f.To) == "" {
 		return append(flows, f)
 	}
 
 	// A condition on a value that is also copied is a test for NULL, as in COALESCE. Any other use concerns all fields.
 	const ofCopy = graph.DirectKinds | graph.Conditional | graph.FieldsKept
-	wanted = cmp.Or(wanted, graph.AllKinds)
 	whole := f
 	whole.Kinds, f.Kinds = f.Kinds&^ofCopy, f.Kinds&ofCopy
 	if whole.Kinds&wanted != 0 {

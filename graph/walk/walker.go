@@ -34,9 +34,9 @@ type walker struct {
 	options  WalkOptions
 	level    int
 	firstHop bool // set while the seeds are expanded
-	// outputs has the seeds if the first hop follows only the flows of one process. Where the walk comes back to one, or
-	// to its columns, all of their flows count: returned has those that it has come back to, and again those that wait
-	// for the next level.
+	// outputs has the seeds if the first hop follows only the flows of one process. Where the walk comes back to one,
+	// or to its columns, all of their flows count: returned has those that it has come back to, and again those that
+	// wait for the next level.
 	outputs, returned map[view.Handle]bool
 	again             []view.Handle
 	// updated has the seeds that the process also reads, and tasks the processes whose flows count as its own.

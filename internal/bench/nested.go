@@ -46,7 +46,8 @@ func (r *suite) nested(ctx context.Context) (err error) {
 			return err
 		}
 		r.check(plain > 0 && wide <= 2*plain, "at most twice as many",
-			"%d copies: %d flows for a struct of %d fields, %d for a plain column", nestedCopies, wide, nestedFields, plain)
+			"%d copies: %d flows for a struct of %d fields, %d for a plain column",
+			nestedCopies, wide, nestedFields, plain)
 
 		after, err := s.View(ctx, view.At{})
 		if err != nil {
@@ -74,7 +75,8 @@ func addCopies(ctx context.Context, s *pebble.Store, prefix, typ string) (int, e
 		job := graph.Name{Kind: graph.ProcessKind, Region: region, Namespace: prefix, Name: fmt.Sprint(i)}
 		content, _ := deriver.Content(job, &graph.Content{SQL: script, Dialect: "spark"},
 			func(graph.Name) ([]string, bool) { return schema, true }, nil)
-		planned, err := plan.LoadAndPlan(ctx, s, state, &graph.Delta{Subject: job, Origin: "task", Time: 1, Content: *content})
+		d := graph.Delta{Subject: job, Origin: "task", Time: 1, Content: *content}
+		planned, err := plan.LoadAndPlan(ctx, s, state, &d)
 		if err != nil {
 			return 0, err
 		}
@@ -88,9 +90,10 @@ func addCopies(ctx context.Context, s *pebble.Store, prefix, typ string) (int, e
 
 // walkField follows one field through all copies.
 func (r *suite) walkField(ctx context.Context, v view.View) error {
-	field := graph.Name{Kind: graph.DataStoreKind, Region: region, Namespace: "lake", Name: "wide0", Column: "packed.f7"}
+	field := graph.Name{Kind: graph.DataStoreKind, Region: region, Namespace: "lake", Name: "wide0"}.Of("packed.f7")
 	began := time.Now()
-	a, err := walk.Lineage(ctx, v, walk.LineageQuery{Root: field.ID(), Granularity: graph.Columns, Depth: walk.Unlimited})
+	q := walk.LineageQuery{Root: field.ID(), Granularity: graph.Columns, Depth: walk.Unlimited}
+	a, err := walk.Lineage(ctx, v, q)
 	if err == nil {
 		r.check(len(a.Edges) == nestedCopies, "all", "a field is followed through %d copies in %s", len(a.Edges),
 			time.Since(began).Round(time.Microsecond))

@@ -94,7 +94,6 @@ func (s *impliedSearch) step(ctx context.Context, copies []columnCopy) (next []c
 		byColumn[c.at] = append(byColumn[c.at], c)
 	}
 	ids := slices.SortedFunc(maps.Keys(byColumn), graph.ID.Compare)
-	inner := map[graph.ID][]graph.ID{} // the copies that contain each known field
 	gaps, err := s.view.Nodes(ctx, basesOf(ids), view.WantColumns, func(n view.Node) error {
 		for i, f := range slices.Concat(n.Facts.Columns, n.Fields) {
 			for outer := range fieldpath.Outers(f.Path) {
@@ -102,7 +101,7 @@ func (s *impliedSearch) step(ctx context.Context, copies []columnCopy) (next []c
 					field := columnCopy{n.ID.Column(f.Path), c.store, c.path + f.Path[len(outer):]}
 					s.match(field)
 					if i < len(n.Facts.Columns) { // it may have flows of its own
-						next, inner[field.at] = s.add(next, field), append(inner[field.at], c.at)
+						next = s.add(next, field)
 					}
 				}
 			}
@@ -118,8 +117,7 @@ func (s *impliedSearch) step(ctx context.Context, copies []columnCopy) (next []c
 		q := view.FlowQuery{Layer: graph.ColumnLayer, Dir: dir, Fields: true, FromDeleted: true}
 		gaps, err = s.view.Flows(ctx, ids, q, func(flows []view.Flow) error {
 			for _, f := range flows {
-				stored, _ := f.Stored.Of(f.From, f.To)
-				if !f.To.IsColumn() || !f.Kinds.KeepsFields() || f.Coarse || slices.Contains(inner[stored], f.From) {
+				if !f.To.IsColumn() || !f.Kinds.KeepsFields() || f.Coarse {
 					continue
 				}
 				for _, c := range byColumn[f.From] {
