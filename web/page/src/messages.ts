@@ -440,6 +440,8 @@ const messages = {
   due: ['Due', '期限', '应到时间'],
   link: ['Link', 'リンク', '链接'],
   type: ['Type', '型', '类型'],
+  brokenTests: ['Tests that break', '実行できなくなるテスト', '将无法运行的测试'],
+  fieldsOf: ['Fields of {0}', '{0} のフィールド', '{0} 的子字段'],
   filterColumns: ['Filter the columns', 'カラムを絞り込む', '筛选字段'],
   tests: ['Tests', 'テスト', '测试'],
   testsOfTable: ['Tests of the table:', 'テーブルのテスト：', '表级测试：'],

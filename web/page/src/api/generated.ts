@@ -959,7 +959,7 @@ export type AffectedQuery = { impact: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      , process: { name: string, owners: Array<string> } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, excluded: Array<{ reason: string, from:
+      , process: { name: string, owners: Array<string> } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number, nodes: Array<string> }>, tests: Array<{ name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
         | { name: string }
@@ -1875,7 +1875,7 @@ export const ColumnsDocument = new TypedDocumentString(`
         kind
         column
       }
-      columns(first: 10000) {
+      columns(first: 10000, nested: true) {
         totalCount
         nodes {
           id
@@ -3015,6 +3015,11 @@ export const AffectedDocument = new TypedDocumentString(`
       changes
       nodes
     }
+    tests {
+      name
+      reason
+      doubt
+    }
     excluded {
       from {
         name
@@ -3651,7 +3656,7 @@ export const DetailsDocument = new TypedDocumentString(`
   node(of: $of) {
     ...NodeDetails
     ... on DataStore {
-      columns(first: 1000) {
+      columns(first: 10000, nested: true) {
         totalCount
         nodes {
           id

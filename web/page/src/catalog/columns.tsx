@@ -11,6 +11,8 @@ import {isSite} from '../site/mode'
 import {Failure, Loading, Notes, Paged} from '../state'
 import {show, useView} from '../view'
 import {Description} from './description'
+import {useFolding} from './folding'
+import {briefType} from './nesting'
 import {mergeTests, type Test} from './tests'
 
 type Column = Extract<ColumnsQuery['node'], {columns: unknown}>['columns']['nodes'][number]
@@ -22,14 +24,16 @@ export function Columns({id, isWritten}: {id: string; isWritten: boolean}): Reac
   const results = useApi(TestResultsDocument, {of: {id}})
   const usage = useApi(UsageDocument, {of: {id}}).data?.usage
   const store = result.data?.node
+  const all = store && 'columns' in store ? store.columns.nodes : []
+  const textOf = (c: Column) => [c.path, c.type, c.description, ...c.tags.map(tag => tag.name)].join(' ').toLowerCase()
+  const columns = all.filter(c => textOf(c).includes(wanted))
+  const [rows, handleOf] = useFolding(columns, wanted !== '')
   if (result.error && !store) return <Failure error={result.error} retry={() => void result.refetch()} />
   if (!store || !('columns' in store)) return <Loading />
 
   const tests = mergeTests(store.tests, results.data?.runs.tests ?? [])
   const reads = usage?.logged ? new Map(usage.columns.map(c => [c.path.toLowerCase(), c.reads])) : undefined
-  const {nodes: all, totalCount} = store.columns
-  const textOf = (c: Column) => [c.path, c.type, c.description, ...c.tags.map(tag => tag.name)].join(' ').toLowerCase()
-  const columns = all.filter(c => textOf(c).includes(wanted))
+  const {totalCount} = store.columns
   const ofColumns = new Set(all.map(c => c.path.toLowerCase()))
   const ofTable = [...tests].flatMap(([column, list]) => (ofColumns.has(column) ? [] : list))
   const hasTypes = all.some(c => c.type)
@@ -52,7 +56,7 @@ export function Columns({id, isWritten}: {id: string; isWritten: boolean}): Reac
           {t('testsOfTable')} <Tests tests={ofTable} />
         </p>
       )}
-      <Paged list={columns}>
+      <Paged list={rows}>
         {shown => (
           <table className="column-list">
             <thead>
@@ -66,38 +70,42 @@ export function Columns({id, isWritten}: {id: string; isWritten: boolean}): Reac
               </tr>
             </thead>
             <tbody>
-              {shown.map(c => (
-                <tr key={c.id}>
-                  <td>
-                    {c.restricted && <LockMark />} <Link to={{of: id, selected: c.id}}>{c.path}</Link>
-                  </td>
-                  {hasTypes && <td className="quiet">{c.type?.toLowerCase()}</td>}
-                  <td className="meaning">
-                    <Description text={c.description} />
-                    <span className="tags">
-                      {c.tags.map((tag, i) => (
-                        <Chip key={i} tag={tag} />
-                      ))}
-                    </span>
-                  </td>
-                  {hasTests && (
+              {shown.map(row => {
+                const c = row.column
+                return (
+                  <tr key={c.id}>
                     <td>
+                      {handleOf(row)}
+                      {c.restricted && <LockMark />} <Link to={{of: id, selected: c.id}}>{row.name}</Link>
+                    </td>
+                    {hasTypes && <td className="quiet">{briefType(row)}</td>}
+                    <td className="meaning">
+                      <Description text={c.description} />
                       <span className="tags">
-                        <Tests tests={tests.get(c.path.toLowerCase()) ?? []} />
+                        {c.tags.map((tag, i) => (
+                          <Chip key={i} tag={tag} />
+                        ))}
                       </span>
                     </td>
-                  )}
-                  {reads && (
-                    <td className="number">{(reads.get(c.path.toLowerCase()) ?? 0).toLocaleString(language)}</td>
-                  )}
-                  {!isSite && (
-                    <td className="questions-of">
-                      {isWritten && <Link to={{of: id, selected: c.id, table: 'up'}}>{t('howComputed')}</Link>}
-                      <Link to={{of: id, selected: c.id, table: 'down', change: 'DROP'}}>{t('whatBreaks')}</Link>
-                    </td>
-                  )}
-                </tr>
-              ))}
+                    {hasTests && (
+                      <td>
+                        <span className="tags">
+                          <Tests tests={tests.get(c.path.toLowerCase()) ?? []} />
+                        </span>
+                      </td>
+                    )}
+                    {reads && (
+                      <td className="number">{(reads.get(c.path.toLowerCase()) ?? 0).toLocaleString(language)}</td>
+                    )}
+                    {!isSite && (
+                      <td className="questions-of">
+                        {isWritten && <Link to={{of: id, selected: c.id, table: 'up'}}>{t('howComputed')}</Link>}
+                        <Link to={{of: id, selected: c.id, table: 'down', change: 'DROP'}}>{t('whatBreaks')}</Link>
+                      </td>
+                    )}
+                  </tr>
+                )
+              })}
             </tbody>
           </table>
         )}

@@ -78,6 +78,7 @@ export function Affected() {
       {inactive.length > 0 && (
         <Entries title={t('inactiveAffected')} count={inactive.length.toLocaleString(language)} list={inactive} />
       )}
+      {impact && impact.tests.length > 0 && <BrokenTests tests={impact.tests} />}
       {impact && impact.excluded.length > 0 && <Excluded flows={impact.excluded} />}
     </main>
   )
@@ -253,6 +254,19 @@ function Row({entry: e}: {entry: Entry}) {
 /** The task is what must be edited, and its owners may be others than those of the table. */
 function describeTask({name, owners}: NonNullable<Entry['process']>) {
   return `${t('task')}: ${name}` + (owners.length > 0 ? ` · ${t('owner')}: ${owners.join(', ')}` : '')
+}
+
+function BrokenTests({tests}: {tests: Impact['tests']}) {
+  return (
+    <section>
+      <h2>{t('brokenTests')}</h2>
+      <Paged list={tests}>
+        {shown =>
+          shown.map(({name, reason, doubt}, i) => <p key={i}>{`${name}: ${reason}${doubt ? ` (${doubt})` : ''}`}</p>)
+        }
+      </Paged>
+    </section>
+  )
 }
 
 function Excluded({flows}: {flows: Impact['excluded']}) {

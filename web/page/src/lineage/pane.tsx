@@ -4,6 +4,8 @@ import {useApi} from '../api/client'
 import {DetailsDocument, FindDocument, SqlOfColumnDocument, type DetailsQuery} from '../api/generated'
 import {ActionList} from '../catalog/actions'
 import {Description} from '../catalog/description'
+import {useFolding} from '../catalog/folding'
+import {briefType} from '../catalog/nesting'
 import {Runs} from '../health/runs'
 import {Why} from '../health/why'
 import {Link} from '../link'
@@ -131,16 +133,7 @@ function Node({node, flow, showProcess}: {node: Details; flow: Recurrence | unde
         {node.columns.totalCount > 0 && (
           <section>
             <h2>{t('columns')} <small>{node.columns.totalCount}</small></h2>
-            <ul className="columns">
-              {node.columns.nodes.map(c => (
-                <li key={c.id}>
-                  <button onClick={() => show({selected: c.id})} title={c.description ?? ''}>
-                    {c.restricted && <LockMark />}<span>{c.path}</span>
-                    <SensitiveDot sensitivity={sensitivityOf(c.tags, settings?.levels ?? [])} /><small>{c.type?.toLowerCase()}</small>
-                  </button>
-                </li>
-              ))}
-            </ul>
+            <ColumnList columns={node.columns.nodes} />
             {node.columns.totalCount > node.columns.nodes.length && <p className="warning">{t('moreColumns', node.columns.totalCount - node.columns.nodes.length)}</p>}
           </section>
         )}
@@ -243,5 +236,23 @@ function ColumnSource({id, showProcess}: {id: string; showProcess: (id: string) 
         </section>
       ))}
     </>
+  )
+}
+
+function ColumnList({columns}: {columns: Extract<DetailsQuery['node'], {columns: unknown}>['columns']['nodes']}) {
+  const settings = useTagSettings()
+  const [rows, handleOf] = useFolding(columns)
+  return (
+    <ul className="columns">
+      {rows.map(row => (
+        <li key={row.column.id}>
+          {handleOf(row)}
+          <button onClick={() => show({selected: row.column.id})} title={row.column.description ?? ''}>
+            {row.column.restricted && <LockMark />}<span>{row.name}</span>
+            <SensitiveDot sensitivity={sensitivityOf(row.column.tags, settings?.levels ?? [])} /><small>{briefType(row)}</small>
+          </button>
+        </li>
+      ))}
+    </ul>
   )
 }

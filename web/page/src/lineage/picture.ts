@@ -1,4 +1,5 @@
 import type {ColumnLineageQuery, NodeSummaryFragment, TagMarkFragment} from '../api/generated'
+import {nest} from '../catalog/nesting'
 import {formatActivity, language, t, term} from '../messages'
 import type {View} from '../view'
 import {isActive, type Recurrence} from './aside'
@@ -186,8 +187,10 @@ export function drawLineage({graph, earlier, shown, out, faded, view, columns}: 
     }
     if (full?.__typename === 'DataStore') {
       const rows = columnRows(full, earlier?.nodes.get(id))
+      const outermost = new Set(nest(full.columns.nodes, () => false).map(row => row.column.id))
+      const unfolded = view.open.includes(id) ? rows : rows.filter(r => r.status || outermost.has(r.id))
       const room = view.open.includes(id) ? 200 : id === view.selected || graph.starts.has(id) ? 8 : 4
-      card.rows = shown.size <= fewCards || room > 4 ? rows.slice(0, room) : []
+      card.rows = shown.size <= fewCards || room > 4 ? unfolded.slice(0, room) : []
       card.moreRows = card.rows.length > 0 ? Math.max(rows.length, full.columns.totalCount) - card.rows.length : 0
       // columnTags has one tag of each name, which may be a denial such as pii=false.
       card.tags = [...card.tags, ...rows.flatMap(r => r.tags)]
