@@ -11,7 +11,7 @@ func TestRecordsOfOtherSystems(t *testing.T) {
 	const starRocks = "2026-03-01 17:30:01.100+08:00 [query] |Timestamp=1772357400000|Catalog=default_catalog|Db=dw|Time=9|Stmt="
 	for name, c := range map[string]struct{ format, text, want string }{
 		"cut":            {"doris", doris + "select a fr ... /* truncated. audit_plugin_max_sql_length=11 */", "dw. select a fr|raise audit_plugin_max_sql_length|"},
-		"only_cr":        {"queries", "time,sql,note\r1772357400,select 1,x", "the lines end with CR alone; save the file with LF or CRLF"},
+		"only_cr":        {"queries", "time,sql,note\r1772357400,select 1,x", ". select 1||"},
 		"cut_values":     {"doris", doris + "insert into t values (1 ... /* total 2 rows, truncated audit_plugin_max_sql_length=9 */", ""},
 		"starrocks":      {"doris", starRocks + "select a|b from default_catalog.ods.t|Digest=|IsForwardToLeader=false", "dw. select a|b from ods.t||"},
 		"starrocks_torn": {"doris", starRocks + "select a fr", "the record is torn"},

@@ -163,7 +163,7 @@ func (r *reader) readCSV() error {
 	case headerLine.number == 0 || header == nil && r.lines.offset == 0:
 		return nil
 	case strings.Contains(headerLine.text, "\r"): // all rows would be taken for the header
-		return r.fault(headerLine, "the lines end with CR alone; save the file with LF or CRLF")
+		return r.fault(headerLine, "only some lines end with CR alone; save the file with one kind of line end")
 	case header == nil:
 		return r.fault(headerLine, "the file is neither JSON nor CSV with a header that names the columns time and statement")
 	}

@@ -91,7 +91,8 @@ func (p *parser) readType(path string) (typ, description string) {
 		p.advance()
 		switch t := p.last; {
 		case t.opens():
-			if described := p.readArguments(before, path); before.is("options") {
+			described := p.readArguments(before, path)
+			if before.is("options") {
 				description = described
 			}
 		case t.is("not", "null", "comment", "options", "default", "collate"):

@@ -39,7 +39,7 @@ func Text(b []byte, setting string) (string, Guess) {
 // CheckEncoding returns an error unless a name is empty or that of an encoding.
 func CheckEncoding(name string) error {
 	if name != "" && lookup(name) == nil {
-		return fmt.Errorf("the encoding %q is not known; use one like gbk, big5, shift_jis, euc-kr or windows-1252", name)
+		return fmt.Errorf("the encoding %q is not known; use one like gbk, big5, shift_jis, euc-kr or cp1252", name)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
 )
 
@@ -27,27 +28,38 @@ func init() {
 // the operator's own work shows what it comes from.
 func (o *operator) runWithAssets() {
 	r := o.r
-	inlets, outlets := r.read(r.assets(o.setting("inlets"))...), r.assets(o.setting("outlets"))
-	for _, to := range outlets {
-		r.write(to)
-	}
+	inlets, outlets := r.assets(o.setting("inlets")), r.assets(o.setting("outlets"))
 	r.m.Try(o.run)
-	for _, to := range outlets {
-		if inlets.Rows != nil && to.Name != "" && !r.fills(to) {
-			r.transfer(Transfer{To: to}, inlets)
-		}
+	if len(inlets)+len(outlets) == 0 {
+		return
+	}
+	read, filled := r.knownFlows()
+	r.read(storesExcept(inlets, read)...)
+	for _, to := range storesExcept(outlets, filled) {
+		r.transfer(Transfer{To: to}, r.rowsIn(inlets...))
 	}
 }
 
-// fills reports whether the current work writes a data store with SQL, or with rows whose source is known.
-func (r *reader) fills(store task.Ref) bool {
-	isIt := func(other task.Ref) bool {
-		return other.Namespace == store.Namespace && strings.EqualFold(other.Name, store.Name)
+// knownFlows returns the data stores that the SQL of the current work reads, and those whose sources the work shows.
+func (r *reader) knownFlows() (read, filled []task.Ref) {
+	for _, s := range r.work.statements {
+		plain, _ := frame.Unmark(s.text)
+		a := r.analyze(s.target, strings.Join(append(slices.Clip(s.before), plain), ";\n"), false)
+		read, filled = append(read, a.Reads...), append(filled, a.Writes...)
 	}
-	for _, s := range r.work.Scripts {
-		if slices.ContainsFunc(r.analyze(target{s.Database, s.Dialect}, s.SQL, false).Writes, isIt) {
-			return true
+	for _, t := range r.work.Transfers {
+		if len(t.From) > 0 {
+			filled = append(filled, t.To)
 		}
 	}
-	return slices.ContainsFunc(r.work.Transfers, func(t Transfer) bool { return len(t.From) > 0 && isIt(t.To) })
+	return read, filled
+}
+
+// storesExcept returns those of some data stores that have a name and are not among others.
+func storesExcept(stores, others []task.Ref) []task.Ref {
+	return slices.DeleteFunc(slices.Clone(stores), func(store task.Ref) bool {
+		return store.Name == "" || slices.ContainsFunc(others, func(other task.Ref) bool {
+			return other.Namespace == store.Namespace && strings.EqualFold(other.Name, store.Name)
+		})
+	})
 }
