@@ -41,6 +41,9 @@ func (r *resolver) assign(a *syntax.Assignment, s *scope, f *fromBuilder, w *tab
 	}
 	for _, t := range a.Targets {
 		r.assignOne(lastPart(t), a.Value, a, s, f, w)
+		if path := r.assignedPath(t, s); len(path) > 1 && len(w.assigned) > 0 {
+			r.assignField(&w.assigned[len(w.assigned)-1], path)
+		}
 		if r.isCompoundAssignment(t, a.Value) {
 			// a += b also depends on a.
 			old := &syntax.Op{Span: t.Span, Op: "+", Args: []syntax.Expr{&syntax.Ref{Name: t}}}
@@ -67,7 +70,7 @@ func (r *resolver) assignOne(name string, e syntax.Expr, at syntax.Node, s *scop
 	r.walkExpr(e, s, Identity, inItems, acc)
 	r.addInputs(f.node, acc.subqueries)
 	c := r.computedColumn(acc, column{
-		node: f.node, item: e, flags: acc.flags &^ (isStar | isRow), masked: acc.masked,
+		node: f.node, item: e, flags: acc.flags &^ isStar, masked: acc.masked,
 	})
 	if strings.HasPrefix(name, "@") && r.isVariable(name) { // T-SQL's UPDATE t SET @a = b
 		r.setVariable(syntax.Name{Span: at.Range(), Parts: []syntax.Ident{{Text: name}}}, value{col: c, nodes: []int32{f.node}})

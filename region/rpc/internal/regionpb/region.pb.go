@@ -1196,6 +1196,7 @@ type FlowsRequest struct {
 	Origins        []string `protobuf:"bytes,8,rep,name=origins,proto3" json:"origins,omitempty"`
 	FromDeleted    bool     `protobuf:"varint,9,opt,name=from_deleted,json=fromDeleted,proto3" json:"from_deleted,omitempty"`
 	Level          int64    `protobuf:"varint,10,opt,name=level,proto3" json:"level,omitempty"`
+	Fields         bool     `protobuf:"varint,11,opt,name=fields,proto3" json:"fields,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1300,6 +1301,13 @@ func (x *FlowsRequest) GetLevel() int64 {
 	return 0
 }
 
+func (x *FlowsRequest) GetFields() bool {
+	if x != nil {
+		return x.Fields
+	}
+	return false
+}
+
 type FlowsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	State         *ViewState             `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
@@ -1367,10 +1375,14 @@ type Flow struct {
 	Kinds  uint32                 `protobuf:"varint,3,opt,name=kinds,proto3" json:"kinds,omitempty"`
 	Coarse bool                   `protobuf:"varint,4,opt,name=coarse,proto3" json:"coarse,omitempty"`
 	// subject and origin identify the contribution that reports the flow.
-	Subject       []byte `protobuf:"bytes,5,opt,name=subject,proto3" json:"subject,omitempty"`
-	Origin        string `protobuf:"bytes,6,opt,name=origin,proto3" json:"origin,omitempty"`
-	Via           []byte `protobuf:"bytes,7,opt,name=via,proto3" json:"via,omitempty"`
-	ToDeleted     bool   `protobuf:"varint,8,opt,name=to_deleted,json=toDeleted,proto3" json:"to_deleted,omitempty"`
+	Subject    []byte `protobuf:"bytes,5,opt,name=subject,proto3" json:"subject,omitempty"`
+	Origin     string `protobuf:"bytes,6,opt,name=origin,proto3" json:"origin,omitempty"`
+	Via        []byte `protobuf:"bytes,7,opt,name=via,proto3" json:"via,omitempty"`
+	ToDeleted  bool   `protobuf:"varint,8,opt,name=to_deleted,json=toDeleted,proto3" json:"to_deleted,omitempty"`
+	FieldsKept bool   `protobuf:"varint,9,opt,name=fields_kept,json=fieldsKept,proto3" json:"fields_kept,omitempty"`
+	// stored_from and stored_to are hashes of paths; see view.Flow.Stored.
+	StoredFrom    uint64 `protobuf:"fixed64,10,opt,name=stored_from,json=storedFrom,proto3" json:"stored_from,omitempty"`
+	StoredTo      uint64 `protobuf:"fixed64,11,opt,name=stored_to,json=storedTo,proto3" json:"stored_to,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1459,6 +1471,27 @@ func (x *Flow) GetToDeleted() bool {
 		return x.ToDeleted
 	}
 	return false
+}
+
+func (x *Flow) GetFieldsKept() bool {
+	if x != nil {
+		return x.FieldsKept
+	}
+	return false
+}
+
+func (x *Flow) GetStoredFrom() uint64 {
+	if x != nil {
+		return x.StoredFrom
+	}
+	return 0
+}
+
+func (x *Flow) GetStoredTo() uint64 {
+	if x != nil {
+		return x.StoredTo
+	}
+	return 0
 }
 
 type ContributionsRequest struct {
@@ -2796,7 +2829,11 @@ type WalkedFlows struct {
 	WithoutFlows []byte       `protobuf:"bytes,16,opt,name=without_flows,json=withoutFlows,proto3" json:"without_flows,omitempty"`
 	Names        []*NodeNames `protobuf:"bytes,17,rep,name=names,proto3" json:"names,omitempty"`
 	// pending are the indexes of nodes whose details follow.
-	Pending       []uint32 `protobuf:"varint,18,rep,packed,name=pending,proto3" json:"pending,omitempty"`
+	Pending []uint32 `protobuf:"varint,18,rep,packed,name=pending,proto3" json:"pending,omitempty"`
+	// nested has the IDs of data stores with nested columns.
+	Nested []byte `protobuf:"bytes,19,opt,name=nested,proto3" json:"nested,omitempty"`
+	// fields_kept has the indexes of the hops with graph.FieldsKept. Earlier releases would take that for a kind.
+	FieldsKept    []uint32 `protobuf:"varint,20,rep,packed,name=fields_kept,json=fieldsKept,proto3" json:"fields_kept,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2953,6 +2990,20 @@ func (x *WalkedFlows) GetNames() []*NodeNames {
 func (x *WalkedFlows) GetPending() []uint32 {
 	if x != nil {
 		return x.Pending
+	}
+	return nil
+}
+
+func (x *WalkedFlows) GetNested() []byte {
+	if x != nil {
+		return x.Nested
+	}
+	return nil
+}
+
+func (x *WalkedFlows) GetFieldsKept() []uint32 {
+	if x != nil {
+		return x.FieldsKept
 	}
 	return nil
 }
@@ -4099,7 +4150,7 @@ const file_region_proto_rawDesc = "" +
 	"\aordinal\x18\x04 \x01(\x03R\aordinal\"9\n" +
 	"\tPartition\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
-	"\acreated\x18\x02 \x01(\x03R\acreated\"\xc0\x02\n" +
+	"\acreated\x18\x02 \x01(\x03R\acreated\"\xd8\x02\n" +
 	"\fFlowsRequest\x12-\n" +
 	"\x04view\x18\x01 \x01(\v2\x19.headwater.region.v1.ViewR\x04view\x12\x1a\n" +
 	"\bfrontier\x18\x02 \x01(\fR\bfrontier\x12\x14\n" +
@@ -4112,11 +4163,12 @@ const file_region_proto_rawDesc = "" +
 	"\aorigins\x18\b \x03(\tR\aorigins\x12!\n" +
 	"\ffrom_deleted\x18\t \x01(\bR\vfromDeleted\x12\x14\n" +
 	"\x05level\x18\n" +
-	" \x01(\x03R\x05level\"\xa4\x01\n" +
+	" \x01(\x03R\x05level\x12\x16\n" +
+	"\x06fields\x18\v \x01(\bR\x06fields\"\xa4\x01\n" +
 	"\rFlowsResponse\x124\n" +
 	"\x05state\x18\x01 \x01(\v2\x1e.headwater.region.v1.ViewStateR\x05state\x12,\n" +
 	"\x04gaps\x18\x02 \x03(\v2\x18.headwater.region.v1.GapR\x04gaps\x12/\n" +
-	"\x05flows\x18\x03 \x03(\v2\x19.headwater.region.v1.FlowR\x05flows\"\xbb\x01\n" +
+	"\x05flows\x18\x03 \x03(\v2\x19.headwater.region.v1.FlowR\x05flows\"\x9a\x02\n" +
 	"\x04Flow\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\fR\x04from\x12\x0e\n" +
 	"\x02to\x18\x02 \x01(\fR\x02to\x12\x14\n" +
@@ -4126,7 +4178,13 @@ const file_region_proto_rawDesc = "" +
 	"\x06origin\x18\x06 \x01(\tR\x06origin\x12\x10\n" +
 	"\x03via\x18\a \x01(\fR\x03via\x12\x1d\n" +
 	"\n" +
-	"to_deleted\x18\b \x01(\bR\ttoDeleted\"\x86\x01\n" +
+	"to_deleted\x18\b \x01(\bR\ttoDeleted\x12\x1f\n" +
+	"\vfields_kept\x18\t \x01(\bR\n" +
+	"fieldsKept\x12\x1f\n" +
+	"\vstored_from\x18\n" +
+	" \x01(\x06R\n" +
+	"storedFrom\x12\x1b\n" +
+	"\tstored_to\x18\v \x01(\x06R\bstoredTo\"\x86\x01\n" +
 	"\x14ContributionsRequest\x12-\n" +
 	"\x04view\x18\x01 \x01(\v2\x19.headwater.region.v1.ViewR\x04view\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x01(\fR\bsubjects\x12#\n" +
@@ -4235,7 +4293,7 @@ const file_region_proto_rawDesc = "" +
 	"\x04gaps\x18\x02 \x03(\v2\x18.headwater.region.v1.GapR\x04gaps\x12\x1b\n" +
 	"\ttimed_out\x18\x03 \x01(\bR\btimedOut\x126\n" +
 	"\x05flows\x18\x04 \x01(\v2 .headwater.region.v1.WalkedFlowsR\x05flows\x120\n" +
-	"\x05nodes\x18\x05 \x01(\v2\x1a.headwater.region.v1.NodesR\x05nodes\"\xd7\x04\n" +
+	"\x05nodes\x18\x05 \x01(\v2\x1a.headwater.region.v1.NodesR\x05nodes\"\x90\x05\n" +
 	"\vWalkedFlows\x12\x10\n" +
 	"\x03ids\x18\x01 \x01(\fR\x03ids\x12!\n" +
 	"\fkey_subjects\x18\x02 \x01(\fR\vkeySubjects\x12\x1f\n" +
@@ -4258,7 +4316,10 @@ const file_region_proto_rawDesc = "" +
 	"\bresolved\x18\x0f \x01(\fR\bresolved\x12#\n" +
 	"\rwithout_flows\x18\x10 \x01(\fR\fwithoutFlows\x124\n" +
 	"\x05names\x18\x11 \x03(\v2\x1e.headwater.region.v1.NodeNamesR\x05names\x12\x18\n" +
-	"\apending\x18\x12 \x03(\rR\apending\"O\n" +
+	"\apending\x18\x12 \x03(\rR\apending\x12\x16\n" +
+	"\x06nested\x18\x13 \x01(\fR\x06nested\x12\x1f\n" +
+	"\vfields_kept\x18\x14 \x03(\rR\n" +
+	"fieldsKept\"O\n" +
 	"\tNodeNames\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\fR\x04node\x12\x14\n" +
 	"\x05names\x18\x02 \x01(\fR\x05names\x12\x18\n" +
