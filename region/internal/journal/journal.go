@@ -99,6 +99,8 @@ type Journal struct {
 	mu sync.Mutex // guards the fields below
 	// last is the newest time of arrival. No two writes have the same.
 	last int64
+	// latestEvent is the newest time that a report has had.
+	latestEvent int64
 	// stored has the hashes of blobs that are durable in the week of last.
 	stored   map[int64]struct{}
 	hasBegun bool
@@ -131,10 +133,12 @@ func (j *Journal) Record(s ingest.State, from undo.Sender, now int64, events [][
 
 	j.mu.Lock()
 	now = max(now, j.last+1)
-	if now/week != j.last/week || len(j.stored) > maxStored {
+	// Most blobs of earlier weeks never return, even if a replay sends all weeks on one day.
+	latestEvent := max(j.latestEvent, p.reports[0].Time)
+	if now/week != j.last/week || latestEvent/week != j.latestEvent/week || len(j.stored) > maxStored {
 		j.stored = map[int64]struct{}{}
 	}
-	j.last = now
+	j.last, j.latestEvent = now, latestEvent
 	stored, fresh, size := j.stored, p.blobs[:0], 0
 	for _, b := range p.blobs {
 		if _, ok := stored[b.hash]; !ok {

@@ -11,6 +11,18 @@ import (
 	"headwater/internal/undo"
 )
 
+func TestReplayKeepsTheHashesOfOneWeek(t *testing.T) {
+	s := statetest.Map{}
+	j := Open(s, 0, func(string) bool { return true })
+	for day := range int64(70) {
+		d := graph.Delta{Time: day * week / 7, Content: graph.Content{SQL: fmt.Sprint("SELECT ", day)}}
+		j.Record(s, undo.Sender{}, day, [][]graph.Delta{{d}})()
+	}
+	if len(j.stored) != 7 {
+		t.Errorf("it has %d hashes, want 7", len(j.stored))
+	}
+}
+
 func TestJournal(t *testing.T) {
 	var sql string
 	for i := range 1000 {
