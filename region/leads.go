@@ -38,6 +38,9 @@ type leads struct {
 	// since it was examined. It lacks those from before the start unless complete is set.
 	tagged   map[graph.ID]bool
 	complete bool
+	// unique has the data stores whose names were like no other when twins were last found, sorted, by ID.Prefix. It is
+	// empty while they are being found.
+	unique []uint64
 
 	// examined belongs to the computation of jobs.
 	examined map[graph.ID][]doubt.Lead
@@ -88,8 +91,8 @@ func (n *Node) noteLeads(b *plan.Batch) {
 		}
 
 		// Twins depend on which data stores there are, and on the namespaces of jobs.
-		for _, name := range c.Names {
-			if isDataStore(name) {
+		for i, name := range c.Names {
+			if isDataStore(name) && !l.isUnique(c.NameIDs[i]) {
 				added = append(added, name)
 			}
 		}
@@ -100,7 +103,7 @@ func (n *Node) noteLeads(b *plan.Batch) {
 			ofTwins = append(ofTwins, e.Node)
 		}
 		for _, e := range c.Facts {
-			if (e.Facts == nil) != (e.OldFacts == nil) {
+			if (e.Facts == nil) != (e.OldFacts == nil) && !l.isUnique(e.Node) {
 				ofTwins = append(ofTwins, e.Node)
 			}
 		}

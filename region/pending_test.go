@@ -320,3 +320,27 @@ func TestLargePartSaysWhatItDoesNotCover(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyNewNamesMakeTwinsStale(t *testing.T) {
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	twins := r.node.leads.twins
+	isStaleAfter := func(report, name string) bool {
+		if err := twins.await(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		receipt := r.append(runOf(report))
+		if _, err := r.node.reconciler.WaitSettled(t.Context(), receipt.Offset); err != nil {
+			t.Fatal(err)
+		}
+		twins.mu.Lock()
+		defer twins.mu.Unlock()
+		_, isStale := twins.changed[table(name).ID()]
+		return isStale
+	}
+	if !isStaleAfter("1 load: s > t", "s") {
+		t.Error("a new table is not compared with the others")
+	}
+	if isStaleAfter("2 copy: s > u", "s") {
+		t.Error("a further reader of a table casts a doubt on it")
+	}
+}
