@@ -33,7 +33,9 @@ const askJoinsJobs call.Method[bool, bool] = "joins-jobs"
 type jobSharing struct {
 	// enabled is set once the catalog is whole and no gateway of an older release answers.
 	enabled bool
-	asked   time.Time
+	// awaitsUpgrade is set if an older gateway was running at the last attempt.
+	awaitsUpgrade bool
+	asked         time.Time
 	// regions are those that have answered, and cursor is the one of that call.
 	regions []string
 	cursor  string
@@ -77,11 +79,16 @@ func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited b
 	}
 	defer func() { j.asked = time.Now() }()
 	if !j.enabled {
+		// hasWholeCatalog writes to the log of raft, which must not happen twice a second throughout an upgrade.
+		if j.awaitsUpgrade && s.g.hasOlderGateway(ctx) {
+			return nil
+		}
 		isWhole := s.g.hasWholeCatalog(ctx, index, isAwaited)
 		if !isWhole && isAwaited {
 			return errors.New("the latest catalog has not been applied yet")
 		}
-		if !isWhole || s.g.hasOlderGateway(ctx) {
+		j.awaitsUpgrade = isWhole && s.g.hasOlderGateway(ctx)
+		if !isWhole || j.awaitsUpgrade {
 			return nil
 		}
 		j.enabled = true
