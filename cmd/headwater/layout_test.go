@@ -233,7 +233,7 @@ var layout = map[string][]string{
 
 	// Why an answer may be short or wrong.
 	"internal/mention": {},
-	"internal/doubt":   {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
+	"internal/doubt":   {"internal/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
 
 	// Files as users save them.
 	"internal/usertext": {},
@@ -280,7 +280,7 @@ var layout = map[string][]string{
 	"internal/runuse":             {"graph"},
 	"gateway/internal/runlineage": {"analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/runuse"},
 
-	"internal/remote":    {"graph"},
+	"internal/remote":    {"graph", "ingest/naming"},
 	"internal/tracelink": {"graph", "internal/call"},
 
 	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/graphtest"},

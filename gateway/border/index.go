@@ -140,7 +140,7 @@ func (x *Index) Catalog() *catalog.State { return x.state }
 // Resolve returns the name that a name resolves to by the catalog, which is often itself. The name need not have been
 // added.
 func (x *Index) Resolve(n graph.Name) graph.Name {
-	if target, ok := remote.Target(n); ok && !hasTables(target.Namespace) {
+	if target, ok := remote.Target(n); ok && remote.IsAllowedIn(target.Namespace) {
 		if _, exists := x.state.Region(target.Region); exists {
 			n = target
 		}
@@ -152,12 +152,6 @@ func (x *Index) Resolve(n graph.Name) graph.Name {
 		}
 	}
 	return n
-}
-
-// hasTables reports whether a namespace is that of a database or of files. Only a rule joins these, so that no producer can
-// change another region's tables by using a remote name.
-func hasTables(namespace string) bool {
-	return naming.PlatformOf(namespace).Dialect != "" || naming.IsStorage(namespace)
 }
 
 // Add adds names that a region has. It ignores names of processes.

@@ -6,8 +6,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/ingest/naming"
 	"headwater/internal/mention"
+	"headwater/internal/remote"
 )
 
 // Unruled has the namespaces that several regions report while no rule says whose they are, each with these regions.
@@ -62,7 +62,7 @@ func (f *finder) describeBorders(hits []twinHit) (doubts []Doubt) {
 // describeAllBorders is describeBorders for an answer about the whole graph.
 func (f *finder) describeAllBorders() (doubts []Doubt) {
 	for namespace, regions := range f.Unruled {
-		if naming.PlatformOf(namespace).Dialect == "" && !naming.IsStorage(namespace) {
+		if remote.IsAllowedIn(namespace) {
 			continue // traces may have connected its topics
 		}
 		d := New(Twin, nil, "regions %s each report %s, and no rule says whether they mean the same data stores",

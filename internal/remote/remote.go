@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest/naming"
 )
 
 const scheme = "region://"
@@ -21,6 +22,12 @@ func Namespace(region, namespace string) string {
 
 // Is reports whether a namespace has remote names.
 func Is(namespace string) bool { return strings.HasPrefix(namespace, scheme) }
+
+// IsAllowedIn reports whether remote names may refer to a namespace. Only a rule joins databases and files, so that no
+// producer can change another region's tables by using a remote name.
+func IsAllowedIn(namespace string) bool {
+	return naming.PlatformOf(namespace).Dialect == "" && !naming.IsStorage(namespace)
+}
 
 // Target returns the name that a remote name refers to. It returns any other name unchanged, and false.
 func Target(n graph.Name) (graph.Name, bool) {
