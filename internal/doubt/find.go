@@ -101,20 +101,6 @@ type finder struct {
 	tables *[]mention.Word
 }
 
-// A need is a node of the scope, with the uses of it that would add to the answer.
-type need struct {
-	node graph.ID
-	use  mention.Use
-	// previous is the position of the one before it in its list, counted from 1.
-	previous int32
-}
-
-// A needList has the position of its last need, and the uses of all.
-type needList struct {
-	use  mention.Use
-	last int32
-}
-
 // A hit is a lead with the nodes of the scope that it concerns.
 type hit struct {
 	lead  *Lead
@@ -156,40 +142,17 @@ func (f *finder) examine(ctx context.Context) error {
 		f.Everything = true
 		return nil
 	}
-	gaps, err := f.view.Nodes(ctx, bases, view.WantColumns, func(n view.Node) error {
+	columns, err := f.loadColumns(ctx)
+	if err != nil {
+		return err
+	}
+	gaps, err := f.view.Nodes(ctx, bases, view.WantBrief, func(n view.Node) error {
+		n.Facts.Columns = columns[n.ID]
 		f.lookUp(&n)
 		return nil
 	})
 	f.gaps = append(f.gaps, gaps...)
 	return err
-}
-
-// addNeeds adds the nodes of one direction, and what its processes lead to.
-func (f *finder) addNeeds(ctx context.Context, ids []graph.ID, use mention.Use, dir graph.Direction) error {
-	var processes []graph.ID
-	for _, id := range ids {
-		if f.addNeed(id, use); id.Kind() == graph.ProcessKind {
-			processes = append(processes, id)
-		}
-	}
-	if len(processes) == 0 || f.HasStores {
-		return nil
-	}
-	used, gaps, err := view.Uses(ctx, f.view, graph.SortedSet(processes), dir)
-	for _, stores := range used {
-		for _, id := range stores {
-			f.addNeed(id, use)
-		}
-	}
-	f.gaps = append(f.gaps, gaps...)
-	return err
-}
-
-// addNeed adds a need to the list of its data store or process. Sorting the needs instead took 5% of the time of a lineage.
-func (f *finder) addNeed(id graph.ID, use mention.Use) {
-	list := f.byStore[id.Base()]
-	f.needs = append(f.needs, need{id, use, list.last})
-	f.byStore[id.Base()] = needList{list.use | use, int32(len(f.needs))}
 }
 
 // lookUp finds the leads that concern a node under any of its names.

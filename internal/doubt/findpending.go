@@ -136,7 +136,7 @@ func (f *finder) schemaSources(ctx context.Context, nodes []graph.ID) (stores []
 		return stores, nil
 	}
 
-	_, err := f.view.Nodes(ctx, graph.SortedSet(stores), view.WantColumns, func(n view.Node) error {
+	_, err := f.view.Nodes(ctx, graph.SortedSet(stores), view.WantBrief, func(n view.Node) error {
 		f.names = append(f.names, scopeName{region: n.Name.Region, name: n.ID, use: mention.Writes})
 		for _, alias := range n.Aliases {
 			f.names = append(f.names, scopeName{region: alias.Region, name: alias.ID(), use: mention.Writes})
