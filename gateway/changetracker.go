@@ -1,6 +1,8 @@
 package gateway
 
 import (
+	"slices"
+	"sort"
 	"sync"
 	"time"
 
@@ -28,9 +30,17 @@ type changeTracker struct {
 	recent, older map[uint64]uint64
 	olderNewest   uint64 // the newest revision in older
 	newest        uint64
-	following     bool
-	lastContact   time.Time
+	// latest has all changes after the revision latestSince, in the order of their arrival.
+	latest      []nodeChange
+	latestSince uint64
+	following   bool
+	lastContact time.Time
 }
+
+type nodeChange struct{ node, revision uint64 }
+
+// maxLatest is the length at which latest loses its older half.
+const maxLatest = 4096
 
 // maxTracked is how many nodes recent and older have each at most.
 const maxTracked = 1 << 19
@@ -43,6 +53,7 @@ func (c *changeTracker) beginGeneration(revision uint64, known bool) {
 	c.generation++
 	c.completeSince, c.newest, c.startKnown = revision, revision, known
 	c.recent, c.older = map[uint64]uint64{}, nil
+	c.latest, c.latestSince = nil, 0
 	c.lastContact, c.following = time.Now(), true
 }
 
@@ -74,6 +85,11 @@ func (c *changeTracker) observe(e *bus.Entry, next bool) {
 	c.newest = max(c.newest, e.Mark.Revision)
 	for _, node := range e.Touched {
 		c.recent[node] = e.Mark.Revision
+		if len(c.latest) == maxLatest {
+			c.latestSince = c.latest[maxLatest/2-1].revision
+			c.latest = slices.Delete(c.latest, 0, maxLatest/2)
+		}
+		c.latest = append(c.latest, nodeChange{node, c.newest})
 	}
 }
 
@@ -96,6 +112,15 @@ func (c *changeTracker) UnchangedSince(generation, revision uint64, nodes []uint
 	}
 	if c.newest <= revision {
 		return true
+	}
+
+	// For a large answer, it is faster to look for the few changes among its nodes.
+	first := sort.Search(len(c.latest), func(i int) bool { return c.latest[i].revision > revision })
+	if since := c.latest[first:]; revision >= c.latestSince && 4*len(since) < len(nodes) && slices.IsSorted(nodes) {
+		return !slices.ContainsFunc(since, func(change nodeChange) bool {
+			_, found := slices.BinarySearch(nodes, change.node)
+			return found
+		})
 	}
 	for _, node := range nodes {
 		if c.recent[node] > revision || c.older[node] > revision {

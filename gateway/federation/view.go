@@ -145,8 +145,9 @@ func (v *federatedView) Close() error {
 		<-p.done
 		v.mu.Lock()
 	}
-	if v.reads != nil && v.hasGaps() {
-		v.reads.Incomplete = true
+	if v.reads != nil {
+		v.reads.Incomplete = v.reads.Incomplete || v.hasGaps()
+		slices.Sort(v.reads.Nodes) // which speeds up StillValid
 	}
 	var errs []error
 	for _, r := range v.regions {
