@@ -61,6 +61,11 @@ type remoteWalk struct {
 func (v *federatedView) StartWalk(req walk.PartialRequest) walk.RemoteWalk {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	return v.newWalk(req, len(v.entries))
+}
+
+// newWalk returns a walk with room for some number of nodes.
+func (v *federatedView) newWalk(req walk.PartialRequest, nodes int) *remoteWalk {
 	if v.expectedWalk != nil {
 		req.Details, req.Want = v.expectedWalk.Details, v.expectedWalk.Want
 	}
@@ -68,7 +73,7 @@ func (v *federatedView) StartWalk(req walk.PartialRequest) walk.RemoteWalk {
 		federatedView: v, request: req, walkEpoch: v.epoch,
 		misses: misses{}, entered: map[entryPoint]bool{}, resolvedIDs: map[graph.ID]bool{},
 	}
-	w.handles = newWalkHandles(w, len(v.entries))
+	w.handles = newWalkHandles(w, nodes)
 	return w
 }
 
@@ -118,9 +123,14 @@ func (w *remoteWalk) Fetch(ctx context.Context) (bool, error) {
 	return true, nil // if ctx has ended the walker notices
 }
 
+// maxHopsWithDetails is the size from which a walk no longer has details sent with the flows. That saves a round trip,
+// but in a large walk, regions would send the same nodes in each round, and many that the answer has no room for.
+const maxHopsWithDetails = 2000
+
 // buildRequests turns the misses into one request for each region, and clears them. Where a walk enters a region it is
 // asked to walk on from there; only if it did that before, and had no need of a list, the list is requested by name.
 func (w *remoteWalk) buildRequests() map[*region]*walk.PartialRequest {
+	w.request.Details = w.request.Details && w.receivedHops < maxHopsWithDetails
 	requests := map[*region]*walk.PartialRequest{}
 	of := func(r *region) *walk.PartialRequest {
 		req := requests[r]
@@ -260,7 +270,9 @@ func (v *federatedView) Flows(
 	ctx context.Context, frontier []graph.ID, query view.FlowQuery, emit func([]view.Flow) error,
 ) ([]view.Gap, error) {
 	query.Level = 0
-	w := v.StartWalk(walk.PartialRequest{})
+	v.mu.Lock()
+	w := v.newWalk(walk.PartialRequest{}, len(frontier))
+	v.mu.Unlock()
 	for {
 		var batches [][]view.Flow // emit may use the view, which w.Flows locks
 		gaps, err := w.Flows(ctx, frontier, query, func(flows []view.Flow) error {
