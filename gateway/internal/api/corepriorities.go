@@ -49,8 +49,36 @@ type coreNode struct {
 }
 
 // findCores returns those among some tasks, and then those of the catalog.
-func (s *session) findCores(ctx context.Context, v view.View, tasks []graph.ID) (found coreNodes, err error) {
-	found.Gaps, err = v.Nodes(s.dependOnDefinitions(ctx), slices.Clone(tasks), view.WantObserved, func(n view.Node) error {
+func (s *session) findCores(ctx context.Context, v *sharedView, tasks []graph.ID) (coreNodes, error) {
+	readCtx := s.dependOnDefinitions(ctx)
+	whole, ids := v.unrestricted(tasks...)
+	found, err := coreTasks(readCtx, whole, slices.Clone(ids))
+
+	// A policy searches every facet for secrets, so it gets only the few that matter.
+	if err == nil && v.restricted != nil {
+		ids = nil
+		for _, c := range found.Nodes {
+			ids = append(ids, c.ID)
+		}
+		var visible coreNodes
+		visible, err = coreTasks(readCtx, v, ids)
+		found.Nodes = visible.Nodes
+	}
+	if err != nil {
+		return found, err
+	}
+
+	declared, err := core.Declared(ctx, v, s.catalogState(ctx))
+	slices.SortFunc(declared, func(a, b deadline.Core) int { return b.Priority - a.Priority })
+	for _, c := range declared {
+		found.Nodes = append(found.Nodes, coreNode{c.Node, c.Priority})
+	}
+	return found, err
+}
+
+// coreTasks returns those of some tasks whose definitions make them core, sorted.
+func coreTasks(ctx context.Context, v view.View, tasks []graph.ID) (found coreNodes, err error) {
+	found.Gaps, err = v.Nodes(ctx, tasks, view.WantObserved, func(n view.Node) error {
 		var plan runs.Plan
 		if facet := n.Observed["task"]; facet != nil && json.Unmarshal(facet, &plan) == nil {
 			if p, ok := core.TaskPriority(plan); ok {
@@ -59,15 +87,6 @@ func (s *session) findCores(ctx context.Context, v view.View, tasks []graph.ID) 
 		}
 		return nil
 	})
-	if err != nil {
-		return found, err
-	}
 	slices.SortFunc(found.Nodes, func(a, b coreNode) int { return a.ID.Compare(b.ID) })
-
-	declared, err := core.Declared(ctx, v, s.catalogState(ctx))
-	slices.SortFunc(declared, func(a, b deadline.Core) int { return b.Priority - a.Priority })
-	for _, c := range declared {
-		found.Nodes = append(found.Nodes, coreNode{c.Node, c.Priority})
-	}
 	return found, err
 }
