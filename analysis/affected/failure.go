@@ -91,7 +91,7 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 		return err
 	}
 	hasOneOutput := func(task graph.ID) bool { return len(slices.Compact(slices.Clone(written[task]))) < 2 }
-	if err := s.jobs.Load(ctx, slices.DeleteFunc(processes, hasOneOutput)); err != nil {
+	if err := s.jobs.LoadIrregular(ctx, slices.DeleteFunc(processes, hasOneOutput)); err != nil {
 		return err
 	}
 	var broken []*step

@@ -25,7 +25,7 @@ func (s *search) separateInactive(ctx context.Context) (*Result, error) {
 		for i, f := range active.Flows {
 			tasks[i] = f.Task
 		}
-		if err := s.jobs.Load(ctx, tasks); err != nil {
+		if err := s.jobs.LoadIrregular(ctx, tasks); err != nil {
 			return nil, err
 		}
 		if !slices.ContainsFunc(active.Flows, func(f Flow) bool { return !s.stateOf(f).IsActive() }) {

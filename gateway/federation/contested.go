@@ -52,7 +52,7 @@ func (v *federatedView) settle(node *nodeEntry, versions, found []*view.Node, wa
 		return others
 	}
 	if node == node.base {
-		n.Observed, n.Partitions = base.Observed, base.Partitions
+		n.Observed, n.Partitions, n.Irregular = base.Observed, base.Partitions, base.Irregular
 	}
 	return append([]*view.Node{&n}, others...)
 }

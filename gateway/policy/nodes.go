@@ -79,7 +79,7 @@ func hasText(n *view.Node) bool {
 // placeholderOf returns the placeholder of a hidden node. It lists what is kept, so that a new fact of nodes is hidden.
 func (v *View) placeholderOf(n *view.Node) view.Node {
 	p := view.Node{ID: v.conceal(n.ID), Name: v.concealName(n.Name, n.ID), Updated: n.Updated, Deleted: n.Deleted}
-	p.Name.Region, p.Facts.Kind = n.Name.Region, n.Facts.Kind
+	p.Name.Region, p.Facts.Kind, p.Irregular = n.Name.Region, n.Facts.Kind, n.Irregular
 	p.Facts.Columns = v.concealColumns(n.ID, n.Facts.Columns, nil)
 	if n.Column != nil {
 		p.Column = &graph.Field{Path: p.Name.Column, Ordinal: n.Column.Ordinal}
@@ -107,7 +107,7 @@ func (v *View) withholdFrom(n view.Node, s *secrets) view.Node {
 		Kind: f.Kind, Platform: f.Platform, Display: f.Display, Owners: f.Owners, Description: s.prose(f.Description),
 		Columns: v.concealColumns(base, f.Columns, s),
 	}}
-	shown.Environment = n.Environment
+	shown.Environment, shown.Irregular = n.Environment, n.Irregular
 	if !s.mentionedIn(f.URL) {
 		shown.Facts.URL = f.URL
 	}

@@ -17,6 +17,8 @@ type existenceFilter struct {
 	// names has the first 8 bytes of the IDs of all names, which include the subjects of all contributions. deletions
 	// has those of data stores that were ever deleted.
 	names, deletions map[uint64]struct{}
+	// completeFrom is the first position of the log whose snapshots have no other names.
+	completeFrom uint64
 }
 
 // load reads all IDs from the store.
@@ -36,14 +38,14 @@ func (t *existenceFilter) load(db *pebble.DB) error {
 }
 
 // reload is load for a filter that is in use, while no batch is written. It returns the number of names.
-func (t *existenceFilter) reload(db *pebble.DB) (int, error) {
+func (t *existenceFilter) reload(db *pebble.DB, at graph.Mark) (int, error) {
 	var loaded existenceFilter
 	if err := loaded.load(db); err != nil {
 		return 0, err
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.names, t.deletions = loaded.names, loaded.deletions
+	t.names, t.deletions, t.completeFrom = loaded.names, loaded.deletions, at.Position+1
 	return len(t.names), nil
 }
 
@@ -54,6 +56,14 @@ func (t *existenceFilter) hasName(id graph.ID) bool {
 	defer t.mu.RUnlock()
 	_, ok := t.names[idPrefix(id)]
 	return ok
+}
+
+// lacksName reports whether the snapshot at a mark is known not to have a name.
+func (t *existenceFilter) lacksName(id graph.ID, at graph.Mark) bool {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	_, ok := t.names[idPrefix(id)]
+	return !ok && at.Position >= t.completeFrom
 }
 
 func (t *existenceFilter) hasDeletions(id graph.ID) bool {

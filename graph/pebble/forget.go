@@ -127,7 +127,7 @@ const forgottenShare = 8
 
 // releaseNames frees the memory of the names that the last batch has removed. The caller must hold Store.mu.
 func (s *Store) releaseNames(ctx context.Context) error {
-	names, err := s.exists.reload(s.db)
+	names, err := s.exists.reload(s.db, s.mark)
 	if err != nil || s.topology == nil {
 		return err
 	}

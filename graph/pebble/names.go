@@ -46,6 +46,10 @@ func (r *rows) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID, gr
 	}
 	var remote []graph.ID
 	for _, id := range ids {
+		// A look-up by name tries each kind of node in each region, so most of its IDs do not exist.
+		if r.remote == nil && !id.IsColumn() && r.store.exists.lacksName(id, r.mark) {
+			continue
+		}
 		r.store.reads.Add(1)
 		if r.remote != nil && !id.IsColumn() {
 			n, err := readCopy(r.snap, id)

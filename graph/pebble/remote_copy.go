@@ -14,7 +14,7 @@ import (
 
 // A nameCopy is a local copy of what a remote store has about a name. With it, the first query of three hops takes 0.5
 // instead of 23 ms if a statement takes two. There are copies only of names that a contribution mentions, and not of
-// processes of which a contribution is deleted.
+// processes of which a contribution is deleted or irregular.
 //
 // A name gets its copy when it is first mentioned, unless Options.CopyBytes is set, or when a reader has read the
 // remote rows. A batch updates or deletes the copies of all names whose remote rows it changes, in the same write as
@@ -28,6 +28,9 @@ type nameCopy struct {
 // maxCopiedFacts limits the facts of a copy, since a batch that changes one of them writes them all. A name with more
 // has no copy.
 const maxCopiedFacts = 100
+
+// preventsCopy reports whether a record shows in the node of its process. Copies have no records.
+func preventsCopy(r *plan.Record) bool { return r.DeletedAt() != 0 || r.IsIrregular() }
 
 func codeNameCopy(c *codec.Coder, n *nameCopy) {
 	graph.CodeName(c, &n.name)
@@ -226,7 +229,7 @@ func (a *prefetched) readCopies(v *stateView, names []graph.ID) (others []graph.
 			continue
 		}
 		a.names[id], a.facts[id], a.columns[id] = &n.name, n.facts, n.columns
-		// View.Nodes only needs to know that there is a contributor, and that no record says that a process is deleted.
+		// View.Nodes only needs to know that there is a contributor, and that no record has prevented the copy.
 		a.contributors[id], a.records[id] = []graph.Key{{}}, nil
 	}
 	return others, nil
@@ -238,7 +241,7 @@ func (a *prefetched) newCopies(names []graph.ID) map[graph.ID]*nameCopy {
 	for _, id := range names {
 		name, facts := a.names[id], a.facts[id]
 		if name == nil || len(facts) > maxCopiedFacts || len(facts)+len(a.contributors[id]) == 0 ||
-			slices.ContainsFunc(a.records[id], func(r *plan.Record) bool { return r.DeletedAt() != 0 }) {
+			slices.ContainsFunc(a.records[id], preventsCopy) {
 			continue
 		}
 		columns := slices.SortedFunc(slices.Values(a.columns[id]), func(a, b plan.ColumnRow) int {

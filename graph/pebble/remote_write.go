@@ -240,7 +240,7 @@ func (a *applier) remoteRecord(t *plan.Refresh) error {
 	if t.Record == nil {
 		return nil
 	}
-	if len(t.Record.Runs) == 0 || t.Record.DeletedAt() != 0 {
+	if len(t.Record.Runs) == 0 || preventsCopy(t.Record) {
 		a.dropCopy(t.Key.Subject)
 	}
 	w := a.remote

@@ -22,6 +22,9 @@ func (r *Record) RunDays() calendar.Days {
 	return days
 }
 
+// IsIrregular reports whether the job has variants, or is not active.
+func (r *Record) IsIrregular() bool { return r.Activity != graph.Active || len(r.Variants()) > 0 }
+
 // shownAt returns the record as a view of a time shows it. Only the present variants are described, and a pause that
 // has ended is not remembered.
 func (r *Record) shownAt(at int64) Record {

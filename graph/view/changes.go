@@ -88,9 +88,9 @@ func (v *rowView) lastChange(ctx context.Context, node graph.ID, names []graph.I
 	if err != nil || !ok {
 		return c, false, err
 	}
-	deleted, _, err := v.deleted(ctx, v.rows, node, names)
+	life, err := v.lifeOf(ctx, v.rows, node, names)
 	switch {
-	case deleted != 0:
+	case life.deleted != 0:
 		c.Kind = ChangeDeleted
 	case c.Time > first+sameListing:
 		c.Kind = ChangeModified

@@ -141,7 +141,10 @@ type nodeFacts struct {
 	facts            graph.Facts
 	declared         []DeclaredFacts
 	updated, deleted int64
+	irregular        bool
 	reports          *Reports // nil in those that are cached
+	// lacksColumns is set if columns, index and tags have not been built.
+	lacksColumns bool
 	// documented are those that the schema, if any, does not rule out. columns are the schema, sorted by position and path, followed by these, and
 	// by the columns that only flows refer to.
 	documented, columns []graph.Field
@@ -203,7 +206,7 @@ func (k *nodeFacts) has(tail uint64) bool {
 func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 	n := Node{ID: id, Name: k.name, Facts: k.facts, Updated: k.updated, Deleted: k.deleted, Declared: k.declared}
 	if !id.IsColumn() {
-		n.Aliases, n.Reports = k.aliases, k.reports
+		n.Aliases, n.Reports, n.Irregular = k.aliases, k.reports, k.irregular
 		if want&WantColumns != 0 {
 			n.Facts.Columns = k.columns
 		} else if want&WantDocumented != 0 && len(n.Facts.Columns) == 0 && len(k.documented) > 0 {
@@ -228,8 +231,12 @@ func (k *nodeFacts) node(id graph.ID, want Want) (Node, bool) {
 // size estimates the memory used, in bytes.
 func (k *nodeFacts) size() int {
 	size := 512 + len(k.name.Namespace) + len(k.name.Name) + len(k.facts.Description) + len(k.facts.URL)
-	for i := range k.columns {
-		c := &k.columns[i]
+	columns := k.columns
+	if k.lacksColumns {
+		columns = k.facts.Columns
+	}
+	for i := range columns {
+		c := &columns[i]
 		size += 80 + len(c.Path) + len(c.Type) + len(c.Description)
 	}
 	for _, p := range k.declared {

@@ -124,6 +124,7 @@ func (v *rowView) joinedContributions(ctx context.Context, jobs []graph.ID, emit
 // part has the job's own name, and the others their Reports. job.Observed must have all their facets, and is changed.
 func JoinJobParts(job *Node, parts []*Node) {
 	for _, part := range parts[1:] {
+		job.Irregular = job.Irregular || part.Irregular
 		for name, facet := range part.Observed {
 			job.Observed[name] = withMissingMembers(job.Observed[name], facet)
 		}

@@ -179,7 +179,7 @@ func (v *rowView) factsOf(ctx context.Context, engine RowReader, base graph.ID, 
 	if v.topology == nil || want&WantReports != 0 || want&WantUncached != 0 && !v.remote() { // a scan would mostly miss the cache
 		return v.loadFacts(ctx, engine, base, names, want)
 	}
-	if k, ok := v.cachedFacts(base, names); ok {
+	if k, ok := v.cachedFacts(base, names); ok && !(k.lacksColumns && want&WantColumns != 0) {
 		return k, nil
 	}
 	k, err := v.loadFacts(ctx, engine, base, names, want)
@@ -214,8 +214,8 @@ func (v *rowView) factsVersion(base graph.ID, names []graph.ID) uint64 {
 	return h.Sum64()
 }
 
-// loadFacts reads all facts of a node, or returns nil if the node does not exist. What will not be cached has no index of
-// columns, unless they are wanted: that takes a third of the time.
+// loadFacts reads all facts of a node, or returns nil if the node does not exist. The index of columns takes a third of
+// the time, so it is left out unless it is wanted, or will be cached and would take another request to a remote store.
 func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID, want Want) (*nodeFacts, error) {
 	k := &nodeFacts{base: base}
 	found := false
@@ -253,16 +253,18 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 		k.reports = reportsOf(pieces)
 	}
 	k.facts, k.documented, k.updated = mergeFacts(pieces)
-	deleted, isCurrent, err := v.deleted(ctx, engine, base, names)
+	life, err := v.lifeOf(ctx, engine, base, names)
 	if err != nil {
 		return nil, err
 	}
-	k.deleted = deleted
+	k.deleted, k.irregular = life.deleted, life.isIrregular
 	if k.reports != nil {
-		k.reports.IsCurrent = isCurrent
+		k.reports.IsCurrent = life.isCurrent
 	}
 	k.addDefaults()
-	if base.Kind() == graph.DataStoreKind && want&(WantUncached|WantColumns|WantReports) != WantUncached {
+	isStore := base.Kind() == graph.DataStoreKind
+	k.lacksColumns = isStore && want&(WantColumns|WantReports) == 0 && (want&WantUncached != 0 || !v.remote())
+	if isStore && !k.lacksColumns {
 		named, err := v.columns(ctx, engine, names)
 		if err != nil {
 			return nil, err
@@ -328,38 +330,4 @@ func addObserved(ctx context.Context, engine RowReader, node *Node, names []grap
 	}
 	slices.SortFunc(node.Partitions, func(a, b Partition) int { return cmp.Compare(b.Name, a.Name) })
 	return nil
-}
-
-// deleted returns when a node with some names was deleted, or 0 if it exists, and Reports.IsCurrent.
-func (v *rowView) deleted(ctx context.Context, engine RowReader, base graph.ID, names []graph.ID) (int64, bool, error) {
-	if base.Kind() == graph.DataStoreKind {
-		deletions, err := engine.Deletions(base)
-		if err != nil {
-			return 0, false, err
-		}
-		if p := deletions.At(v.at); p != nil {
-			return p.Dropped, false, nil
-		}
-		return 0, false, nil
-	}
-	var deleted int64
-	for _, name := range names {
-		err := engine.Records(ctx, name, func(r *plan.Record) error {
-			if graph.IsDeclaration(r.Origin) || r.Origin == graph.JoinOrigin { // an owner keeps no process alive
-				return nil
-			}
-			at := r.DeletedAt()
-			if at == 0 || at > v.at {
-				return errEnough
-			}
-			deleted = max(deleted, at)
-			return nil
-		})
-		if errors.Is(err, errEnough) {
-			return 0, true, nil
-		} else if err != nil {
-			return 0, false, err
-		}
-	}
-	return deleted, false, nil
 }

@@ -108,6 +108,8 @@ type Node struct {
 	// Environment is the build of a pull request, the sandbox or the configured environment that the node belongs to. It is
 	// empty for production.
 	Environment string `json:",omitempty"`
+	// Irregular is set for a process that may have variants, or may not be active. Only its contributions tell which.
+	Irregular bool `json:"-"`
 	// Global is nil unless the node is a global table with members, or one of these. Only gateways know them.
 	Global *Global `json:",omitempty"`
 	// Reports is nil unless they were wanted.

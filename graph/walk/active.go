@@ -33,7 +33,7 @@ func (g activeGraph) Hops(
 		subjects[i] = g.Contribution(hop.Contribution).Subject
 	}
 	g.jobs.Gaps = nil
-	if err := g.jobs.Load(ctx, subjects); err != nil {
+	if err := g.jobs.LoadIrregular(ctx, subjects); err != nil {
 		return gaps, err
 	}
 

@@ -94,6 +94,31 @@ func (x *Index) Load(ctx context.Context, nodes []graph.ID) error {
 	return cmp.Or(x.resolveVariants(ctx, missing), x.findViews(ctx, missing))
 }
 
+// LoadIrregular is a faster Load for callers that do not need the last run of an active job. It reads the reports of
+// only those few jobs that have variants or are inactive.
+func (x *Index) LoadIrregular(ctx context.Context, nodes []graph.ID) error {
+	var missing, irregular []graph.ID
+	for _, id := range nodes {
+		if id.Kind() == graph.ProcessKind && x.jobs[id] == nil {
+			missing = append(missing, id)
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	gaps, err := x.view.Nodes(ctx, graph.SortedSet(missing), view.WantBrief, func(n view.Node) error {
+		if n.Irregular {
+			irregular = append(irregular, n.ID)
+		}
+		return nil
+	})
+	x.Gaps = append(x.Gaps, gaps...)
+	if err != nil {
+		return err
+	}
+	return x.Load(ctx, irregular)
+}
+
 // add adds what one source reports.
 func (j *Job) add(v *plan.Version) {
 	r := &v.Record

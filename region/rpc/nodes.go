@@ -76,14 +76,14 @@ func (e *nodeEncoder) add(n *view.Node) {
 	m.InSchema = append(m.InSchema, n.Column != nil)
 	m.Updated = append(m.Updated, n.Updated)
 	m.Deleted = append(m.Deleted, n.Deleted)
-	if f := &n.Facts; len(f.Description)+len(f.Owners)+len(f.Tags)+len(f.Columns)+len(f.Deleted) > 0 ||
+	if f := &n.Facts; len(f.Description)+len(f.Owners)+len(f.Tags)+len(f.Columns)+len(f.Deleted) > 0 || n.Irregular ||
 		len(n.Aliases)+len(n.Observed)+len(n.Partitions)+len(n.Declared)+len(n.Environment) > 0 || n.Reports != nil {
 		m.Details = append(m.Details, &pb.NodeDetails{
 			Node: e.count, Description: f.Description, Owners: f.Owners, Tags: convert(f.Tags, tagMessage),
 			Columns: convert(f.Columns, fieldMessage), DeletedFacts: f.Deleted, Aliases: convert(n.Aliases,
 				nameMessage),
 			Observed: n.Observed, Partitions: convert(n.Partitions, partitionMessage), Declared: convert(n.Declared, declaredMessage),
-			Reports: reportsMessage(n.Reports), Environment: n.Environment,
+			Reports: reportsMessage(n.Reports), Environment: n.Environment, Irregular: n.Irregular,
 		})
 	}
 	e.count++
@@ -134,6 +134,7 @@ func parseNodes(m *pb.Nodes, memory []view.Node) ([]view.Node, error) {
 		n.Facts.Tags, n.Facts.Columns = convert(d.Tags, parseTag), convert(d.Columns, parseField)
 		n.Aliases, n.Observed, n.Environment = convert(d.Aliases, parseName), d.Observed, d.Environment
 		n.Partitions, n.Declared = convert(d.Partitions, parsePartition), convert(d.Declared, parseDeclared)
+		n.Irregular = d.Irregular
 		if len(d.Reports) > 0 {
 			if err := gob.NewDecoder(bytes.NewReader(d.Reports)).Decode(&n.Reports); err != nil {
 				return nil, fmt.Errorf("the reports of %s: %w", n.Name, err)

@@ -77,7 +77,7 @@ func (e *edgeList) loadJobs(ctx context.Context) ([]view.Gap, error) {
 		}
 	}
 	e.jobs = jobstate.NewIndex(e.view)
-	err := e.jobs.Load(ctx, ids)
+	err := e.jobs.LoadIrregular(ctx, ids)
 	if err == nil && e.selection.has("lastRunAt") {
 		e.session.dependOnInactiveJobs(ctx, e.view, e.jobs, ids)
 	}

@@ -216,7 +216,7 @@ func (m *impact) dependOnLastRuns(ctx context.Context, s *session, v *sharedView
 		return nil
 	}
 	jobs, tasks := jobstate.NewIndex(v), tasksOf(m.result)
-	err := jobs.Load(ctx, tasks)
+	err := jobs.LoadIrregular(ctx, tasks)
 	s.dependOnInactiveJobs(ctx, v, jobs, tasks)
 	return err
 }

@@ -120,7 +120,7 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	}
 	if sel.has("activity", "variants") {
 		l.jobs = jobstate.NewIndex(v)
-		if err := l.jobs.Load(ctx, ids); err != nil {
+		if err := l.jobs.LoadIrregular(ctx, ids); err != nil {
 			return nil, nil, err
 		}
 		gaps = append(gaps, l.jobs.Gaps...)

@@ -791,6 +791,7 @@ type NodeDetails struct {
 	Reports []byte `protobuf:"bytes,11,opt,name=reports,proto3" json:"reports,omitempty"`
 	// environment is empty for production.
 	Environment   string `protobuf:"bytes,12,opt,name=environment,proto3" json:"environment,omitempty"`
+	Irregular     bool   `protobuf:"varint,13,opt,name=irregular,proto3" json:"irregular,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -907,6 +908,13 @@ func (x *NodeDetails) GetEnvironment() string {
 		return x.Environment
 	}
 	return ""
+}
+
+func (x *NodeDetails) GetIrregular() bool {
+	if x != nil {
+		return x.Irregular
+	}
+	return false
 }
 
 // DeclaredFacts are what graph.Declaration.Facts returns.
@@ -4043,7 +4051,7 @@ const file_region_proto_rawDesc = "" +
 	"\tin_schema\x18\x10 \x03(\bR\binSchema\x12\x18\n" +
 	"\aupdated\x18\x11 \x03(\x12R\aupdated\x12\x18\n" +
 	"\adeleted\x18\x12 \x03(\x12R\adeleted\x12:\n" +
-	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xde\x04\n" +
+	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xfc\x04\n" +
 	"\vNodeDetails\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\rR\x04node\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x16\n" +
@@ -4059,7 +4067,8 @@ const file_region_proto_rawDesc = "" +
 	"\bdeclared\x18\n" +
 	" \x03(\v2\".headwater.region.v1.DeclaredFactsR\bdeclared\x12\x18\n" +
 	"\areports\x18\v \x01(\fR\areports\x12 \n" +
-	"\venvironment\x18\f \x01(\tR\venvironment\x1a;\n" +
+	"\venvironment\x18\f \x01(\tR\venvironment\x12\x1c\n" +
+	"\tirregular\x18\r \x01(\bR\tirregular\x1a;\n" +
 	"\rObservedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"\xdb\x01\n" +
