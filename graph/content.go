@@ -3,6 +3,7 @@ package graph
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // A Content is what one origin reports about one subject: the complete report of a finished run, or the part of it that
@@ -94,6 +95,15 @@ type Source struct {
 	KeepsFields bool `json:",omitempty"`
 	// ImpliesColumn is set if Name.Column is a field, and no schema lists the column that its path begins with.
 	ImpliesColumn bool `json:",omitempty"`
+}
+
+// ImpliedColumn returns the column that ImpliesColumn refers to, or "" if there is none.
+func (s *Source) ImpliedColumn() string {
+	if !s.ImpliesColumn {
+		return ""
+	}
+	column, _, _ := strings.Cut(s.Name.Column, ".")
+	return column
 }
 
 // FlowKinds returns Kinds, with FieldsKept if KeepsFields is set.

@@ -1,7 +1,5 @@
 package graph
 
-import "strings"
-
 // AliasTargets returns the IDs of the names that the dataset is reported to be an alias of. Whoever writes or drops a
 // storage location writes or drops the table at that location.
 func (d *Dataset) AliasTargets(ids *IDCache) []ID {
@@ -63,8 +61,7 @@ func (c *Content) EachName(subject Name, f func(n Name, writes bool)) {
 			d.Lineage.EachSource(func(s *Source) {
 				name(s.Name.DataStore(), false)
 				name(s.Name, false)
-				if s.ImpliesColumn {
-					column, _, _ := strings.Cut(s.Name.Column, ".")
+				if column := s.ImpliedColumn(); column != "" {
 					name(s.Name.Of(column), false)
 				}
 			})

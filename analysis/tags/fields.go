@@ -36,10 +36,11 @@ func (p *propagation) addField(id graph.ID, path string) {
 	}
 }
 
-// addTaggedFields records the fields of a loaded data store of which only a tag is known.
+// addTaggedFields records the nested columns of a loaded data store of which only a tag is known.
 func (p *propagation) addTaggedFields(n *view.Node) {
 	for _, t := range n.Facts.Tags {
-		if id := n.ID.Column(t.Column); fieldpath.IsNested(t.Column) && p.stores[n.ID].dropped[id] == "" {
+		id, s := n.ID.Column(t.Column), p.stores[n.ID]
+		if t.Column != "" && (s.nested || fieldpath.IsNested(t.Column)) && s.dropped[id] == "" {
 			p.addField(id, t.Column)
 		}
 	}

@@ -45,14 +45,14 @@ var layout = map[string][]string{
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/trace":       {"internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
-	"ingest/task":                   {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
+	"ingest/task":                   {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
 	"ingest/task/parser":            {"ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
 	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
@@ -81,7 +81,7 @@ var layout = map[string][]string{
 	"ingest/internal/program/syntax": {"internal/budget"},
 
 	// Dashboards, and the tools that have them.
-	"ingest/dashboard":      {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},
+	"ingest/dashboard":      {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},
 	"ingest/dashboard/tool": {"internal/sqlshape", "graph", "ingest", "ingest/internal/bi", "ingest/internal/bi/lookml", "ingest/internal/bi/powerbi", "ingest/internal/bi/tableau", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.

@@ -294,8 +294,7 @@ func (d *deriver) addLineage(out graph.ID, l *graph.Lineage) {
 		if from.IsColumn() {
 			d.columns = append(d.columns, ColumnRow{Column: from, Display: s.Name.Column})
 		}
-		if s.ImpliesColumn {
-			column, _, _ := strings.Cut(s.Name.Column, ".")
+		if column := s.ImpliedColumn(); column != "" {
 			d.columns = append(d.columns, ColumnRow{Column: from.Column(column), Display: column})
 		}
 		if d.removed(from, to) || d.removedOuter(from, to, s.Name.Column, toPath) {

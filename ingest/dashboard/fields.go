@@ -6,6 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
+	"headwater/internal/fieldpath"
 )
 
 // A Field is a column of an item that is not computed by SQL.
@@ -42,6 +43,7 @@ func (b *contentBuilder) addFields(region string) {
 			seen[store], b.Summary.Tables = true, append(b.Summary.Tables, store)
 		}
 		source := graph.Source{Name: store.Of(s.Column), Expression: expression, Masking: s.Masking}
+		source.ImpliesColumn = fieldpath.IsKeyIn(s.Column, expression)
 		for _, name := range s.Kinds {
 			source.Kinds |= graph.ParseKind(name)
 		}

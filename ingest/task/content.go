@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/internal/budget"
+	"headwater/internal/fieldpath"
 )
 
 // Content returns the flows of a task, given what its parser has found, and all that was not understood.
@@ -265,7 +266,7 @@ func (b *contentBuilder) sources(from []Source, usual graph.Kinds) (sources []gr
 	budget.TaskFlows.Enforce(b.flows)
 	for _, f := range from {
 		s := graph.Source{Name: f.In(b.subject.Region), Expression: f.Expression, Masking: f.Masking}
-		s.Name.Column = f.Column
+		s.Name.Column, s.ImpliesColumn = f.Column, fieldpath.IsKeyIn(f.Column, f.Expression)
 		for _, name := range f.Kinds {
 			kind := graph.ParseKind(name)
 			if s.Kinds |= kind; kind == graph.Other {

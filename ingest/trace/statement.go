@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
 )
 
 // uses is what one access reads and writes.
@@ -207,6 +208,7 @@ func (t *translator) sources(list []sql.Source, f *sql.Target) (found []graph.So
 			source := graph.Source{Name: n, Kinds: derive.Kinds(s.Kinds), Masking: s.Masked}
 			if s.Table != nil && s.Column != "*" {
 				source.Name.Column = t.column(s.Column)
+				source.ImpliesColumn = !s.Table.Known && fieldpath.IsNested(source.Name.Column)
 			} else {
 				t.open = append(t.open, n)
 			}

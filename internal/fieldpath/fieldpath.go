@@ -28,6 +28,14 @@ func Within(path, outer string) bool {
 // Overlap reports whether one of two paths is within the other.
 func Overlap(a, b string) bool { return Within(a, b) || Within(b, a) }
 
+// IsKeyIn reports whether an expression has the column of a path but not the whole path, as when it reads a key of
+// JSON. The path is then no flat name with a dot.
+func IsKeyIn(path, expression string) bool {
+	column, _, isNested := strings.Cut(path, ".")
+	has := func(name string) bool { return strings.Contains(strings.ToLower(expression), strings.ToLower(name)) }
+	return isNested && column != "" && has(column) && !has(column+".")
+}
+
 // Outers yields the paths that contain a path, the column first.
 func Outers(path string) iter.Seq[string] {
 	return func(yield func(string) bool) {

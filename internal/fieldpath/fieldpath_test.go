@@ -52,3 +52,11 @@ func TestFilter(t *testing.T) {
 		}
 	}
 }
+
+func TestIsKeyIn(t *testing.T) {
+	for expression, want := range map[string]bool{`Props->>'city'`: true, `"props.city"`: false, "": false} {
+		if got := IsKeyIn("props.city", expression); got != want {
+			t.Errorf("%s: got %v", expression, got)
+		}
+	}
+}
