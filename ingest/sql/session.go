@@ -85,6 +85,7 @@ func (s *Session) Flows() []*Target {
 		}
 	}
 	var flows []*Target
+	r.nestedFields = 0
 	for _, t := range targets {
 		if !transient[t.Table.id] {
 			flows = append(flows, r.contractTarget(t, transient))
@@ -97,6 +98,7 @@ func (s *Session) Flows() []*Target {
 // were new ones.
 func (s *Session) fillTemporary(targets []*Target, transient map[int32]bool) bool {
 	grown := false
+	s.r.nestedFields = 0 // each round follows the same fields again
 	for _, t := range targets {
 		if !transient[t.Table.id] {
 			continue

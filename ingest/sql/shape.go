@@ -111,7 +111,10 @@ func (r *resolver) mergeShapes(a, b *shape) *shape {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
 	}
-	if a == b {
+	r.steps += len(a.fields)
+	sameName := func(f, g shapeField) bool { return f.name == g.name }
+	areStoredAlike := a.is(isStored) && a.flags == b.flags && a.size == b.size
+	if a == b || areStoredAlike && slices.EqualFunc(a.fields, b.fields, sameName) {
 		return a.with(isDerived)
 	}
 	if !r.allowNesting(0, len(a.fields)+len(b.fields)) {
