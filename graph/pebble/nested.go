@@ -23,7 +23,7 @@ func (v *stateView) NestedPaths() *fieldpath.Filter { return &v.store.exists.nes
 // withOuterColumns returns a function that calls emit for a column, and for the known columns that contain it.
 func (s *Snapshot) withOuterColumns(emit func(graph.ID, bool, bool) error) func(graph.ID, bool, bool) error {
 	return func(column graph.ID, read, written bool) error {
-		if err := emit(column, read, written); err != nil || !s.rows.NestedPaths().MayHave(column.ColumnHash()) {
+		if err := emit(column, read, written); err != nil || !s.rows.NestedPaths().Has(column.ColumnHash()) {
 			return err
 		}
 		path, err := s.ColumnPath(column)

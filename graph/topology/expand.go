@@ -9,29 +9,33 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // Hops implements view.HandleGraph.
 func (v *View) Hops(ctx context.Context, frontier []view.Handle, f *view.FlowQuery, bound *view.Bound,
 	emit view.Emit) ([]view.Gap, error) {
-	e := expansions.Get().(*expansion)
-	defer e.release()
-	e.begin(v, f, bound, emit)
+	_, err := v.HopsAndNested(ctx, frontier, f, bound, emit, nil)
+	return nil, err
+}
+
+// run emits the hops from a frontier.
+func (e *expansion) run(ctx context.Context, frontier []view.Handle) error {
 	e.done = ctx.Done()
 	for len(frontier) > 0 {
 		group := frontier[:min(len(frontier), prefetchBatch)]
 		frontier = frontier[len(group):]
 		if err := e.expandBatch(group); err != nil {
-			return nil, cmp.Or(ctx.Err(), err)
+			return cmp.Or(ctx.Err(), err)
 		}
 		if len(frontier) > 0 && ctx.Err() != nil {
-			return nil, ctx.Err()
+			return ctx.Err()
 		}
 	}
 	if err := e.flush(); err != nil {
-		return nil, cmp.Or(ctx.Err(), err)
+		return cmp.Or(ctx.Err(), err)
 	}
-	return nil, nil
+	return nil
 }
 
 // prefetchBatch is the number of nodes whose memory is read in one go, so that their cache misses overlap.
@@ -49,7 +53,7 @@ func (e *expansion) expandBatch(group []view.Handle) error {
 	}
 	v := e.v
 	var refs, heads [prefetchBatch]uint32
-	v.loadLists(group, e.query.Layer, e.slot, &refs)
+	e.loadLists(group, &refs)
 	slabs := v.slabs
 	for i := range group {
 		r := refs[i]
@@ -97,13 +101,20 @@ const maxCopiedEnds = 64
 
 // loadLists sets refs to the lists of a group of nodes, 0 where there is none. It does little work for each, so that
 // the processor has many reads in flight.
-func (v *View) loadLists(group []view.Handle, layer graph.Layer, slot int, refs *[prefetchBatch]uint32) {
+func (e *expansion) loadLists(group []view.Handle, refs *[prefetchBatch]uint32) {
+	v, layer, slot, paths := e.v, e.query.Layer, e.slot, e.paths
 	stores, has := v.storeRefs[slot].chunks, hasLayer(view.DataStoreClass, layer)
 	for i, from := range group[:min(len(group), prefetchBatch)] {
 		var c *versionedRef
 		switch {
 		case has && from.Class() == view.DataStoreClass:
 			c = &stores[from>>chunkShift][from&(chunkLen-1)]
+		case layer == graph.ColumnLayer && from.Class() == view.ColumnClass:
+			column := v.columns.at(from.Index())
+			c = &column.refs[slot&1]
+			if paths != nil && paths.MayHave(column.tail) {
+				e.nested = append(e.nested, from)
+			}
 		case hasLayer(from.Class(), layer):
 			c = v.slotRef(from, slot)
 		default:
@@ -137,6 +148,9 @@ type expansion struct {
 	to   []uint32
 	one  [1]view.Handle
 	done <-chan struct{}
+	// nested collects the columns of the frontier that may be in paths.
+	paths  fieldpath.Bits
+	nested []view.Handle
 }
 
 const hopBufferLen = 1024

@@ -9,11 +9,12 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // rows hold in maps what an engine would store. Tests compare a topology with a view.NewView over them.
 type rows struct {
-	view.RowReader // nil: names and facts are not read
+	view.RowReader // nil: facts are not read
 	flows          map[graph.Row]map[graph.Key][]graph.Target
 	nodes          map[graph.ID][]graph.ID // IDs with rows, by data store or process, sorted
 	aliases        map[[2]graph.ID]map[graph.Key]bool
@@ -234,3 +235,9 @@ func checkFlows(t testing.TB, got, want map[answeredFlow]int) {
 		}
 	}
 }
+
+// Names implements view.RowReader. No node has a name, so no column is nested.
+func (r *rows) Names(context.Context, []graph.ID, func(graph.ID, graph.Name) error) error { return nil }
+
+// NestedPaths returns an empty filter.
+func (rowsAndTopology) NestedPaths() *fieldpath.Filter { return new(fieldpath.Filter) }

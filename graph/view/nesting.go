@@ -38,7 +38,7 @@ func (v *rowView) Nodes(ctx context.Context, ids []graph.ID, want Want, emit fun
 // mayNest reports whether a column may be a field or have fields. The filter has all paths that flows name. A walk can
 // also start at a field that only the type of its column declares.
 func (v *rowView) mayNest(column graph.ID, isStart bool) bool {
-	if v.nested == nil || v.nested.MayHave(column.ColumnHash()) {
+	if v.nested == nil || v.nested.Has(column.ColumnHash()) {
 		return true
 	}
 	if !isStart || v.topology == nil {
@@ -104,31 +104,33 @@ func (t *nestedTopology) Hops(
 	if !f.FollowsFields() {
 		return t.Topology.Hops(ctx, frontier, f, bound, emit)
 	}
-	if columns := t.candidates(frontier); len(columns) > 0 {
-		_, related, err := Nesting(ctx, t.view, columns, false)
-		if err != nil {
-			return nil, err
-		}
-		if len(related) > 0 {
-			return nil, fieldpath.ErrNested
-		}
+	var gaps []Gap
+	var err error
+	if quick, ok := t.view.topology.(nestingFinder); ok && t.view.nested != nil {
+		frontier, err = quick.HopsAndNested(ctx, frontier, f, bound, emit, t.view.nested.Bits())
+	} else {
+		gaps, err = t.Topology.Hops(ctx, frontier, f, bound, emit)
 	}
-	return t.Topology.Hops(ctx, frontier, f, bound, emit)
+	if err != nil || len(frontier) == 0 {
+		return gaps, err
+	}
+	_, related, err := Nesting(ctx, t.view, t.candidates(frontier), false)
+	if len(related) > 0 {
+		return nil, fieldpath.ErrNested
+	}
+	return gaps, err
 }
 
-// A columnSelector is a Topology that applies a filter without assembling the ID of each column.
-type columnSelector interface {
-	ColumnsIn(*fieldpath.Filter, []Handle) []graph.ID
+// A nestingFinder is a Topology that finds the columns which may be nested while it reads their flows.
+type nestingFinder interface {
+	HopsAndNested(context.Context, []Handle, *FlowQuery, *Bound, Emit, fieldpath.Bits) ([]Handle, error)
 }
 
 // candidates returns the columns among some nodes that may be nested.
 func (t *nestedTopology) candidates(nodes []Handle) (columns []graph.ID) {
-	if quick, ok := t.view.topology.(columnSelector); ok && t.view.nested != nil {
-		return quick.ColumnsIn(t.view.nested, nodes)
-	}
 	for _, h := range nodes {
-		if h.Class() == ColumnClass {
-			columns = append(columns, t.ID(h))
+		if id := t.ID(h); id.IsColumn() && t.view.mayNest(id, false) {
+			columns = append(columns, id)
 		}
 	}
 	return columns
@@ -139,6 +141,11 @@ func (t *nestedTopology) candidates(nodes []Handle) (columns []graph.ID) {
 func (t *nestedTopology) StillValid(read *ReadSet) bool {
 	if !t.Topology.StillValid(read) {
 		return false
+	}
+	var now ReadSet
+	t.MarkVersion(&now)
+	if now.Version == read.Version {
+		return true
 	}
 	var nodes [2][]Handle // by direction
 	for _, l := range read.Lists {

@@ -165,7 +165,7 @@ func (v *rowView) setHandles() {
 	if v.jobs {
 		v.handles = jobTopology{v.handles}
 	}
-	if v.nested == nil || !v.nested.IsEmpty() {
+	if v.nested == nil || v.nested.Bits() != nil {
 		v.handles = &nestedTopology{v.handles, v}
 	}
 }

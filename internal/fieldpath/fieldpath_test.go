@@ -46,8 +46,11 @@ func TestFilter(t *testing.T) {
 	var f Filter
 	f.Add("id")
 	f.Add("Member.geo.city")
+	for i := range 1000 { // it grows
+		f.Add(fmt.Sprint("wide.f", i))
+	}
 	for path, want := range map[string]bool{"member": true, "member.geo.city": true, "id": false, "geo": false} {
-		if got := f.MayHave(graph.ID{}.Column(path).ColumnHash()); got != want {
+		if got := f.Has(graph.ID{}.Column(path).ColumnHash()); got != want {
 			t.Errorf("%s: got %v", path, got)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync"
 	"sync/atomic"
 
 	"headwater/graph"
@@ -14,39 +15,69 @@ import (
 // ErrNested is how a graph of handles refuses to follow fields, which may have no handles. The walk starts again by ID.
 var ErrNested = errors.New("the walk has met a nested column")
 
-// filterWords gives a Filter 1 MiB. With 100,000 paths, about one flat path in 700 is a false positive.
-const filterWords = 1 << 17
-
-// A Filter is a Bloom filter of the paths that are fields or have fields, in any data store. It is safe for concurrent
-// use, and its zero value is empty.
+// A Filter has the paths that are fields or have fields, in any data store, by their [graph.ID.ColumnHash]. It is safe
+// for concurrent use, and its zero value is empty.
 type Filter struct {
-	words atomic.Pointer[[filterWords]atomic.Uint64]
+	// bits grows with the paths, so that it stays in the processor's cache while there are few.
+	bits   atomic.Pointer[Bits]
+	mu     sync.RWMutex // guards hashes, and writes to bits
+	hashes map[uint64]struct{}
 }
+
+// Bits rules out most paths that a Filter lacks, without a lock. Its length is a power of two.
+type Bits []atomic.Uint64
+
+// MayHave returns false if a path was not in the filter when it returned b.
+func (b Bits) MayHave(hash uint64) bool {
+	word := b[hash&uint64(len(b)-1)].Load()
+	return word>>(hash>>58)&(word>>(hash>>52&63))&1 != 0
+}
+
+func (b Bits) add(hash uint64) { b[hash&uint64(len(b)-1)].Or(1<<(hash>>58) | 1<<(hash>>52&63)) }
 
 // Add adds a nested path and those that contain it. It ignores a flat one.
 func (f *Filter) Add(path string) {
 	if !IsNested(path) {
 		return
 	}
-	if f.IsEmpty() {
-		f.words.CompareAndSwap(nil, new([filterWords]atomic.Uint64))
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.hashes == nil {
+		f.hashes = map[uint64]struct{}{}
 	}
 	for outer := range Outers(path + ".") {
 		hash := graph.ID{}.Column(outer).ColumnHash()
-		f.words.Load()[hash%filterWords].Or(bitsOf(hash))
+		f.hashes[hash] = struct{}{}
+		if bits := f.Bits(); len(f.hashes) <= 2*len(bits) {
+			bits.add(hash)
+			continue
+		}
+		larger := make(Bits, max(64, 2*len(f.Bits())))
+		for hash := range f.hashes {
+			larger.add(hash)
+		}
+		f.bits.Store(&larger)
 	}
 }
 
-// IsEmpty reports whether all paths are flat.
-func (f *Filter) IsEmpty() bool { return f.words.Load() == nil }
-
-// MayHave reports whether a path may have been added, given its [graph.ID.ColumnHash].
-func (f *Filter) MayHave(hash uint64) bool {
-	words := f.words.Load()
-	return words != nil && words[hash%filterWords].Load()&bitsOf(hash) == bitsOf(hash)
+// Bits returns nil if the filter is empty.
+func (f *Filter) Bits() Bits {
+	if bits := f.bits.Load(); bits != nil {
+		return *bits
+	}
+	return nil
 }
 
-func bitsOf(hash uint64) uint64 { return 1<<(hash>>58) | 1<<(hash>>52&63) }
+// Has reports whether a path has been added.
+func (f *Filter) Has(hash uint64) bool {
+	if bits := f.Bits(); bits == nil || !bits.MayHave(hash) {
+		return false
+	}
+	f.mu.RLock()
+	defer f.mu.RUnlock()
+	_, ok := f.hashes[hash]
+	return ok
+}
 
 type impliedKey struct{}
 
