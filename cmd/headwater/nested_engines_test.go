@@ -22,9 +22,10 @@ func TestNestedLineageAgreesWithDuckDB(t *testing.T) {
 	sqlproject.Require(t)
 	judgePipelines(t, "duckdb", longtest.Sizes(200, 10, 3), func(steps []sqlproject.Step) map[string]string {
 		result := sqlproject.Run(t, steps)
-		if len(result.Errors) > 0 {
-			failed := steps[slices.IndexFunc(steps, func(s sqlproject.Step) bool { return result.Errors[s.Name] != "" })]
-			t.Fatal(failed, result.Errors[failed.Name])
+		for _, step := range steps {
+			if message := result.Errors[step.Name]; message != "" {
+				t.Fatalf("%s\n%s", step.SQL, message)
+			}
 		}
 		return result.Output
 	})

@@ -186,6 +186,9 @@ func (r *resolver) fieldColumn(c int32, name string, at syntax.Node) int32 {
 		if row.table >= 0 || len(row.cols) > 1 {
 			return r.missingField(row, name, at)
 		}
+		if len(row.cols) == 1 {
+			c = row.cols[0]
+		}
 	}
 	v := r.nestedIn(c)
 	id := r.withValue(c, r.member(v, name))
@@ -216,7 +219,12 @@ func (r *resolver) rowIn(c int32) *relation {
 // rowColumn adds a column that represents a whole row of rel. A row of one column is the value of that column.
 func (r *resolver) rowColumn(rel *relation, at syntax.Node) int32 {
 	if len(rel.cols) == 1 && rel.table < 0 {
-		return r.recordRow(rel, r.nestedIn(rel.cols[0]), at)
+		// Once it is mixed with other values, a field may be that column or one in it.
+		deps := slices.Clone(r.columns[rel.cols[0]].deps)
+		for i, d := range deps {
+			deps[i] = d.inRoles(d.kinds)
+		}
+		return r.recordRow(rel, nested{deps: normalize(deps)}, at)
 	}
 	return r.recordRow(rel, r.rowOfColumns(rel), at)
 }

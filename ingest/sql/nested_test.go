@@ -60,7 +60,8 @@ func TestNestingPastTheLimitsIsReportedAndKeepsTheSource(t *testing.T) {
 
 func TestFieldsOfACatalogAreMatchedByPosition(t *testing.T) {
 	schema := Schema{"t": {"legs", "legs.stop", "legs.fare"}, "o": {"s", "s.a", "s.b", "n"}}
-	a := Analyze("INSERT INTO o SELECT ROW(y, x), y FROM t, UNNEST(legs) u(x, y)", Options{Dialect: "trino", Catalog: schema})
+	a := Analyze("INSERT INTO o SELECT ROW(y, x), y FROM t, UNNEST(legs) u(x, y)",
+		Options{Dialect: "trino", Catalog: schema})
 	want := `INSERT o from t
   s.a <- t.legs.fare+ TRANSFORMATION
   s.b <- t.legs.stop+ TRANSFORMATION
