@@ -251,7 +251,9 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			}
 			continue
 		}
-		w.Lineage.Columns = m.appendOutput(w.Lineage.Columns, out, source)
+		if !repeatsField(f, out) {
+			w.Lineage.Columns = m.appendOutput(w.Lineage.Columns, out, source)
+		}
 	}
 	for i := range f.Dependencies {
 		if s, ok := source(&f.Dependencies[i], Kinds(f.Dependencies[i].Kinds)); ok {

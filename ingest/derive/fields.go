@@ -32,6 +32,13 @@ func partsOf(out *sql.Output) iter.Seq2[string, []sql.Source] {
 	}
 }
 
+// repeatsField reports whether an output is a field of a ROW of Flink that the output for its column has as well.
+func repeatsField(t *sql.Target, out *sql.Output) bool {
+	column, _, isField := strings.Cut(out.Name, ".")
+	return isField && t.Table.Connected &&
+		slices.ContainsFunc(t.Outputs, func(o sql.Output) bool { return o.Name == column && o.Fields != nil })
+}
+
 // appendOutput appends the lineage of an output and of its constructed fields. convert returns false for a source that
 // is in no data store.
 func (m *contentBuilder) appendOutput(
