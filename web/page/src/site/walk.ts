@@ -1,5 +1,6 @@
 // Joins the saved hops of data stores to the lineage of a node.
 import type {DependencyKind, Direction, Granularity, HopFragment} from '../api/generated'
+import {t} from '../messages'
 import {groupBy, type Located, type Saved, type Site} from './site'
 
 export interface Question {
@@ -40,6 +41,13 @@ function narrowed(edge: Edge, dependencies: Question['dependencies']): Edge | un
   return isFollowed(edge.kinds) ? {...edge, sources} : undefined
 }
 
+/** Returns whether one of two columns of a data store is a field of the other. */
+function areNested(a: Located | undefined, b: Located): boolean {
+  if (a?.node.__typename !== 'Column' || b.node.__typename !== 'Column') return false
+  const [x, y] = [a.node.path.toLowerCase(), b.node.path.toLowerCase()]
+  return x.startsWith(`${y}.`) || y.startsWith(`${x}.`)
+}
+
 /**
  * Walks as the server does, level by level. A column continues by its own flows and by those of its data store as a
  * whole, and a data store by all flows of its columns. The answer has the doubts of every hop that was read.
@@ -50,6 +58,7 @@ export async function walk(site: Site, question: Question): Promise<Walked> {
   const edges = new Map<string, Edge>()
   const hops = new Set<HopFragment>()
   let whole = true
+  let skipsFields = false
 
   /** Adds a node to the answer, if it fits. */
   function add(id: string, side: Side, distance: number): Located | undefined {
@@ -89,7 +98,11 @@ export async function walk(site: Site, question: Question): Promise<Walked> {
         for (const saved of hop.edges) {
           const [near, far] = side === 'upstream' ? [saved.to, saved.from] : [saved.from, saved.to]
           const edge = narrowed(saved, dependencies)
-          if (!edge || !(ids.has(entry.node.id) || ids.has(near) || near === entry.node.id)) continue
+          if (!edge) continue
+          if (!(ids.has(entry.node.id) || ids.has(near) || near === entry.node.id)) {
+            skipsFields ||= members.some(member => areNested(site.nodes.get(near), member))
+            continue
+          }
           const reached = add(near, side, distance - 1) && add(far, side, distance)
           if (!reached) continue
           edges.set(`${edge.from} ${edge.to}`, edge)
@@ -107,6 +120,7 @@ export async function walk(site: Site, question: Question): Promise<Walked> {
   }
 
   const doubts = [...hops].flatMap(hop => hop.doubts.filter(doubt => doubt.kind !== 'DEPTH'))
+  if (skipsFields) doubts.push({kind: 'PARTLY_UNDERSTOOD', message: t('siteSkipsFields'), remedy: t('askServer')})
   const complete = whole && [...hops].every(hop => hop.complete)
   return {
     nodes: [...nodes.values()],
