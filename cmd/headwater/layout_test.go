@@ -21,7 +21,7 @@ var layout = map[string][]string{
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
 	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec", "internal/columntype"},
-	"graph/view":  {"graph", "graph/plan", "internal/columntype"},
+	"graph/view":  {"graph", "graph/plan", "internal/columntype", "internal/fieldpath"},
 	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
 
 	// Store engines.

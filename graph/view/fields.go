@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/columntype"
+	"headwater/internal/fieldpath"
 )
 
 // AllColumns returns Facts.Columns and Fields as one list, in which each column is followed by its fields. It must not
@@ -59,7 +60,7 @@ func Parents(columns []graph.Field) []int {
 	return parents
 }
 
-func isDotted(c graph.Field) bool { return strings.IndexByte(c.Path, '.') >= 0 }
+func isDotted(c graph.Field) bool { return fieldpath.IsNested(c.Path) }
 
 func hasFields(columns []graph.Field) bool {
 	return slices.ContainsFunc(columns, func(c graph.Field) bool { return isDotted(c) || columntype.IsNested(c.Type) })

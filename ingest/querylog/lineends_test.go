@@ -18,3 +18,11 @@ func TestCarriageReturnsEndLines(t *testing.T) {
 		}
 	}
 }
+
+func TestLogInCodePage(t *testing.T) {
+	const log = "time,query\n1772357400,select \x8c\xda\x8b\x71\x94\xd4\x8d\x86\n1772357401,select \x95\x5c\n"
+	got := read(t, Options{Format: "queries"}, strings.NewReader(log))
+	if len(got) != 2 || !strings.Contains(got[0], "顧客番号") || !strings.Contains(got[1], "表") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -7,8 +7,10 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // maxRecord is the size of the longest record, in bytes.
@@ -36,6 +38,8 @@ type lines struct {
 	ended  bool
 	// reread counts the bytes that were taken back after torn records.
 	reread int64
+	// codePage is the one that a line has clearly been in, or empty.
+	codePage string
 	// err is why reading has ended early.
 	err error
 }
@@ -73,9 +77,25 @@ func (s *lines) next() (line, bool) {
 		return line{}, false
 	}
 	if s.count++; !l.tooLong {
-		l.text = strings.TrimRight(strings.TrimPrefix(text.String(), "\ufeff"), "\r\n")
+		l.text = strings.TrimRight(strings.TrimPrefix(s.inUnicode(text.String()), "\ufeff"), "\r\n")
 	}
 	return l, true
+}
+
+// inUnicode converts a line from the code page that it, or an earlier one, is clearly in. Other invalid bytes remain: they
+// may be binary values, or the end of a statement that was cut.
+func (s *lines) inUnicode(text string) string {
+	const longest = 1 << 20 // detection decodes a line several times
+	if len(text) > longest || utf8.ValidString(text) {
+		return text
+	}
+	converted, guess := usertext.Text([]byte(text), s.codePage)
+	if guess.Clear {
+		s.codePage = guess.Name
+	} else if guess.Name != "" {
+		return text
+	}
+	return converted
 }
 
 // unread takes lines back, so that the first of them is the next.
