@@ -138,11 +138,8 @@ func (s *fieldSet) add(columns []graph.Field, complete bool) {
 
 // outermost returns the index of the column that a path leads into, or false if there is none.
 func (s *fieldSet) outermost(path string) (int, bool) {
-	for end := range len(path) {
-		if path[end] != '.' {
-			continue
-		}
-		if column, ok := s.columns[path[:end]]; ok {
+	for outer := range fieldpath.Outers(path) {
+		if column, ok := s.columns[outer]; ok {
 			return column, true
 		}
 	}
