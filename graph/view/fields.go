@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/columntype"
+	"headwater/internal/fieldpath"
 )
 
 // AllColumns returns Facts.Columns and Fields as one list, in which each column is followed by its fields. It must not
@@ -59,7 +60,7 @@ func Parents(columns []graph.Field) []int {
 	return parents
 }
 
-func isDotted(c graph.Field) bool { return strings.IndexByte(c.Path, '.') >= 0 }
+func isDotted(c graph.Field) bool { return fieldpath.IsNested(c.Path) }
 
 func hasFields(columns []graph.Field) bool {
 	return slices.ContainsFunc(columns, func(c graph.Field) bool { return isDotted(c) || columntype.IsNested(c.Type) })
@@ -137,11 +138,8 @@ func (s *fieldSet) add(columns []graph.Field, complete bool) {
 
 // outermost returns the index of the column that a path leads into, or false if there is none.
 func (s *fieldSet) outermost(path string) (int, bool) {
-	for end := range len(path) {
-		if path[end] != '.' {
-			continue
-		}
-		if column, ok := s.columns[path[:end]]; ok {
+	for outer := range fieldpath.Outers(path) {
+		if column, ok := s.columns[outer]; ok {
 			return column, true
 		}
 	}
