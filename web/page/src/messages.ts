@@ -441,8 +441,6 @@ const messages = {
   link: ['Link', 'リンク', '链接'],
   type: ['Type', '型', '类型'],
   brokenTests: ['Tests that break', '実行できなくなるテスト', '将无法运行的测试'],
-  siteSkipsFields: ['a saved site does not follow lineage between a column and its fields', '保存したサイトでは、カラムとそのフィールドの間のリネージをたどりません', '保存的站点不会追踪字段与其子字段之间的血缘'],
-  askServer: ['Scan the folder into a server, and ask there.', 'フォルダをサーバーにスキャンして、そちらで確認してください。', '请将文件夹扫描到服务器后再查询。'],
   fieldsOf: ['Fields of {0}', '{0} のフィールド', '{0} 的子字段'],
   filterColumns: ['Filter the columns', 'カラムを絞り込む', '筛选字段'],
   tests: ['Tests', 'テスト', '测试'],

@@ -1,6 +1,5 @@
 // Joins the saved hops of data stores to the lineage of a node.
 import type {DependencyKind, Direction, Granularity, HopFragment} from '../api/generated'
-import {t} from '../messages'
 import {groupBy, type Located, type Saved, type Site} from './site'
 
 export interface Question {
@@ -40,6 +39,12 @@ function narrowed(edge: Edge, dependencies: Question['dependencies']): Edge | un
   const sources = edge.sources.filter(source => isFollowed(source.kinds))
   return isFollowed(edge.kinds) ? {...edge, sources} : undefined
 }
+
+const skippedFields = {
+  kind: 'PARTLY_UNDERSTOOD',
+  message: 'a saved site does not follow lineage between a column and its fields',
+  remedy: 'scan the folder into a server, and ask there',
+} as const
 
 /** Returns whether one of two columns of a data store is a field of the other. */
 function areNested(a: Located | undefined, b: Located): boolean {
@@ -120,7 +125,7 @@ export async function walk(site: Site, question: Question): Promise<Walked> {
   }
 
   const doubts = [...hops].flatMap(hop => hop.doubts.filter(doubt => doubt.kind !== 'DEPTH'))
-  if (skipsFields) doubts.push({kind: 'PARTLY_UNDERSTOOD', message: t('siteSkipsFields'), remedy: t('askServer')})
+  if (skipsFields) doubts.push(skippedFields)
   const complete = whole && [...hops].every(hop => hop.complete)
   return {
     nodes: [...nodes.values()],
