@@ -49,10 +49,12 @@ type spread struct {
 	random *rand.Rand
 	// places has the region of each table, and of each source of a job.
 	places map[string]*site
+	// differs, unless nil, matches the "field of query" for which regions may answer differently.
+	differs *regexp.Regexp
 }
 
 func newSpread(t *testing.T, seed uint64, namespaces ...string) *spread {
-	s := &spread{newGateway(t), newSite(t), rand.New(rand.NewPCG(seed, 44)), map[string]*site{}}
+	s := &spread{newGateway(t), newSite(t), rand.New(rand.NewPCG(seed, 44)), map[string]*site{}, nil}
 	for _, name := range regionNames {
 		s.addRegion(name)
 	}
@@ -173,6 +175,9 @@ func (s *spread) compare(refs []string, values map[string][]string) {
 			answered[field] = answered[field] || want.(object)["errors"] == nil
 			differences("", want, got, func(path string, want, got any) {
 				call, _, _ := strings.Cut(query, "\n")
+				if s.differs != nil && s.differs.MatchString(path+" of "+call) {
+					return
+				}
 				equal, found[path] = false, fmt.Sprintf("%.200s\n\tone server: %.500s\n\tregions:    %.500s", call, encode(want), encode(got))
 			})
 			return equal
@@ -214,7 +219,8 @@ func toolOf(message string) string {
 func TestRegionsAnswerEveryQueryAsOneServer(t *testing.T) {
 	longtest.SkipShortRace(t)
 	for seed := range uint64(longtest.Size(4, 1)) {
-		t.Run(fmt.Sprint("ferry/", seed), func(t *testing.T) { compareFerry(t, seed) })
+		t.Run(fmt.Sprint("ferry/", seed), func(t *testing.T) { compareFerry(t, seed, false) })
+		t.Run(fmt.Sprint("traces/", seed), func(t *testing.T) { compareFerry(t, seed, true) })
 	}
 	for seed := range uint64(longtest.Size(2, 1)) {
 		t.Run(fmt.Sprint("shop/", seed), func(t *testing.T) { compareShop(t, seed) })
@@ -228,7 +234,7 @@ func refTo(namespace, name string) string {
 	return fmt.Sprintf(`{namespace: %q, name: %q}`, namespace, name)
 }
 
-func compareFerry(t *testing.T, seed uint64) {
+func compareFerry(t *testing.T, seed uint64, withTraces bool) {
 	t.Parallel()
 	p := newPlatform("db")
 	s := newSpread(t, seed, p.namespace)
@@ -253,17 +259,22 @@ func compareFerry(t *testing.T, seed uint64) {
 		p.query(p.began(nights-1, 30), "ann", "select contact from crm.people"),
 		p.query(p.began(nights-1, 31), "bob", "select phone from far.again"),
 	), func(message string) string { return message })
+	var traced []string
+	if withTraces {
+		s.sendTraces()
+		s.differs, traced = differsWithTraces, []string{`{name: "lib.public.fines#amount"}`, `{name: "lib.public.sent"}`}
+	}
 	s.mutate(`defineTag(name: "pii")`)
 	s.mutate(`setTagRules(rules: {name: "mail", tag: "pii", column: "mail", match: {namespace: %q, name: "ferry.app.*"}})`, p.namespace)
 	s.mutate(`setDeadline(name: "books", of: %s, at: "06:00")`, ref("books.entries"))
 	s.mutate(`announceChange(of: %s, text: "Fares will be in cents.")`, ref("app.trips"))
 	s.mutate(`flagFlow(kind: WRONG, from: %s, to: %s)`, ref("mart.fares"), ref("books.entries"))
 	s.mutate(`declare(changes: {kind: OWNER, of: %s, value: "ann"})`, ref("app.trips"))
-	s.compare([]string{
+	s.compare(append(traced,
 		ref("app.trips"), ref("stage.trips"), ref("mart.fares"), ref("mart.tolls"), ref("books.entries"), ref("far.again"),
 		ref("app.riders#mail"), ref("mart.fares#net"), ref("far.joined#mail"),
 		refTo("dbt-db", "ferry.mart.line.fares"), refTo("repo-db", "cron/export.sql"),
-	}, map[string][]string{
+	), map[string][]string{
 		"query": {`""`, `"mail"`, `"again mail"`, `"fares"`, `"ridres"`}, "paths.to": {ref("books.entries")},
 		"analyzeSql.namespace": {fmt.Sprintf("%q", p.namespace)}, "analyzeSql.sql": {`"insert into ferry.far.riders select * from ferry.far.again"`},
 	})

@@ -3,6 +3,7 @@ package platformtest
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -83,6 +84,29 @@ func (s *site) flushTraces() {
 	s.settle()
 }
 
+// differsWithTraces is spread.differs for traces that cross regions.
+var differsWithTraces = regexp.MustCompile(strings.Join([]string{
+	// Each region lists its services in a process of its own, which lists and counts of all processes include.
+	`name: "services"`, `browse\(kind: PROCESS`, `search\(query: ""`, `report\(name: "quality"`, `recentChanges`,
+	`^Process.reportedBy .*"application"`,
+	// The facets of services and the aliases of endpoints record how regions have met.
+	`^<nil>\..* of query { node\(`, `^DataStore.aliases .*namespace: "(service|kafka|aws)`,
+	// A caller's region has only the client's side of a call: its duration, and the address that it used.
+	`^Traffic\.p\d\d`, `overview`,
+}, "|"))
+
+// sendTraces sends the spans of libraryTraces in random order, those of each service to a random region.
+func (s *spread) sendTraces() {
+	spans, services := spansOf(s.t, 1, libraryTraces...)
+	for _, i := range s.random.Perm(len(spans)) {
+		s.alone.send(spans[i])
+		s.place(services[i]).send(spans[i])
+	}
+	for _, at := range append(slices.Clone(s.regions), s.alone) {
+		at.flushTraces()
+	}
+}
+
 // traceQueries returns queries about the whole graph, and about each data store and column of a server.
 func traceQueries(t *testing.T, url string) []string {
 	const node = "id namespace name"
@@ -123,17 +147,10 @@ func TestTracesOverRegionsAnswerAsOneServer(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			s := newSpread(t, seed)
-			spans, services := spansOf(t, 1, libraryTraces...)
 
 			// The spans arrive in any order while no gateway runs, and one region restarts before they are linked.
 			s.stop()
-			for _, i := range s.random.Perm(len(spans)) {
-				s.alone.send(spans[i])
-				s.place(services[i]).send(spans[i])
-			}
-			for _, at := range append(slices.Clone(s.regions), s.alone) {
-				at.flushTraces()
-			}
+			s.sendTraces()
 			s.regions[s.random.IntN(3)].restart()
 			s.start()
 
