@@ -112,7 +112,13 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 	if !u.Logged {
 		missing = "no query log covers " + a.node.Name.Name + " in these days, so its reads are not known"
 	}
-	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
+	b := a.basis(missing)
+	ofViews, err := q.doubtOfViews(ctx, question, &a)
+	if err != nil {
+		return nil, err
+	}
+	b.own = append(b.own, ofViews...)
+	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, b)
 	return u, err
 }
 
@@ -172,14 +178,21 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 
 // basisOfReads returns what an answer about reads rests on: that the data store is logged, and has a tag whose reads are kept.
 func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage.Question, of *NodeRef) (basis, error) {
-	if len(a.Readers) > 0 || !wantsDoubts(ctx) {
+	if len(a.Readers) > 0 && of == nil || !wantsDoubts(ctx) {
 		return a.basis(""), nil
 	}
 	if of == nil {
 		return a.basis("no read of this user is known, and only those of tagged tables in connected query logs are kept"), nil
 	}
-	counts, err := q.askUsage(ctx, usage.Question{Topic: usage.Counts, From: question.From, To: question.To}, of)
+	question = usage.Question{Topic: usage.Counts, From: question.From, To: question.To}
+	counts, err := q.askUsage(ctx, question, of)
 	b := a.basis("")
+	if err == nil {
+		b.own, err = q.doubtOfViews(ctx, question, &counts)
+	}
+	if len(a.Readers) > 0 {
+		return b, err
+	}
 	if len(counts.Days) == 0 {
 		b = a.basis("no query log covers " + a.node.Name.Name + " in these days, so its reads are not known")
 	}
