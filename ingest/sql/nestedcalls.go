@@ -74,11 +74,12 @@ var nestings = byFunction(map[nesting]string{
 	parsesBySchema: `FROM_JSON FROM_CSV`,
 	packsArguments: `STRUCT STRUCT_PACK ROW TUPLE ARRAYS_ZIP ARRAYZIP LIST_ZIP ZIP`,
 	pairsToStruct:  `NAMED_STRUCT`,
-	pairsToJSON:    `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT JSONB_BUILD_OBJECT`,
-	pairsToMap:     `MAP MAP_FROM_ARRAYS`,
-	setsFields:     `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSON_REPLACE`,
-	addsFields:     `JSON_INSERT JSONB_INSERT JSON_MODIFY`,
-	stacksRows:     `STACK`,
+	pairsToJSON: `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT
+		JSONB_BUILD_OBJECT`,
+	pairsToMap: `MAP MAP_FROM_ARRAYS`,
+	setsFields: `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSON_REPLACE`,
+	addsFields: `JSON_INSERT JSONB_INSERT JSON_MODIFY`,
+	stacksRows: `STACK`,
 })
 
 // byFunction returns the nesting of each function in some lists.
@@ -255,7 +256,8 @@ func (e evaluator) element(x *syntax.Call, name string) nested {
 	}
 	switch {
 	case v.shape.isMap() || name == "FLATTEN" && v.shape.isObject():
-		return e.whole(v)
+		v = e.whole(v)
+		v.shape = &shape{flags: isEntry}
 	case name == "UNNEST" && v.shape.isObject():
 		v.shape = v.shape.with(isUnnested)
 	}
