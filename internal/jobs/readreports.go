@@ -38,7 +38,11 @@ func (x *Examination) readReport(p *process, c *plan.Contribution) {
 	}
 	current := versions[len(versions)-1]
 	kind := current.contents[0].Facts.Kind
-	r := &report{authority: graph.AuthorityOf(c.Record.Origin, kind), records: []*plan.Record{&c.Record}, outputs: map[graph.ID]*output{}}
+	r := &report{
+		authority: graph.AuthorityOf(c.Record.Origin, kind),
+		records:   []*plan.Record{&c.Record},
+		outputs:   map[graph.ID]*output{},
+	}
 	if own := classOf(r.authority, c.Record.Origin, kind); p.system == "" || own < p.class {
 		p.class, p.system, p.kind = own, graph.System(c.Record.Origin), kind
 	}
@@ -110,7 +114,8 @@ func (p *process) readRuns(r *report, record *plan.Record) {
 	}
 }
 
-// readDerived adds a contribution that the region has made from a report. current says whether it still is a part of the report.
+// readDerived adds a contribution that the region has made from a report. current says whether it still is a part
+// of the report.
 func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, current bool) {
 	versions := x.versions(c)
 	for i, v := range versions {
@@ -136,7 +141,8 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 	for i := range c.Writes {
 		w := &c.Writes[i]
 		table := x.graph.Output(w.Name)
-		if p.everWritten = append(p.everWritten, table); !current || w.Lifecycle == graph.LifecycleDrop {
+		p.everWritten = append(p.everWritten, table)
+		if !current || w.Lifecycle == graph.LifecycleDrop {
 			continue
 		}
 		p.used[table] = shortName(w.Name.Name)
@@ -166,7 +172,8 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 				if source == table {
 					continue // that it reads its own rows says how it updates them, not what they are
 				}
-				if o.sources = append(o.sources, source); column != "" && in.Name.Column != "" && (in.Kinds == 0 || in.Kinds&graph.DirectKinds != 0) {
+				o.sources = append(o.sources, source)
+				if column != "" && in.Name.Column != "" && (in.Kinds == 0 || in.Kinds&graph.DirectKinds != 0) {
 					o.flows = append(o.flows, [2]graph.ID{table.Column(column), source.Column(in.Name.Column)})
 				}
 			}
