@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -116,7 +117,8 @@ func (r *suite) compareFlatWalks(ctx context.Context, views ...view.View) error 
 			}
 			times[run%2] = append(times[run%2], time.Since(began))
 		}
-		total[0], total[1] = total[0]+median(times[0]), total[1]+median(times[1])
+		// Other processes move a median by more than the difference that is measured.
+		total[0], total[1] = total[0]+slices.Min(times[0]), total[1]+slices.Min(times[1])
 	}
 	ratio := float64(total[1]) / float64(total[0])
 	r.check(ratio <= 1.05, "at most 1.05", "walks over flat columns take %.3f times as long beside nested ones", ratio)
