@@ -40,8 +40,6 @@ type Mark struct {
 	Possible bool
 	// Stale is set if the mark could not be verified, because a region is missing.
 	Stale bool
-	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
-	mixed bool
 	// Hops is the length of the path.
 	Hops int32
 	// Since is the last change of the source or of a flow on the path, in nanoseconds since 1970. The mark is at least that old.

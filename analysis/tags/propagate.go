@@ -37,6 +37,8 @@ const (
 type arrival struct {
 	node graph.ID
 	Mark
+	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
+	mixed bool
 }
 
 // A propagation is the state of one call of Propagate: a breadth-first search for each rank.
@@ -122,14 +124,14 @@ func appendFirstTags(first []arrival, n *view.Node, s *store, config *Config, ru
 				m.Value = t.Value
 			}
 			if !s.declared[at] {
-				first = append(first, arrival{at.node, m})
+				first = append(first, arrival{node: at.node, Mark: m})
 			}
 		}
 	}
 	for _, found := range rules.Matches(n) {
 		if at := placeOf(n.ID, found.Column, found.Rule.Tag); !s.excepts(at) {
 			m := Mark{Name: at.tag, Value: found.Rule.Value, Source: at.node, Rule: found.Rule.Name, Since: n.Updated}
-			first = append(first, arrival{at.node, m})
+			first = append(first, arrival{node: at.node, Mark: m})
 		}
 	}
 	return first
@@ -151,7 +153,7 @@ func (p *propagation) keep(ctx context.Context, previous *Index, selects func(ta
 				if path := previous.fields[id]; path != "" {
 					p.addField(id, path)
 				}
-				p.push(arrival{id, m})
+				p.push(arrival{id, m, m.Propagated()})
 			}
 		}
 	}
@@ -242,10 +244,9 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		if to.excepts(place{f.to, a.Name}) {
 			continue
 		}
-		next := arrival{f.to, a.Mark}
+		next := arrival{f.to, a.Mark, a.mixed || !f.keepsFields}
 		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
 		next.Possible = a.Possible || unsure || f.unsure
-		next.mixed = a.mixed || !f.keepsFields
 		p.push(next)
 		// Arrivals come in a fixed order, so the first is the same each time.
 		at := place{f.to, a.Name}
