@@ -172,7 +172,7 @@ func TestTagsOfStructs(t *testing.T) {
 	})
 	output(t, url, "tag define pii")
 	output(t, url, "tag define geo")
-	wantPlaces(t, url, "pii", "people#home.street copy#whole")
+	wantPlaces(t, url, "pii", "people#home.street copy#whole.street")
 	wantPlaces(t, url, "geo", "people#home copy#whole copy#country")
 }
 
