@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/ingest/task"
 )
 
 // This file has the structure of DAGs. airflowtasks.go makes tasks of them, and airflowproviders.go says what each does.
@@ -96,6 +97,8 @@ type dag struct {
 	taken     map[string]bool
 	// isImported is set if another file defines it.
 	isImported bool
+	// triggers are the assets in its schedule.
+	triggers []task.Ref
 }
 
 // newDAG returns a new DAG. f is the function that defines it, or nil.

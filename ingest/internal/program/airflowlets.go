@@ -21,11 +21,28 @@ func init() {
 		"airflow.Table": func(r *reader, a eval.Args) eval.Value {
 			return &namedAsset{a.Get(1, "cluster"), r.text(a.Get(0, "database")) + "." + r.text(a.Get(2, "name"))}
 		},
+		"airflow.AssetAll airflow.AssetAny airflow.DatasetAll airflow.DatasetAny": joinAssets,
+		"airflow.AssetOrTimeSchedule airflow.DatasetOrTimeSchedule":               joinAssets,
 	}})
 }
 
+// joinAssets returns a condition on all assets that are passed to a call.
+func joinAssets(r *reader, a eval.Args) eval.Value {
+	joined := &asset{}
+	for _, item := range r.flat(eval.ListOf(a.List...), a.Get(-1, "assets", "datasets")) {
+		if one, ok := item.(*asset); ok {
+			r.m.Budget.Step(len(one.uris))
+			joined.uris = append(joined.uris, one.uris...)
+		}
+	}
+	if len(joined.uris) == 0 {
+		return r.m.Derived()
+	}
+	return joined
+}
+
 // runWithAssets finds what the operator does, and adds its inlets and outlets. An outlet comes from all inlets, unless
-// the operator's own work shows what it comes from.
+// the operator's own work shows what it comes from. Without inlets, it comes from the assets that start the DAG.
 func (o *operator) runWithAssets() {
 	r := o.r
 	inlets, outlets := r.assets(o.setting("inlets")), r.assets(o.setting("outlets"))
@@ -36,7 +53,11 @@ func (o *operator) runWithAssets() {
 	read, filled := r.knownFlows()
 	r.read(storesExcept(inlets, read)...)
 	for _, to := range storesExcept(outlets, filled) {
-		r.transfer(Transfer{To: to}, r.rowsIn(inlets...))
+		from := inlets
+		if len(from) == 0 {
+			from = storesExcept(o.dag.triggers, []task.Ref{to})
+		}
+		r.transfer(Transfer{To: to}, r.rowsIn(from...))
 	}
 }
 

@@ -20,7 +20,10 @@ func (r *reader) runTasks() {
 		if t := r.taskOf(d, d.id, d.line); t != nil {
 			t.Description = strings.TrimSpace(r.text(d.args.Get(1, "description", "doc_md")))
 			t.Owners = r.owners(field(d.args.Get(-1, "default_args"), "owner"))
-			r.within(t, func() { r.read(r.assets(d.args.Get(-1, "schedule"))...) })
+			r.within(t, func() {
+				d.triggers = r.assets(d.args.Get(-1, "schedule"))
+				r.read(d.triggers...)
+			})
 		}
 	}
 	for _, o := range operators {
