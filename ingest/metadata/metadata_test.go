@@ -29,6 +29,21 @@ func TestSchemaColumns(t *testing.T) {
 			"definitions": {"who": {"allOf": [{"properties": {"id": {"type": "integer"}}}]}}}`, "z string last, a who, a.id integer, any"},
 		"protobuf": {`syntax = "proto3"; message Loan { int64 fee = 1; Reader by = 2; map<string, string> notes = 3; Loan renews = 4; }
 			message Reader { string id = 1; }`, "fee int64, by Reader, by.id string, notes map, renews Loan"},
+		"protobuf_comments": {`syntax = "proto2"; message Loan { // of the message
+			// a heading
+
+			// in
+			// cents
+			optional int64 fee = 1;
+			map<string, string> notes = 2; // free text
+			optional group By = 3 {
+				/**
+				 * on the card
+				 */
+				optional string id = 1;
+			}
+			oneof end { /* the day */ string due = 4; } }`,
+			"fee int64 in cents, notes map free text, by By, by.id string on the card, due string the day"},
 		"broken":      {`{"type":`, "neither one of Avro nor"},
 		"exponential": {`{"$ref": "#/$defs/d0", "$defs": {` + doubling.String() + `"d30": {}}}`, "the limit of 10,000 fields"},
 	} {

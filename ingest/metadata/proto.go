@@ -2,6 +2,7 @@ package metadata
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,21 +16,23 @@ import (
 // protoColumns returns the fields of the first message in a schema of Protocol Buffers.
 func (f *flattener) protoColumns(schema string, imports []string) ([]Column, error) {
 	named := map[string]*descriptorpb.DescriptorProto{}
-	var register func([]*descriptorpb.DescriptorProto)
-	register = func(messages []*descriptorpb.DescriptorProto) {
+	files := map[*descriptorpb.DescriptorProto]parser.Result{}
+	var register func(parser.Result, []*descriptorpb.DescriptorProto)
+	register = func(file parser.Result, messages []*descriptorpb.DescriptorProto) {
 		for _, m := range messages {
-			named[m.GetName()] = m
-			register(m.NestedType)
+			named[m.GetName()], files[m] = m, file
+			register(file, m.NestedType)
 		}
 	}
 	var messages []*descriptorpb.DescriptorProto
 	for _, text := range append(slices.Clip(imports), schema) {
 		budget.Schema.Depth.Enforce(protoDepth(text))
-		var err error
-		if messages, err = protoMessages(text); err != nil {
+		file, err := parseProto(text)
+		if err != nil {
 			return nil, err
 		}
-		register(messages)
+		messages = file.FileDescriptorProto().MessageType
+		register(file, messages)
 	}
 	if len(messages) == 0 {
 		return nil, errors.New("the schema has no message")
@@ -37,8 +40,10 @@ func (f *flattener) protoColumns(schema string, imports []string) ([]Column, err
 	var addFields func(prefix string, open []*descriptorpb.DescriptorProto)
 	addFields = func(prefix string, open []*descriptorpb.DescriptorProto) {
 		budget.Schema.Depth.Enforce(len(open))
-		for _, field := range open[len(open)-1].Field {
+		message := open[len(open)-1]
+		for _, field := range message.Field {
 			c := Column{Name: prefix + field.GetName(), Type: field.GetTypeName()}
+			c.Description = protoComment(files[message], field)
 			inner := named[lastName(c.Type)]
 			switch {
 			case inner.GetOptions().GetMapEntry():
@@ -56,8 +61,26 @@ func (f *flattener) protoColumns(schema string, imports []string) ([]Column, err
 	return f.columns, nil
 }
 
-// protoMessages returns the outermost messages of a text.
-func protoMessages(text string) (_ []*descriptorpb.DescriptorProto, err error) {
+// protoComment returns the comments directly above a field and at the end of its line, as one line.
+func protoComment(file parser.Result, field *descriptorpb.FieldDescriptorProto) string {
+	info := file.AST().NodeInfo(file.FieldNode(field))
+	above, after := info.LeadingComments(), info.TrailingComments()
+	var comments []string
+	for i, gap := above.Len()-1, info.LeadingWhitespace(); i >= 0 && strings.Count(gap, "\n") < 2; i-- {
+		comments, gap = append(comments, above.Index(i).RawText()), above.Index(i).LeadingWhitespace()
+	}
+	slices.Reverse(comments)
+	if after.Len() > 0 {
+		comments = append(comments, after.Index(0).RawText())
+	}
+	return strings.Join(strings.Fields(commentMarks.ReplaceAllString(strings.Join(comments, "\n"), "")), " ")
+}
+
+// commentMarks matches the slashes and stars around the lines of a comment.
+var commentMarks = regexp.MustCompile(`(?m)[ \t]*\*+/$|^[ \t]*(?://+|/?\*+/?)`)
+
+// parseProto parses a text without resolving its names.
+func parseProto(text string) (_ parser.Result, err error) {
 	const invalid = "the schema is neither JSON nor one of Protocol Buffers"
 	defer func() {
 		if recover() != nil { // the lexer panics at some escapes that are not UTF-8
@@ -68,11 +91,7 @@ func protoMessages(text string) (_ []*descriptorpb.DescriptorProto, err error) {
 	if err != nil {
 		return nil, errors.New(invalid + ": " + err.Error())
 	}
-	file, err := parser.ResultFromAST(tree, false, reporter.NewHandler(nil))
-	if err != nil {
-		return nil, err
-	}
-	return file.FileDescriptorProto().MessageType, nil
+	return parser.ResultFromAST(tree, false, reporter.NewHandler(nil))
 }
 
 // protoDepth returns how deeply the brackets of a text are nested. The parser recurses for each level, without a limit.
