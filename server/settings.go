@@ -1,7 +1,6 @@
 package server
 
 import (
-	"bytes"
 	"errors"
 	"flag"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"headwater/internal/budget"
 	"headwater/internal/usertext"
 )
 
@@ -239,7 +239,7 @@ func ReadFile(file string, c Config) error {
 	if err != nil {
 		return err
 	}
-	d := yaml.NewDecoder(bytes.NewReader(b))
+	d := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(string(b))))
 	d.KnownFields(true)
 	if err := d.Decode(c); err != nil && !errors.Is(err, io.EOF) {
 		return fmt.Errorf("%s: %w", file, explainYAML(usertext.ExplainYAML(string(b), err)))

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
 	"headwater/internal/usertext"
@@ -145,7 +143,7 @@ func unmarshalYAML(b []byte, env func(string) (string, bool), to any) (err error
 	if err := budget.YAML(text); err != nil {
 		return err
 	}
-	return plainYAMLError(usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), to)))
+	return plainYAMLError(usertext.ExplainYAML(text, budget.UnmarshalYAML(text, to)))
 }
 
 // profiles are the contents of a profiles.yml, by name.

@@ -88,7 +88,7 @@ func parseProperties(text string) (root *jinja.Dict, document *yaml.Node, err er
 	if err := budget.YAML(text); err != nil {
 		return nil, document, err
 	}
-	if err := usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), document)); err != nil {
+	if err := usertext.ExplainYAML(text, budget.UnmarshalYAML(text, document)); err != nil {
 		return nil, new(yaml.Node), plainYAMLError(err)
 	}
 	var lists struct{ Models, Seeds, Snapshots, Sources, Exposures, Groups []yaml.Node }

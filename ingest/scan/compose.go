@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"headwater/internal/budget"
 )
 
 // In a repository with a Compose file, programs reach one server under several addresses: as a service from other containers, and
@@ -45,7 +45,7 @@ func (s *scanner) findServices() map[string]string {
 		}
 		var compose struct{ Services map[string]composeService }
 		text, _, _ := s.all.text(file)
-		_ = yaml.Unmarshal([]byte(text), &compose) // what can be read counts, and the file has no lineage of its own
+		_ = budget.UnmarshalYAML(text, &compose) // what can be read counts, and the file has no lineage of its own
 		for _, name := range slices.Sorted(maps.Keys(compose.Services)) {
 			for _, address := range compose.Services[name].addresses(name) {
 				if other, ok := services[address]; ok && other != name {

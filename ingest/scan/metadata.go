@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/budget"
 	"headwater/internal/usertext"
 )
 
@@ -114,7 +115,7 @@ func syntaxProblem(file, text string) ingest.Problem {
 	switch {
 	case len(text) > largest || strings.Contains(text, "{{") || strings.Contains(text, "{%"):
 	case hasExtension(file, ".yml", ".yaml"):
-		in, err := yaml.NewDecoder(strings.NewReader(text)), error(nil)
+		in, err := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text))), error(nil)
 		for err == nil {
 			err = usertext.ExplainYAML(text, in.Decode(new(yaml.Node)))
 		}

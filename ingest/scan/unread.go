@@ -326,7 +326,7 @@ func (a *account) mentionsOfBroken(file, text string) mention.Set {
 	case own == mention.Script && lacksValue.MatchString(a.problems[0].Reason):
 		language = own
 	}
-	found := mention.Find(program.Code(file, text), language)
+	found := mention.Find(program.Code(file, withoutProse(file, text)), language)
 	for i := range found.Tables {
 		if t := &found.Tables[i]; a.writesOnlyItself && t.Use&mention.Reads != 0 { // hooks stay
 			t.Use = mention.Reads

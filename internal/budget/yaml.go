@@ -25,7 +25,7 @@ func ParseYAML(text string) (root *yaml.Node, err error) {
 	defer Catch(&err)
 	YAMLMarks.Enforce(yamlMarks(text))
 	root = new(yaml.Node)
-	if err := yaml.Unmarshal([]byte(text), root); err != nil {
+	if err := UnmarshalYAML(text, root); err != nil {
 		return nil, err
 	}
 	var values, size int

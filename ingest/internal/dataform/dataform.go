@@ -18,8 +18,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"headwater/ingest/internal/javascript"
 	"headwater/ingest/internal/models"
 	"headwater/internal/budget"
@@ -149,7 +147,7 @@ func decodeYAML(text string, into any) error {
 	if err := budget.YAML(text); err != nil {
 		return err
 	}
-	return usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), into))
+	return usertext.ExplainYAML(text, budget.UnmarshalYAML(text, into))
 }
 
 // settings are those of a project. Their names in JSON are those of dataform.json, which scripts see as dataform.projectConfig.

@@ -22,7 +22,7 @@ func FromYAML(text string) (v Value, err error) {
 		return nil, err
 	}
 	var document yaml.Node
-	if err := usertext.ExplainYAML(text, yaml.Unmarshal([]byte(text), &document)); err != nil {
+	if err := usertext.ExplainYAML(text, budget.UnmarshalYAML(text, &document)); err != nil {
 		return nil, errors.New("the YAML is broken: " + strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	return FromNode(&document), nil

@@ -187,7 +187,7 @@ func (r *reader) strictYAML(text string, into any) bool {
 		r.unread(0, "the tracking plan %v", err)
 		return false
 	}
-	in := yaml.NewDecoder(strings.NewReader(text))
+	in := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text)))
 	in.KnownFields(true)
 	err := usertext.ExplainYAML(text, in.Decode(into))
 	if err == nil {
