@@ -15,6 +15,7 @@ import (
 
 	"headwater/impact"
 	"headwater/ingest/dbt"
+	"headwater/ingest/scan"
 	"headwater/internal/dbttarget"
 )
 
@@ -32,12 +33,13 @@ func (g *Git) addProjects(ctx context.Context, r *Revision, other map[string]str
 		paths = append(paths, installed...)
 	}
 	slices.Sort(paths)
+	encodingOf := scan.Encodings(scanned(r.texts))
 	files := dbt.Files{Paths: paths, Text: func(file string) (string, error) {
 		if text, ok := r.texts[file]; ok {
 			return text, nil
 		}
 		b, err := os.ReadFile(filepath.Join(g.Folder, filepath.FromSlash(file)))
-		return content(path.Ext(file), b), err
+		return decode(file, content(path.Ext(file), b), encodingOf(file)), err
 	}}
 	options := dbt.Options{Env: o.Env, Variables: o.Variables, Checks: true}
 	if o.SQL.Dialect != "auto" {

@@ -4,6 +4,7 @@ package repository
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +17,7 @@ import (
 	"strconv"
 	"strings"
 
-	"headwater/ingest/sql"
+	"headwater/ingest/scan"
 	"headwater/internal/usertext"
 )
 
@@ -75,20 +76,49 @@ func (g *Git) MergeBase(ctx context.Context, base, head string) (commit string, 
 	return strings.TrimSpace(string(parted)), true, nil
 }
 
-// content returns what matters of a file.
+// content returns what matters of a file, still in its code page.
 func content(extension string, b []byte) string {
-	if slices.Contains(archiveExtensions, strings.ToLower(extension)) {
-		return string(b)
-	}
 	if strings.EqualFold(extension, ".csv") {
 		b, _, _ = bytes.Cut(usertext.Convert(b), []byte("\n"))
 	}
-	text, _ := sql.Decode(b)
-	return text
+	return string(b)
+}
+
+// decode returns the content of a file in UTF-8, unless it is an archive. encoding is the setting for it, if any.
+func decode(file, raw, encoding string) string {
+	if slices.Contains(archiveExtensions, strings.ToLower(path.Ext(file))) {
+		return raw
+	}
+	if text, _ := usertext.Text([]byte(raw), encoding); text != raw {
+		return text
+	}
+	return raw // revisions share its memory
 }
 
 // Files returns the files of a revision by their path. An empty revision is the working tree.
 func (g *Git) Files(ctx context.Context, revision string) (map[string]string, error) {
+	files, err := g.rawFiles(ctx, revision)
+	decodeAll(files, scan.Encodings(scanned(files)))
+	return files, err
+}
+
+// decodeAll converts files to UTF-8.
+func decodeAll(files map[string]string, encodingOf func(file string) string) {
+	for file, raw := range files {
+		files[file] = decode(file, raw, encodingOf(file))
+	}
+}
+
+// decodeBoth converts the files of two revisions. Where only one sets an encoding, it holds for both, so that adding
+// the setting renames nothing.
+func decodeBoth(old, files map[string]string) {
+	was, now := scan.Encodings(scanned(old)), scan.Encodings(scanned(files))
+	decodeAll(old, func(file string) string { return cmp.Or(was(file), now(file)) })
+	decodeAll(files, func(file string) string { return cmp.Or(now(file), was(file)) })
+}
+
+// rawFiles is Files without the conversion to UTF-8.
+func (g *Git) rawFiles(ctx context.Context, revision string) (map[string]string, error) {
 	files := make(map[string]string)
 	if revision == "" {
 		list, err := g.run(ctx, nil, "ls-files", "-z", "--cached", "--others", "--exclude-standard")

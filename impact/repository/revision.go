@@ -50,14 +50,15 @@ type Revision struct {
 
 // Read reads two revisions. An empty revision is the working tree.
 func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, after *Revision, err error) {
-	old, err := g.Files(ctx, base)
+	old, err := g.rawFiles(ctx, base)
 	if err != nil {
 		return nil, nil, err
 	}
-	files, err := g.Files(ctx, head)
+	files, err := g.rawFiles(ctx, head)
 	if err != nil {
 		return nil, nil, err
 	}
+	decodeBoth(old, files)
 	var wait errgroup.Group
 	wait.Go(func() (err error) {
 		before, err = g.readRevision(ctx, old, files, o)

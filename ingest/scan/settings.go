@@ -102,7 +102,7 @@ func parseSettings(text string) (*settings, error) {
 		return nil, fmt.Errorf("%s %w", SettingsFile, err)
 	}
 	s := new(settings)
-	d := yaml.NewDecoder(strings.NewReader(text))
+	d := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text)))
 	d.KnownFields(true)
 	err := usertext.ExplainYAML(text, d.Decode(s))
 	if errors.Is(err, io.EOF) {
@@ -138,6 +138,14 @@ func parseSettings(text string) (*settings, error) {
 
 func (s *settings) excludes(file string) bool {
 	return slices.ContainsFunc(s.excluded, func(p *regexp.Regexp) bool { return p.MatchString(file) })
+}
+
+// Encodings returns a function that gives the encoding that the SettingsFile among some files sets for a path, or an
+// empty string. Invalid settings set none; the functions that scan the files report them.
+func Encodings(files Files) func(path string) string {
+	text, _, _ := files.text(SettingsFile)
+	s, _ := parseSettings(text)
+	return s.encodingOf
 }
 
 // encodingOf returns the encoding that is set for a file, or an empty string. s may be nil.
