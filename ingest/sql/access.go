@@ -122,6 +122,17 @@ func (e evaluator) subscript(v nested, at syntax.Expr) nested {
 	return e.choose(e.whole(v), at)
 }
 
+// subscripts returns the part of v at a list of keys, among which may be indexes and options.
+func (e evaluator) subscripts(v nested, keys []syntax.Expr) nested {
+	for _, key := range keys {
+		text, _ := constantString(key)
+		if l, ok := key.(*syntax.Literal); !isInteger(text) && (!ok || l.Kind != "BOOL" && !isInteger(l.Value)) {
+			v = e.subscript(v, key)
+		}
+	}
+	return v
+}
+
 // choose returns a value of which every field also depends on some expressions, which may be nil.
 func (e evaluator) choose(v nested, by ...syntax.Expr) nested {
 	acc := e.acquire()
@@ -132,6 +143,9 @@ func (e evaluator) choose(v nested, by ...syntax.Expr) nested {
 
 // path returns the part of v that a JSON path selects.
 func (e evaluator) path(v nested, path syntax.Expr) nested {
+	if keys := elementsOf(path); keys != nil && e.rules.name == "postgres" {
+		return e.subscripts(v, keys)
+	}
 	if _, ok := constantString(path); !ok {
 		return e.subscript(v, path)
 	}

@@ -133,7 +133,7 @@ func (e evaluator) addItem(b builder, name string, x syntax.Expr) {
 
 // addRemaining adds the fields of a value, except for those with some lower-case names as far as its type is known.
 func (e evaluator) addRemaining(b builder, v nested, except map[string]bool) {
-	if !v.shape.isStruct() || v.shape.is(isListed) {
+	if !v.shape.isComplete() {
 		v.deps = slices.DeleteFunc(slices.Clone(v.deps), func(d dep) bool {
 			return d.at > 0 && except[lower(e.places[d.at-1].name)]
 		})
@@ -272,46 +272,6 @@ func (e evaluator) pairs(x *syntax.Call, kind shapeKind) nested {
 	return b.finish()
 }
 
-// update returns the first argument of a call with the fields that the others set. If replaces is set, these lose the
-// values that they had.
-func (e evaluator) update(x *syntax.Call, replaces bool) nested {
-	old := e.oneOf(Transformation, e.value(x.Args[0]))
-	b := e.newBuilder(jsonShape)
-	set := map[string]bool{}
-	for i := 1; i < len(x.Args); i++ {
-		name := argumentName(x, i)
-		if keys, isExact := pathKeys(x.Args[i]); name == "" && isExact && len(keys) > 0 && i+1 < len(x.Args) {
-			name = strings.Join(keys, ".")
-			replaces = replaces && !strings.ContainsAny(x.Args[i].Range().In(e.text), "[,") // other elements remain
-			i++
-		}
-		if name == "" {
-			b.addOthers(e.whole(e.value(x.Args[i])))
-			continue
-		}
-		set[lower(name)] = replaces
-		e.addItem(b, name, x.Args[i])
-	}
-	e.addRemaining(b, old, set)
-	if !replaces {
-		b.shape.flags |= isDerived | isMixed
-	}
-	return b.finish()
-}
-
-// without returns a value without the outermost fields that some paths name.
-func (e evaluator) without(v nested, paths []syntax.Expr) nested {
-	dropped := map[string]bool{}
-	for _, path := range paths {
-		if keys, isExact := pathKeys(path); isExact && !strings.Contains(path.Range().In(e.text), "[") {
-			dropped[lower(strings.Join(keys, "."))] = true
-		}
-	}
-	b := e.newBuilder(cmp.Or(v.shape, &shape{}).kind)
-	e.addRemaining(b, v, dropped)
-	return b.finish()
-}
-
 // cast returns the value of a cast to a type with a shape, which is nil for text.
 func (e evaluator) cast(x *syntax.Cast, to *shape) nested {
 	v := e.value(x.X)
@@ -326,6 +286,8 @@ func (e evaluator) cast(x *syntax.Cast, to *shape) nested {
 		}
 	case !e.rules.fieldsByName && (v.shape == nil || v.shape.kind < jsonShape):
 		v = e.whole(v) // fields are matched by position, which is not known
+	case v.shape != nil && v.shape.kind == jsonShape:
+		return e.oneOf(Transformation, e.parsed(v, to))
 	}
 	v.shape = to
 	return e.oneOf(Transformation, v)

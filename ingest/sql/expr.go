@@ -29,6 +29,11 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 				r.addNested(evaluator{r, s, in, to}.concatenation(operandsOf(x)), role, to)
 				return
 			}
+			if keys := r.removedKeys(x); keys != nil && role == Identity {
+				ev := evaluator{r, s, in, to}
+				r.addKept(ev.choose(ev.without(ev.value(x.Args[0]), keys), keys...), role, Transformation, to)
+				return
+			}
 			role = transformedRole(role)
 			if len(x.Args) == 0 {
 				return

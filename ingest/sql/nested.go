@@ -273,7 +273,7 @@ func (r *resolver) counterpart(from, to *shape, i int) *shapeField {
 	if r.rules.fieldsByName && !f.unnamed {
 		return cmp.Or(to.find(f.name), f)
 	}
-	if same := to.find(f.name); same != nil && (from.is(isListed) || to.is(isListed)) {
+	if same := to.find(f.name); same != nil && (from.is(isPartial) || to.is(isPartial) || r.storesByName) {
 		return same
 	}
 	return &to.fields[i]

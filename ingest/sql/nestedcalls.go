@@ -45,7 +45,9 @@ var nestings = byFunction(map[nesting]string{
 		JSONB_PATH_QUERY_ARRAY VARIANT_GET TRY_VARIANT_GET JSON_EXISTS JSON_LENGTH JSON_SIZE OPENJSON JSON_TABLE`,
 	readsKeys: `JSON_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH JSONB_EXTRACT_PATH_TEXT JSONEXTRACT
 		JSONEXTRACTSTRING JSONEXTRACTINT JSONEXTRACTUINT JSONEXTRACTFLOAT JSONEXTRACTBOOL JSONEXTRACTRAW
-		JSONEXTRACTARRAYRAW JSONHAS`,
+		JSONEXTRACTARRAYRAW JSONHAS SIMPLEJSONHAS SIMPLEJSONEXTRACTSTRING SIMPLEJSONEXTRACTINT SIMPLEJSONEXTRACTUINT
+		SIMPLEJSONEXTRACTFLOAT SIMPLEJSONEXTRACTBOOL SIMPLEJSONEXTRACTRAW VISITPARAMHAS VISITPARAMEXTRACTSTRING
+		VISITPARAMEXTRACTINT VISITPARAMEXTRACTUINT VISITPARAMEXTRACTFLOAT VISITPARAMEXTRACTBOOL VISITPARAMEXTRACTRAW`,
 	readsKey: `ELEMENT_AT TRY_ELEMENT_AT GET GET_IGNORE_CASE STRUCT_EXTRACT STRUCT_ELEMENT MAP_EXTRACT MAP_EXTRACT_VALUE
 		LIST_EXTRACT LIST_ELEMENT ARRAY_EXTRACT ARRAYELEMENT TUPLEELEMENT JSON_ARRAY_GET MAPLOOKUP
 		JSON_EXTRACT_ARRAY_ELEMENT_TEXT`,
@@ -174,7 +176,7 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 		if name == "FROM_CSV" {
 			v = e.whole(v)
 		}
-		v.shape = e.shapeOfSchema(first(rest))
+		v = e.parsed(v, e.shapeOfSchema(first(rest)))
 	}
 	return e.choose(v, rest...)
 }
@@ -206,13 +208,10 @@ func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) ne
 		return e.choose(e.path(v, args[0]), args[1:]...)
 	case name == "JSONEXTRACT":
 		args = args[:len(args)-1] // the type
+	case len(args) == 1 && elementsOf(args[0]) != nil: // VARIADIC
+		args = elementsOf(args[0])
 	}
-	for _, key := range args {
-		if l, ok := key.(*syntax.Literal); !ok || l.Kind != "BOOL" && !isInteger(l.Value) {
-			v = e.subscript(v, key)
-		}
-	}
-	return v
+	return e.subscripts(v, args)
 }
 
 // concatenation returns the value of a || b or concat(a, b). It has fields if the operands are evidently no strings.

@@ -84,7 +84,17 @@ func (r *resolver) asStored(t *Target, name string, c int32) int32 {
 		return c
 	}
 	r.loadSchema(t.Table.id)
+	r.storesByName = r.rules.name == "spark" && !insertsByPosition(t)
+	defer func() { r.storesByName = false }()
 	return r.conformColumn(c, r.storedShape(t.Table.id, name))
+}
+
+// insertsByPosition reports whether a statement names none of the columns that it writes.
+func insertsByPosition(t *Target) bool {
+	if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); ok {
+		return len(insert.Columns) == 0 && !insert.ByName
+	}
+	return t.Mode != "MERGE" && t.Mode != "UPDATE"
 }
 
 // conformColumn is conform for a column.

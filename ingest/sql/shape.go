@@ -36,11 +36,12 @@ type shapeFlags uint8
 const (
 	isDerived  shapeFlags = 1 << iota // more than the items of the fields computes them
 	isMixed                           // the value may also come from elsewhere than its constructor
-	isListed                          // it is from a Catalog, which does not show arrays and may lack fields
+	isListed                          // it is from a Catalog, which does not show arrays
 	isStored                          // the value is read from a table
 	isUnnested                        // DuckDB's unnest makes a column of each field
 	isEntry                           // a generator has taken the value from a map
 	hasOthers                         // a struct has fields that are not known
+	isPartial                         // a Catalog may list only some fields, and in any order
 )
 
 // A shapeField is a field of a shape.
@@ -62,6 +63,9 @@ func (s *shape) isMap() bool              { return s != nil && s.kind == mapShap
 
 // isStruct reports whether all fields are known by position. There may be arrays around them.
 func (s *shape) isStruct() bool { return s.hasFields() && s.kind == structShape && !s.is(hasOthers) }
+
+// isComplete reports whether the value is a struct with just these fields, in this order.
+func (s *shape) isComplete() bool { return s.isStruct() && !s.is(isPartial) }
 
 // isObject reports whether the value is known to have keys or fields, and not elements.
 func (s *shape) isObject() bool { return s.isMap() || s.hasFields() && !s.isArray() && !s.is(isListed) }
@@ -196,6 +200,10 @@ func (r *resolver) declareShape(table int32, column string, s *shape) {
 
 // listShapes records the shapes of the columns whose fields a Catalog lists as dotted paths.
 func (r *resolver) listShapes(table int32, paths []string) {
+	flags := isListed
+	if r.infos[table].isTopic || len(paths) > 0 && paths[len(paths)-1] == "*" {
+		flags |= isPartial
+	}
 	var root shape
 	for _, path := range paths {
 		if n := strings.Count(path, "."); n == 0 || n > budget.SQLFieldDepth.Max() {
@@ -204,7 +212,7 @@ func (r *resolver) listShapes(table int32, paths []string) {
 		f := &shapeField{shape: &root}
 		for name := range strings.SplitSeq(path, ".") {
 			if f.shape == nil {
-				f.shape = &shape{kind: structShape, flags: isListed}
+				f.shape = &shape{kind: structShape, flags: flags}
 			}
 			if f.shape.find(name) == nil {
 				r.addField(f.shape, shapeField{name: name})

@@ -1,0 +1,134 @@
+package sql
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+)
+
+// parsed returns JSON as a value of a type, which may be nil. A struct takes only the keys that it declares.
+func (r *resolver) parsed(v nested, to *shape) nested {
+	if !to.isStruct() || !slices.ContainsFunc(v.deps, func(d dep) bool { return d.at > 0 || !d.opaque }) {
+		v.shape = to
+		return v
+	}
+	v = v.asJSON(nil)
+	b := r.newBuilder(structShape)
+	for _, f := range to.fields {
+		if f.name == "_corrupt_record" { // Spark puts the text there if it is malformed
+			b.add(shapeField{name: f.name}, r.whole(v))
+		} else {
+			b.add(shapeField{name: f.name}, r.parsed(r.fieldAt(v, f.name), f.shape))
+		}
+	}
+	return b.finish().inArrays(to.arrays)
+}
+
+// update returns the first argument of a call with the fields that the others set. If replaces is set, these lose the
+// values that they had.
+func (e evaluator) update(x *syntax.Call, replaces bool) nested {
+	old := e.oneOf(Transformation, e.value(x.Args[0]))
+	b := e.newBuilder(jsonShape)
+	set := map[string]bool{}
+	for i := 1; i < len(x.Args); i++ {
+		name := argumentName(x, i)
+		if keys, isExact := pathKeys(x.Args[i]); name == "" && isExact && len(keys) > 0 && i+1 < len(x.Args) {
+			name = strings.Join(keys, ".")
+			replaces = replaces && !strings.ContainsAny(x.Args[i].Range().In(e.text), "[,") // other elements remain
+			i++
+		}
+		if name == "" {
+			b.addOthers(e.whole(e.value(x.Args[i])))
+			continue
+		}
+		if replaces && old.shape.isComplete() {
+			value := e.value(x.Args[i])
+			old = e.withField(old, name, &value)
+			continue
+		}
+		set[lower(name)] = replaces
+		e.addItem(b, name, x.Args[i])
+	}
+	if len(set) == 0 && old.shape.isComplete() {
+		b.shape.kind = structShape
+	}
+	e.addRemaining(b, old, set)
+	if !replaces {
+		b.shape.flags |= isDerived | isMixed
+	}
+	return b.finish()
+}
+
+// without returns a value without the fields that some paths name, as far as its fields are known.
+func (e evaluator) without(v nested, paths []syntax.Expr) nested {
+	dropped := map[string]bool{}
+	for _, path := range paths {
+		keys, isExact := pathKeys(path)
+		switch {
+		case !isExact || strings.ContainsAny(path.Range().In(e.text), "[,"): // other elements may keep the field
+		case len(keys) > 1 && v.shape.isComplete():
+			v = e.withField(v, strings.Join(keys, "."), nil)
+		default:
+			dropped[lower(strings.Join(keys, "."))] = true
+		}
+	}
+	b := e.newBuilder(cmp.Or(v.shape, &shape{}).kind)
+	e.addRemaining(b, v, dropped)
+	return b.finish()
+}
+
+// withField returns v with a value at a path, or without that field if the value is nil. A struct keeps its order.
+func (e evaluator) withField(v nested, path string, value *nested) nested {
+	name, rest, isDeeper := strings.Cut(path, ".")
+	edited := v.shape.find(name)
+	if !v.shape.isComplete() || edited == nil && isDeeper {
+		b := e.newBuilder(jsonShape)
+		if value != nil {
+			b.add(shapeField{name: path}, *value)
+		}
+		e.addRemaining(b, v, map[string]bool{lower(path): true})
+		return b.finish()
+	}
+	b := e.newBuilder(structShape)
+	for i, f := range v.shape.fields {
+		same := shapeField{name: f.name, unnamed: f.unnamed}
+		switch {
+		case edited != &v.shape.fields[i]:
+			b.add(same, e.fieldAt(v, f.name))
+		case isDeeper:
+			b.add(same, e.withField(e.fieldAt(v, f.name), rest, value))
+		case value != nil:
+			b.add(same, *value)
+		}
+	}
+	if edited == nil && value != nil {
+		b.add(shapeField{name: name}, *value)
+	}
+	return b.finish().inArrays(v.shape.arrays)
+}
+
+// removedKeys returns the paths that PostgreSQL's j - 'a', j - ARRAY['a', 'b'] or j #- '{a,b}' removes. It returns nil
+// for any other operation.
+func (r *resolver) removedKeys(x *syntax.Op) []syntax.Expr {
+	if x.Op != "-" && x.Op != "#-" || len(x.Args) != 2 || r.rules.name != "postgres" {
+		return nil
+	}
+	if x.Op == "#-" {
+		return x.Args[1:]
+	}
+	keys := elementsOf(x.Args[1])
+	if keys == nil {
+		keys = x.Args[1:]
+	}
+	for _, k := range keys {
+		// A string can also be a number, a time or an interval.
+		cast, isCast := k.(*syntax.Cast)
+		key, ok := constantKey(k)
+		if !ok || key[0] <= '9' || isCast && (cast.Type == nil || !textTypes[cast.Type.Name]) {
+			return nil
+		}
+	}
+	return keys
+}
