@@ -61,6 +61,9 @@ func (c *Content) EachName(subject Name, f func(n Name, writes bool)) {
 			d.Lineage.EachSource(func(s *Source) {
 				name(s.Name.DataStore(), false)
 				name(s.Name, false)
+				if column := s.ImpliedColumn(); column != "" {
+					name(s.Name.Of(column), false)
+				}
 			})
 			if d.Lineage != nil {
 				for j := range d.Lineage.Columns {

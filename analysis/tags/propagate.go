@@ -37,6 +37,8 @@ const (
 type arrival struct {
 	node graph.ID
 	Mark
+	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
+	mixed bool
 }
 
 // A propagation is the state of one call of Propagate: a breadth-first search for each rank.
@@ -59,7 +61,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 	x := &Index{
 		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
-		inflows: map[place]graph.ID{},
+		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{}, outers: map[graph.ID][]graph.ID{},
 	}
 	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit}
 	rules := &Matcher{Rules: q.Config.Rules}
@@ -122,14 +124,14 @@ func appendFirstTags(first []arrival, n *view.Node, s *store, config *Config, ru
 				m.Value = t.Value
 			}
 			if !s.declared[at] {
-				first = append(first, arrival{at.node, m})
+				first = append(first, arrival{node: at.node, Mark: m})
 			}
 		}
 	}
 	for _, found := range rules.Matches(n) {
 		if at := placeOf(n.ID, found.Column, found.Rule.Tag); !s.excepts(at) {
 			m := Mark{Name: at.tag, Value: found.Rule.Value, Source: at.node, Rule: found.Rule.Name, Since: n.Updated}
-			first = append(first, arrival{at.node, m})
+			first = append(first, arrival{node: at.node, Mark: m})
 		}
 	}
 	return first
@@ -148,7 +150,10 @@ func (p *propagation) keep(ctx context.Context, previous *Index, selects func(ta
 		for _, m := range marks {
 			if _, defined := p.index.Config.Definition(m.Name); defined && selects(m.Name) && !p.stores[id.Base()].excepts(place{id, m.Name}) {
 				m.Stale = true
-				p.push(arrival{id, m})
+				if path := previous.fields[id]; path != "" {
+					p.addField(id, path)
+				}
+				p.push(arrival{id, m, m.Propagated()})
 			}
 		}
 	}
@@ -175,7 +180,8 @@ func (p *propagation) push(a arrival) {
 func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
 	// The order of reads must not decide between equal paths.
 	slices.SortStableFunc(arrivals, func(a, b arrival) int {
-		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since))
+		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since),
+			graph.CompareBools(a.mixed, b.mixed))
 	})
 	x := p.index
 	var frontier []arrival
@@ -188,6 +194,7 @@ func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
 			return nil
 		}
 		x.marks[a.node], x.size = append(x.marks[a.node], a.Mark), x.size+1
+		p.addOuters(a.node)
 		if d, _ := x.Config.Definition(a.Name); !d.Stays {
 			frontier, stores = append(frontier, a), append(stores, a.node.Base())
 		}
@@ -227,20 +234,7 @@ func (p *propagation) passOn(a *arrival) {
 			}
 		}
 	}
-	// A struct has the values of its fields, and a field some of those of its struct.
-	if s.nested {
-		own := s.pathOf(a.node)
-		for from, flows := range s.out {
-			if other := s.pathOf(from); (isInside(own, other) || isInside(other, own)) && !s.declared[place{from, a.Name}] {
-				p.send(a, s, flows, isInside(other, own) && a.Propagated())
-			}
-		}
-	}
-}
-
-// isInside reports whether a path is that of a field within another column.
-func isInside(path, outer string) bool {
-	return len(path) > len(outer) && outer != "" && path[len(outer)] == '.' && strings.HasPrefix(path, outer)
+	p.passOnNested(a, s)
 }
 
 // send passes a mark along flows that leave its data store. unsure is set if they need not carry the tagged values.
@@ -250,7 +244,7 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		if to.excepts(place{f.to, a.Name}) {
 			continue
 		}
-		next := arrival{f.to, a.Mark}
+		next := arrival{f.to, a.Mark, a.mixed || !f.keepsFields}
 		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
 		next.Possible = a.Possible || unsure || f.unsure
 		p.push(next)

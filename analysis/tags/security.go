@@ -63,7 +63,7 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 	nodes := map[graph.ID]*securityNode{}
 	r.Gaps = slices.Clone(x.Gaps)
 	for batch := range slices.Chunk(graph.SortedSet(ids), batchSize) {
-		gaps, err := v.Nodes(ctx, batch, 0, func(n view.Node) error {
+		gaps, err := v.Nodes(x.WithFields(ctx), batch, 0, func(n view.Node) error {
 			nodes[n.ID] = &securityNode{n.Name, n.Facts.Kind, n.Facts.Owners, n.Deleted != 0}
 			return nil
 		})
@@ -118,7 +118,7 @@ func addSecurityNotes(r *report.Report, x *Index, withoutLevel, withoutNeed int)
 	r.Partial = !x.Complete()
 }
 
-// ownLevel returns the rank in the scale of the highest level that a node has as a first tag, or else that of its data store.
+// ownLevel returns the rank in the scale of the highest level that a node has as a first tag, or else that of what contains it.
 // It returns -1 if there is none.
 func (x *Index) ownLevel(id graph.ID) int {
 	rank := -1
@@ -128,6 +128,11 @@ func (x *Index) ownLevel(id graph.ID) int {
 		}
 	}
 	if rank < 0 && id.IsColumn() {
+		for _, outer := range slices.Backward(x.outers[id]) {
+			if len(x.Of(outer)) > 0 {
+				return x.ownLevel(outer)
+			}
+		}
 		return x.ownLevel(id.Base())
 	}
 	return rank

@@ -20,13 +20,16 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec"},
-	"graph/view":  {"graph", "graph/plan"},
-	"graph/walk":  {"internal/jobstate", "graph", "graph/view"},
+	"graph/plan":  {"internal/dated", "internal/calendar", "graph", "graph/codec", "internal/columntype"},
+	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
+	"graph/walk":  {"internal/fieldpath", "internal/jobstate", "graph", "graph/view"},
+
+	// The paths of nested fields.
+	"internal/fieldpath": {"graph"},
 
 	// Store engines.
-	"graph/topology": {"graph", "graph/plan", "graph/view"},
-	"graph/pebble":   {"graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
+	"graph/topology": {"internal/fieldpath", "graph", "graph/plan", "graph/view"},
+	"graph/pebble":   {"internal/fieldpath", "graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
 	// Databases on disk, for the graph and for the log.
 	"graph/pebble/disk": {},
 	"graph/nebula":      {"graph", "graph/pebble", "graph/plan", "graph/view", "internal/retry"},
@@ -42,20 +45,20 @@ var layout = map[string][]string{
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/trace":       {"internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
-	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/derive":      {"internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
+	"ingest/sql":         {"ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
+	"ingest/derive":      {"internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
-	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget"},
-	"ingest/task":                   {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
-	"ingest/task/parser":            {"ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget"},
-	"ingest/task/parser/config":     {"internal/budget"},
+	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
+	"ingest/task":                   {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
+	"ingest/task/parser":            {"ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
+	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
 	"ingest/scan":                   {"graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
-	"ingest/dbcatalog":              {"graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention"},
+	"ingest/dbcatalog":              {"graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/naming", "ingest/redact"},
 	"ingest/internal/connector":     {"ingest/internal/address", "ingest/naming"},
@@ -78,7 +81,7 @@ var layout = map[string][]string{
 	"ingest/internal/program/syntax": {"internal/budget"},
 
 	// Dashboards, and the tools that have them.
-	"ingest/dashboard":      {"graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},
+	"ingest/dashboard":      {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},
 	"ingest/dashboard/tool": {"internal/sqlshape", "graph", "ingest", "ingest/internal/bi", "ingest/internal/bi/lookml", "ingest/internal/bi/powerbi", "ingest/internal/bi/tableau", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.
@@ -90,7 +93,7 @@ var layout = map[string][]string{
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
 	"ingest/audit":     {"internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
-	"ingest/temporary": {"graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
+	"ingest/temporary": {"internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
@@ -106,8 +109,8 @@ var layout = map[string][]string{
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
 	// What a change affects, and what must run again.
-	"analysis/script":   {"graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
-	"analysis/affected": {"internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/script":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
+	"analysis/affected": {"internal/fieldpath", "internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/backfill": {"internal/jobstate", "internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
@@ -123,7 +126,7 @@ var layout = map[string][]string{
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// Patterns with *.
 	"internal/wildcard":        {},
-	"internal/columntype":      {},
+	"internal/columntype":      {"graph", "internal/budget"},
 	"internal/dbttarget":       {},
 	"internal/sqlshape":        {"ingest/sql/syntax"},
 	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
@@ -142,7 +145,7 @@ var layout = map[string][]string{
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
-	"analysis/tags":   {"analysis/report", "graph", "graph/plan", "graph/view"},
+	"analysis/tags":   {"internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
 	"gateway/tagging": {"internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
 
 	// Searches by words.
@@ -164,7 +167,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
+	"region":                    {"internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
 	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
@@ -200,17 +203,17 @@ var layout = map[string][]string{
 	"access": {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
+	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/remote"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage"},
-	"gateway/federation":   {"gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
+	"gateway/policy":       {"internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
+	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse"},
+	"gateway/internal/api": {"internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -221,14 +224,14 @@ var layout = map[string][]string{
 
 	// What one input may cost.
 	"internal/budget":        {},
-	"ingest/internal/jinja":  {"internal/budget"},
-	"ingest/internal/models": {"ingest/sql"},
+	"ingest/internal/jinja":  {"internal/budget", "internal/usertext"},
+	"ingest/internal/models": {"ingest/sql", "ingest/metadata"},
 
 	"ingest/internal/models/modelstest": {"ingest/internal/models"},
 	"ingest/internal/javascript":        {"internal/budget"},
-	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget"},
+	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget", "internal/usertext"},
 	"ingest/internal/sqlmesh":           {"ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
-	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget"},
+	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget", "internal/columntype"},
 	"internal/scanprocess":              {"ingest", "ingest/scan", "ingest/task", "internal/budget"},
 
 	// Why an answer may be short or wrong.

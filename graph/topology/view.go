@@ -1,10 +1,12 @@
 package topology
 
 import (
+	"context"
 	"sync/atomic"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/fieldpath"
 )
 
 // A View is one version of a topology. It is safe for concurrent use until it is released.
@@ -154,4 +156,17 @@ func (v *View) ColumnEnds(emit func(column graph.ID, read, written bool) error) 
 		}
 	}
 	return nil
+}
+
+// HopsAndNested is Hops. Without IncludeColumns it also returns the columns of the frontier whose paths may be among
+// some. Looking them up in a pass of its own would cost a walk 7%.
+func (v *View) HopsAndNested(
+	ctx context.Context, frontier []view.Handle, f *view.FlowQuery, bound *view.Bound, emit view.Emit, paths fieldpath.Bits,
+) ([]view.Handle, error) {
+	e := expansions.Get().(*expansion)
+	defer e.release()
+	e.begin(v, f, bound, emit)
+	e.paths = paths
+	err := e.run(ctx, frontier)
+	return e.nested, err
 }

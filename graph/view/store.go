@@ -103,6 +103,9 @@ type Node struct {
 	// Facts are merged from all current contributions. Columns is the schema; with WantColumns it also has the columns
 	// that only flows refer to.
 	Facts graph.Facts
+	// Fields are the fields within the columns of a data store that a source declares, but that the schema does not list:
+	// those in the text of a type, and those that only a report with less precedence has. See [Node.AllColumns].
+	Fields []graph.Field `json:",omitempty"`
 	// Declared are the owners, descriptions and tags that people have declared for the node, or for its data store. Facts include them.
 	Declared []DeclaredFacts `json:",omitempty"`
 	// Environment is the build of a pull request, the sandbox or the configured environment that the node belongs to. It is
@@ -167,6 +170,9 @@ type FlowQuery struct {
 	FromDeleted bool
 	// Level is the distance of the frontier from the root of the walk.
 	Level int
+	// Fields gives each column of the frontier the flows of its fields, and those of the columns that contain it. Along
+	// a flow that keeps fields, a field leads to the same field of the far end. It has no effect with IncludeColumns.
+	Fields bool
 }
 
 // Includes reports whether the kinds and the origin of a flow are among those asked for.
@@ -186,6 +192,8 @@ type Flow struct {
 	Contribution graph.Key
 	// Via is set if the contribution refers to a global table, of which From or To is a member.
 	Via graph.ID
+	// Stored is set if the flow is stored for a field of From, or for a column that contains it; see FlowQuery.Fields.
+	Stored StoredEnds
 }
 
 // A Store is a graph with a single writer. Reads may run concurrently with writes.
@@ -214,6 +222,9 @@ type SearchQuery struct {
 	Namespace, Tag, Owner, Type string
 	// Region selects nodes of a region, unless it is empty. Behind a gateway it is the region that the catalog says.
 	Region string
+	// Ancestor, unless it is zero, selects the processes whose chain of parents leads to it within one region. Regions of
+	// earlier releases ignore it.
+	Ancestor graph.ID
 	// Limit is the maximum number of results. After is SearchPage.Next of the page before, or empty.
 	Limit int
 	After string

@@ -16,6 +16,8 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 // leadingMessage matches the beginning of a file of messages, which may be in an array.
@@ -113,9 +115,9 @@ func syntaxProblem(file, text string) ingest.Problem {
 	switch {
 	case len(text) > largest || strings.Contains(text, "{{") || strings.Contains(text, "{%"):
 	case hasExtension(file, ".yml", ".yaml"):
-		in, err := yaml.NewDecoder(strings.NewReader(text)), error(nil)
+		in, err := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text))), error(nil)
 		for err == nil {
-			err = in.Decode(new(yaml.Node))
+			err = usertext.ExplainYAML(text, in.Decode(new(yaml.Node)))
 		}
 		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil && !strings.Contains(text, ": @") { // Maven fills in @name@
 			p.Line, _ = strconv.Atoi(m[1])

@@ -267,7 +267,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 			return f.text
 		}
 		b, _ := s.all.Read(name) // a file that can't be read still has a name, and a binary one may have words
-		text, _ := decode(b)
+		text, _ := decode(b, s.settings.encodingOf(name))
 		return strings.ReplaceAll(text, "\x00", "")
 	}
 	if len(a.problems) > 0 {
@@ -326,7 +326,7 @@ func (a *account) mentionsOfBroken(file, text string) mention.Set {
 	case own == mention.Script && lacksValue.MatchString(a.problems[0].Reason):
 		language = own
 	}
-	found := mention.Find(program.Code(file, text), language)
+	found := mention.Find(program.Code(file, withoutProse(file, text)), language)
 	for i := range found.Tables {
 		if t := &found.Tables[i]; a.writesOnlyItself && t.Use&mention.Reads != 0 { // hooks stay
 			t.Use = mention.Reads

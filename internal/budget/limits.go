@@ -47,10 +47,11 @@ var (
 	LogMessageRecords = count(500_000, "records in a message")
 )
 
-// Schemas of Avro, JSON Schema and Protocol Buffers.
+// Schemas of Avro, JSON Schema and Protocol Buffers, and nested types of columns.
 var (
 	SchemaTokens = count(1_500_000, "tokens of a schema")
 	SchemaFields = count(10_000, "fields of a schema")
+	TypeFields   = count(100_000, "fields in the types of a schema")
 	Schema       = Limits{
 		Steps:  count(2_000_000, "steps to flatten a schema"),
 		Depth:  count(200, "levels of a schema"),
@@ -150,6 +151,9 @@ var (
 	SQLTokens     = count(1_000_000, "tokens in a text of SQL")
 	SQLStatements = count(200_000, "statements in a text of SQL")
 	SQLColumns    = count(500_000, "columns that a text of SQL reads or computes")
+	// Beyond SQLFieldDepth and SQLFields, a nested value is followed as a whole.
+	SQLFieldDepth = count(32, "levels of fields in a value of SQL")
+	SQLFields     = count(200_000, "fields that a text of SQL constructs, reads or writes")
 	// SQLSteps counts names that are looked up or compared, and parts that are resolved.
 	SQLSteps = count(200_000_000, "steps to analyze a text of SQL")
 	// SQLStars applies beyond an allowance for the length of the text.

@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
+	"headwater/internal/usertext"
 )
 
 func init() {
@@ -186,9 +187,9 @@ func (r *reader) strictYAML(text string, into any) bool {
 		r.unread(0, "the tracking plan %v", err)
 		return false
 	}
-	in := yaml.NewDecoder(strings.NewReader(text))
+	in := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text)))
 	in.KnownFields(true)
-	err := in.Decode(into)
+	err := usertext.ExplainYAML(text, in.Decode(into))
 	if err == nil {
 		return true
 	}
