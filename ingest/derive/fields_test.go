@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"headwater/graph"
+	"headwater/internal/mention"
 )
 
 func TestLineageOfFields(t *testing.T) {
@@ -28,6 +29,39 @@ func TestLineageOfFields(t *testing.T) {
 		}
 		if strings.Join(got, ", ") != want {
 			t.Errorf("%s: got %s, want %s", expression, got, want)
+		}
+	}
+}
+
+func TestFieldsOfAnUnknownTypeAreUnresolved(t *testing.T) {
+	d := Deriver{Naming: Naming{{Tables: []TableRule{{Namespace: "db"}}}}}
+	columns := func(n graph.Name) ([]string, bool) {
+		return []string{"id", "s", "typed", "typed._element", "typed._element.a", "typed._element.b"}, n.Name == "t"
+	}
+	for query, want := range map[string]string{
+		"select id, s.* from t":                                     "*",
+		"select id, x from t lateral view inline(s) i as x, y":      "s, x",
+		"select id from t lateral view inline(s) i as x, y":         "",
+		"select x from t lateral view inline(typed) i as x, y":      "",
+		"select a from (select s.* from t)":                         "",
+		"select s, s.a, k from t lateral view explode(s) e as k, v": "",
+		"select * from unknown":                                     "",
+	} {
+		for _, script := range []string{
+			"create table u as " + query,
+			"create temporary view w as " + query + "; create table u as select * from w",
+		} {
+			job := graph.Name{Kind: graph.ProcessKind, Namespace: "jobs", Name: "j"}
+			derived, _ := d.Content(job, &graph.Content{SQL: script, Dialect: "spark"}, columns, nil)
+			got := ""
+			for _, tag := range derived.Facts.Tags {
+				if tag.Name == mention.UnresolvedTag {
+					got = tag.Value
+				}
+			}
+			if got != want {
+				t.Errorf("%s: got %q, want %q", script, got, want)
+			}
 		}
 	}
 }

@@ -8,11 +8,12 @@ import (
 	"headwater/internal/mention"
 )
 
-// noteUnresolved records the sources of a flow that belong to no known table, and the outputs that they go to.
+// noteUnresolved records the sources of a flow that belong to no known table or have unknown fields, and the
+// outputs that they go to.
 func (m *contentBuilder) noteUnresolved(f *sql.Target) {
 	note := func(sources []sql.Source) (found bool) {
 		for i := range sources {
-			if s := &sources[i]; s.Table == nil && s.Column != "" {
+			if s := &sources[i]; (s.Table == nil || s.Undivided) && s.Column != "" {
 				m.unresolved, found = append(m.unresolved, strings.ToLower(s.Column)), true
 			}
 		}

@@ -12,6 +12,15 @@ import (
 // wholeColumn returns a column of which every part depends on all of column c.
 func (r *resolver) wholeColumn(c int32) int32 { return r.withValue(c, r.whole(r.nestedIn(c))) }
 
+// undivided returns a value in place of its fields, which are not known, and marks the base columns that have them.
+func (r *resolver) undivided(v nested) nested {
+	deps := slices.Clone(r.copyable(v.deps))
+	for i, d := range deps {
+		deps[i].undivided = d.undivided || d.keepsFields() && r.baseColumns[d.base].path != "*"
+	}
+	return nested{deps: deps, masked: v.masked}
+}
+
 // structColumns returns a column for each field of column c, or nil if the fields are not known.
 func (r *resolver) structColumns(c int32) (list []outputColumn) {
 	col := r.columns[c]
@@ -56,6 +65,12 @@ func isInline(e syntax.Expr) bool {
 // aliasedColumns names the columns of a generator by position. If they do not fit, each depends on its whole result c.
 func (r *resolver) aliasedColumns(call *syntax.Call, c int32, list []outputColumn, as []syntax.Ident) []outputColumn {
 	if len(list) != len(as) {
+		// UNNEST also makes two columns of a map.
+		takesFields := isInline(call) || strings.EqualFold(call.Func, "UNNEST") && len(as) > 2*len(call.Args)
+		if takesFields && slices.ContainsFunc(r.columns[c].deps, dep.keepsFields) {
+			r.addUnresolved(Unresolved{Span: call.Span, Name: call.Func, Reason: unknownFields})
+			c = r.withValue(c, r.undivided(r.nestedIn(c)))
+		}
 		if len(as) > 1 || isInline(call) {
 			c = r.wholeColumn(c)
 		}

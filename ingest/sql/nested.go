@@ -204,7 +204,7 @@ func (r *resolver) intoBase(d dep, name string) dep {
 	if b.path != "*" && b.path != "" {
 		name = b.path + "." + name
 	}
-	d.base = r.internColumn(b.table, name)
+	d.base, d.undivided = r.internColumn(b.table, name), false
 	return d
 }
 

@@ -167,7 +167,7 @@ func (r *resolver) appendDepsInRoles(to []dep, s depSet, use dep) []dep {
 			}
 		}
 		d.masked = d.masked || use.masked
-		d.kinds = k
+		d.kinds, d.undivided = k, d.undivided || use.undivided
 		if use.opaque {
 			d = d.inRoles(k)
 		}

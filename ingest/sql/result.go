@@ -280,6 +280,8 @@ type Source struct {
 	Masked bool
 	// KeepsFields is set if each field that Column may have arrives under the same path in the output, as in a copy.
 	KeepsFields bool
+	// Undivided is set if a star or a position selects fields of Column, and its type is not known.
+	Undivided bool
 }
 
 // A Read is one scan of a table with the predicates that restrict its rows.

@@ -14,11 +14,13 @@ type dep struct {
 	masked bool
 	// opaque is set unless the fields of the base column keep their paths below that place.
 	opaque bool
+	// undivided is set if the value needs only some fields of the base column, but it is not known which.
+	undivided bool
 }
 
 // inRoles returns d with the kinds k that result from using its value as a whole.
 func (d dep) inRoles(k Kind) dep {
-	return dep{base: d.base, kinds: k, masked: d.masked && k&Direct != 0, opaque: true}
+	return dep{base: d.base, kinds: k, masked: d.masked && k&Direct != 0, opaque: true, undivided: d.undivided}
 }
 
 // keepsFields reports whether the value has the fields of the base column under the same paths.
@@ -34,6 +36,7 @@ func (d *dep) merge(other dep) {
 		d.opaque = other.opaque || d.opaque && d.kinds&Direct != 0
 	}
 	d.kinds |= other.kinds
+	d.undivided = d.undivided || other.undivided
 }
 
 // shows reports whether the values of the base column are visible in the value.

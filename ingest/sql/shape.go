@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/columntype"
 )
 
 // A shape is what is known of the type of a nested value. Once built it is immutable. Its methods accept nil.
@@ -210,7 +211,7 @@ func (r *resolver) listShapes(table int32, paths []string) {
 			continue
 		}
 		f := &shapeField{shape: &root}
-		for name := range strings.SplitSeq(path, ".") {
+		for name := range strings.SplitSeq(columntype.Path(path), ".") {
 			if f.shape == nil {
 				f.shape = &shape{kind: structShape, flags: flags}
 			}

@@ -183,7 +183,7 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 			return d.at > 0 && v.shape.find(r.places[d.at-1].name) != nil
 		})
 	}
-	u := Unresolved{Span: at.Range(), Name: "*", Reason: "the fields of the struct are not known"}
+	u := Unresolved{Span: at.Range(), Name: "*", Reason: unknownFields}
 	for _, d := range v.deps {
 		if b := r.baseColumns[d.base]; b.path == "*" && d.keepsFields() {
 			u.Table, u.Reason = r.tables[b.table], "the schema of "+r.tables[b.table].String()+" is not known"
@@ -192,7 +192,7 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 	r.addUnresolved(u)
 
 	// Its input is the struct, in which inheritOpenSources lets later queries find the fields.
-	others := r.withValue(c, nested{deps: v.deps, masked: v.masked})
+	others := r.withValue(c, r.undivided(v))
 	r.columns[others].flags |= isStar
 	return append(list, outputColumn{"*", others, false})
 }

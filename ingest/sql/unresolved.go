@@ -12,6 +12,9 @@ const (
 	noColumnInTable = "the known schema of the table has no such column"
 )
 
+// unknownFields is the reason of an Unresolved for a struct that is divided into columns.
+const unknownFields = "the fields of the struct are not known"
+
 // foreignQuery is the reason of an Unresolved for a function such as dblink.
 const foreignQuery = "it reads another system, or tables that it does not name"
 

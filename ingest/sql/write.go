@@ -226,6 +226,7 @@ func (r *resolver) appendSources(to []Source, s depSet) []Source {
 		b := r.baseColumns[d.base]
 		to = append(to, Source{
 			Table: r.tables[b.table], Column: b.path, Kinds: all.kinds, Masked: all.masked, KeepsFields: !all.opaque,
+			Undivided: all.undivided,
 		})
 	}
 	return to
