@@ -59,6 +59,40 @@ func TestParentContainsDescendantsOfAnyName(t *testing.T) {
 	})
 }
 
+func TestParentThatWritesContainsItsChildren(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		admin := c.as("admin")
+		send := func(members, from, to string) {
+			admin.send(c.regions["eu"], fmt.Sprintf(`{"task": {"namespace": "spark", %s,
+				"inputs": [{"namespace": "db", "name": %q}], "outputs": [{"namespace": "db", "name": %q}]}}`,
+				members, from, to))
+			c.settle()
+		}
+		const app, other = `{namespace: "spark", name: "app"}`, `{namespace: "spark", name: "other"}`
+		const impact = `{ impact(of: ` + app + `, change: DROP) { affected { node { name } } } }`
+		const lineage = `{ lineage(of: ` + app + `, direction: BOTH) { nodes { node { name } } } }`
+		send(`"id": "app"`, "settings", "log")
+		send(`"id": "other"`, "tides", "levels")
+		admin.want(impact, `[{"node":{"name":"log"}}]`)
+		admin.want(lineage, `"log"`)
+
+		// The first child also changes the answers that are cached.
+		send(`"id": "sum", "parent": {"id": "app"}`, "trips", "sums")
+		for query, names := range map[string]string{
+			impact: "log sums", lineage: "settings log trips sums",
+			`{ combinedLineage(of: [` + other + app + `]) { nodes { node { name } } } }`: "levels log sums",
+		} {
+			for name := range strings.FieldsSeq(names) {
+				admin.want(query, `"`+name+`"`)
+			}
+		}
+		const reaches = `{ reaches(pairs: [{from: %s, to: %s}, {from: %s, to: %[2]s}]) { answer } }`
+		send(`"id": "plot"`, "sums", "charts")
+		admin.want(fmt.Sprintf(reaches, app, `{name: "plot"}`, other), `[{"answer":"YES"},{"answer":"NO"}]`)
+	})
+}
+
 func TestImpactListsBrokenTests(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {

@@ -11,14 +11,11 @@ import (
 // maxTaskCandidates is how many processes each search of Tasks examines.
 const maxTaskCandidates = 5000
 
-// Tasks returns the descendants of a process that writes no data store itself, such as the tasks of a DAG and the jobs
-// that these start. It returns none for any other node. cut is set if some may be missing because there are too many.
+// Tasks returns the descendants of a process, such as the tasks of a DAG and the jobs that these start.
+// It returns none for any other node. cut is set if some may be missing because there are too many.
 func Tasks(ctx context.Context, v View, parent *Node) (tasks []graph.ID, cut bool, gaps []Gap, _ error) {
 	if parent.ID.Kind() != graph.ProcessKind {
 		return nil, false, nil, nil
-	}
-	if written, gaps, err := Uses(ctx, v, []graph.ID{parent.ID}, graph.Downstream); err != nil || len(written) > 0 {
-		return nil, false, gaps, err
 	}
 
 	// Each region finds the descendants of its own name for the parent. The search by name adds those whose chain of
@@ -31,6 +28,18 @@ func Tasks(ctx context.Context, v View, parent *Node) (tasks []graph.ID, cut boo
 			queries, regions = append(queries, SearchQuery{Ancestor: alias.ID()}), append(regions, alias.Region)
 		}
 	}
+
+	// Few jobs that write have children, so their answers should not depend on regions that do not know them.
+	written, gaps, err := Uses(ctx, v, []graph.ID{parent.ID}, graph.Downstream)
+	if err != nil {
+		return nil, false, nil, err
+	}
+	if len(written) > 0 {
+		if found, more, err := hasChildren(ctx, v, parent); err != nil || !found {
+			return nil, false, append(gaps, more...), err
+		}
+	}
+
 	var candidates []graph.ID
 	for _, q := range append(queries, SearchQuery{Text: parent.Name.Name}) {
 		if q.Ancestor.IsZero() && len(candidates) == 0 {
@@ -45,6 +54,37 @@ func Tasks(ctx context.Context, v View, parent *Node) (tasks []graph.ID, cut boo
 	}
 	tasks, more, err := descendants(ctx, v, names, graph.SortedSet(candidates))
 	return tasks, cut, append(gaps, more...), err
+}
+
+// hasChildren reports whether a process has children in one of the regions in which it has a name.
+func hasChildren(ctx context.Context, v View, parent *Node) (found bool, gaps []Gap, _ error) {
+	asked := map[string]bool{}
+	for i, name := range append([]graph.Name{parent.Name}, parent.Aliases...) {
+		if asked[name.Region] {
+			continue
+		}
+		asked[name.Region] = true
+		q := SearchQuery{Ancestor: parent.ID, Region: name.Region, Processes: true, Limit: 1}
+		if i > 0 {
+			q.Ancestor = name.ID()
+		}
+		page, err := v.Search(ctx, q)
+		if err != nil {
+			return false, nil, err
+		}
+		gaps = append(gaps, page.Gaps...)
+		if len(page.IDs) == 0 {
+			continue
+		}
+
+		// A region of an earlier release ignores Ancestor, so it also finds children of a job that does not exist.
+		name.Name += "\x00"
+		q.Ancestor = name.ID()
+		if page, err = v.Search(ctx, q); err != nil || len(page.IDs) == 0 {
+			return err == nil, gaps, err
+		}
+	}
+	return false, gaps, nil
 }
 
 // descendants returns those of some processes whose chain of parents leads to one of some names.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
+
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -40,15 +42,48 @@ func setRoots(
 			return false, nil, err
 		}
 	}
-	for _, root := range roots {
-		tasks, tasksCut, more, err := view.Tasks(ctx, v.View, root)
-		if err != nil {
-			return false, nil, err
-		}
-		cut, gaps = cut || tasksCut, append(gaps, more...)
-		q.Roots = append(q.Roots, walk.Root{ID: root.ID, Tasks: tasks, Deleted: root.Deleted != 0})
+	tasks, err := tasksOfAll(ctx, v.View, roots)
+	if err != nil {
+		return false, nil, err
+	}
+	for i, root := range roots {
+		cut, gaps = cut || tasks[i].cut, append(gaps, tasks[i].gaps...)
+		q.Roots = append(q.Roots, walk.Root{ID: root.ID, Tasks: tasks[i].ids, Deleted: root.Deleted != 0})
 	}
 	return cut, gaps, nil
+}
+
+// foundTasks are the results of view.Tasks.
+type foundTasks struct {
+	ids  []graph.ID
+	cut  bool
+	gaps []view.Gap
+}
+
+// maxTaskSearches is for how many processes a gateway asks the regions at a time.
+const maxTaskSearches = 32
+
+// tasksOfAll returns the tasks of each of some nodes, which may be nil.
+func tasksOfAll(ctx context.Context, v view.View, nodes []*view.Node) ([]foundTasks, error) {
+	found := make([]foundTasks, len(nodes))
+	var searches errgroup.Group
+	searches.SetLimit(maxTaskSearches)
+	_, remote := v.(walk.RemoteView)
+	for i, n := range nodes {
+		if n == nil || n.ID.Kind() != graph.ProcessKind {
+			continue
+		}
+		search := func() (err error) {
+			found[i].ids, found[i].cut, found[i].gaps, err = view.Tasks(ctx, v, n)
+			return err
+		}
+		if remote && len(nodes) > 1 {
+			searches.Go(search)
+		} else if err := search(); err != nil {
+			return nil, err
+		}
+	}
+	return found, searches.Wait()
 }
 
 // prefetchRoots fetches in batches what a gateway would otherwise ask the regions for root by root.

@@ -147,19 +147,23 @@ func (b *reachBatch) findEnds(ctx context.Context, shown []graph.ID) (map[graph.
 	if err != nil {
 		return nil, err
 	}
+	nodes := make([]*view.Node, len(ids))
+	for i, id := range ids {
+		nodes[i] = bases[id.Base()]
+	}
+	tasks, err := tasksOfAll(ctx, b.whole, nodes)
+	if err != nil {
+		return nil, err
+	}
 
 	ends := make(map[graph.ID]*reachEnd, len(ids))
 	for i, id := range ids {
-		end, base := &reachEnd{ids: []graph.ID{id}}, bases[id.Base()]
+		end, base := &reachEnd{ids: []graph.ID{id}}, nodes[i]
 		ends[shown[i]] = end
 		if base == nil { // its region is among the gaps
 			continue
 		}
-		tasks, cut, more, err := view.Tasks(ctx, b.whole, base)
-		if err != nil {
-			return nil, err
-		}
-		end.ids, end.tasksCut, gaps = append(end.ids, tasks...), cut, append(gaps, more...)
+		end.ids, end.tasksCut, gaps = append(end.ids, tasks[i].ids...), tasks[i].cut, append(gaps, tasks[i].gaps...)
 		if base.Global == nil || base.Global.Table != base.ID {
 			continue
 		}
