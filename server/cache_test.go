@@ -252,6 +252,28 @@ func TestCachedAnswersOutliveOtherChanges(t *testing.T) {
 	})
 }
 
+func TestCachedLineageOfAJobLastsUntilItGainsAChild(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		send := func(job, facets string) {
+			const event = `{"eventType": "COMPLETE", "eventTime": "2026-01-01T00:00:00Z",
+				"run": {"runId": %[1]q, "facets": {%[2]s}}, "job": {"namespace": "etl", "name": %[1]q},
+				"outputs": [{"namespace": "db", "name": "of_%[1]s"}]}`
+			c.as("admin").send(c.regions["eu"], fmt.Sprintf(event, job, facets))
+			c.settle()
+		}
+		const query = `{ impact(of: {namespace: "etl", name: "nightly"}) { affected { node { name } } } }`
+		send("nightly", "")
+		c.warm("admin", query)
+		send("other", "")
+		if answer, cached := c.askCached("admin", query); !cached {
+			t.Errorf("it was computed again: %s", answer)
+		}
+		send("step", `"parent": {"run": {"runId": "nightly"}, "job": {"namespace": "etl", "name": "nightly"}}`)
+		c.as("admin").want(query, "of_step")
+	})
+}
+
 func TestCachedAnswersNoticeWhatWasAbsent(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, cluster *policyCluster) {

@@ -111,7 +111,23 @@ func (s *session) dependOnRevisions(ctx context.Context, marks map[string]graph.
 
 // Searched implements view.ReadObserver.
 func (t *viewTracker) Searched(ctx context.Context, q view.SearchQuery) {
-	t.dependOnMatches(ctx, q.Text, nil)
+	if q.Ancestor.IsZero() {
+		t.dependOnMatches(ctx, q.Text, nil)
+	} else if t.session.isTracking() && ctx.Value(descendantsKey{}) == nil {
+		t.session.dependOnDescendants(ctx, q)
+	}
+}
+
+type descendantsKey struct{}
+
+// dependOnDescendants records that a search by ancestor must find the same. Any job may become a child of another, so
+// the search is repeated after any change.
+func (s *session) dependOnDescendants(ctx context.Context, q view.SearchQuery) {
+	find := func(ctx context.Context, s *session, v *sharedView) (view.SearchPage, error) {
+		s.dependOnRevisions(ctx, v.tracker.marks)
+		return v.tracker.whole.Search(context.WithValue(ctx, descendantsKey{}, true), q)
+	}
+	_, _ = memoize(ctx, s, s.currentView(), 0, find) // an error keeps the answer out of the cache
 }
 
 // dependOnMatches records that no further node may match words, or if that is nil, have a text in its name.
