@@ -2,6 +2,7 @@ package pebble
 
 import (
 	"errors"
+
 	"headwater/graph"
 	"headwater/internal/fieldpath"
 )

@@ -35,7 +35,7 @@ func (p *parser) metricQuery(t *token) *Query {
 		return nil
 	}
 	var v metricView
-	if err := yaml.Unmarshal([]byte(p.text[from:to]), &v); err != nil {
+	if err := budget.UnmarshalYAML(p.text[from:to], &v); err != nil {
 		p.warn(Span{t.start, t.end}, "the metric view is not valid YAML")
 		return nil
 	}
