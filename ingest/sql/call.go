@@ -13,6 +13,11 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 	if name != "" && name[0] >= 'a' {
 		name = strings.ToUpper(name)
 	}
+	if receiver := r.receiver(x, s); receiver != nil { // a method is unrelated to the function of the same name
+		r.walkExpr(receiver, s, transformedRole(role), in, to)
+		r.walkAll(x.Args, s, transformedRole(role), in, to)
+		return
+	}
 	if def := r.calledFunction(x); def != nil {
 		r.walkFunctionBody(def, x, s, role, in, to)
 		return
@@ -79,22 +84,6 @@ func (r *resolver) walkCall(x *syntax.Call, s *scope, role Kind, in selectClause
 // sortedAggregates only sort or pick their arguments by WITHIN GROUP or KEEP.
 var sortedAggregates = wordSet(`GROUP_CONCAT MIN MAX SUM AVG COUNT`)
 
-// xmlReceiver returns the column or the variable whose method of T-SQL's type xml is called, or nil.
-func (r *resolver) xmlReceiver(x *syntax.Call) syntax.Expr {
-	parts := x.Name.Parts
-	if r.rules.name != "tsql" || len(parts) < 2 || !xmlMethods[strings.ToUpper(x.Func)] || strings.EqualFold(parts[len(parts)-2].Text, "dbo") {
-		return nil
-	}
-	parts = parts[:len(parts)-1]
-	at := syntax.Span{Start: x.Name.Start, End: parts[len(parts)-1].End}
-	if strings.HasPrefix(parts[0].Text, "@") {
-		return &syntax.Variable{Span: at, Name: parts[0].Text}
-	}
-	return &syntax.Ref{Name: syntax.Name{Span: at, Parts: parts}}
-}
-
-var xmlMethods = wordSet(`VALUE QUERY EXIST NODES`)
-
 // first returns the first argument, or nil.
 func first(args []syntax.Expr) syntax.Expr {
 	if len(args) == 0 {
@@ -129,9 +118,6 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 	}
 	if x.Star && x.Over == nil && !countingFunctions[name] { // HASH(*) takes the whole row
 		r.walkStar(&syntax.Star{Span: x.Span}, s, inner, to)
-	}
-	if receiver := r.xmlReceiver(x); receiver != nil {
-		r.walkExpr(receiver, s, inner, in, to)
 	}
 	switch name {
 	case "COUNT":

@@ -39,7 +39,7 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 	acc := r.acquire()
 	defer r.release(acc)
 	name := strings.ToUpper(call.Func)
-	if receiver := r.xmlReceiver(call); receiver != nil {
+	if receiver := r.receiver(call, f.scope); receiver != nil {
 		r.walkExpr(receiver, f.scope, Transformation, inFrom, acc)
 	}
 	args := call.Args
@@ -211,7 +211,7 @@ func (f *fromBuilder) bindGenerator(
 	if paths := filePaths(call); len(paths) > 0 {
 		return f.bindFiles(paths, alias, call)
 	}
-	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && r.xmlReceiver(call) == nil {
+	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && !r.isXMLMethod(call) {
 		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text), Reason: "it is not known what the function reads"})
 	}
 	return f.bindGenerated(call, alias, columns, ordinality, offset)

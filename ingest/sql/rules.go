@@ -12,6 +12,8 @@ type dialectRules struct {
 	caseSensitive bool
 	// structFields is set if a.b may be a field of column a.
 	structFields bool
+	// methods is set if a.f() may call a method of the value a. DuckDB's a.f() is the function call f(a) instead.
+	methods bool
 	// Clauses where names may refer to aliases of the select list. lateralAlias is for later items
 	// of the list itself.
 	lateralAlias, whereAlias, groupAlias, havingAlias bool
@@ -97,6 +99,10 @@ func rulesOf(dialect string) *dialectRules {
 	switch dialect {
 	case "tsql", "oracle", "db2", "teradata", "snowflake", "exasol", "ansi":
 		r.implicitRecursive = true
+	}
+	switch dialect {
+	case "tsql", "oracle", "db2", "teradata", "ansi":
+		r.methods = true
 	}
 	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
 	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
