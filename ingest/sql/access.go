@@ -141,16 +141,27 @@ func (e evaluator) choose(v nested, by ...syntax.Expr) nested {
 	return e.collect(acc, e.to)
 }
 
-// path returns the part of v that a JSON path selects.
+// path returns the part of v that a JSON path selects. A list has keys in PostgreSQL, and paths in DuckDB.
 func (e evaluator) path(v nested, path syntax.Expr) nested {
 	if keys := elementsOf(path); keys != nil && e.rules.name == "postgres" {
 		return e.subscripts(v, keys)
+	} else if len(keys) > 0 && e.rules.name == "duckdb" {
+		return e.paths(v, keys).inArrays(1)
 	}
 	if _, ok := constantString(path); !ok {
 		return e.subscript(v, path)
 	}
 	keys, isExact := pathKeys(path)
 	return e.follow(v, keys, isExact)
+}
+
+// paths returns the parts of v that several JSON paths select, as one value.
+func (e evaluator) paths(v nested, paths []syntax.Expr) nested {
+	acc := e.acquire()
+	for _, path := range paths {
+		e.addNested(e.path(v, path), Identity, acc)
+	}
+	return e.collect(acc, nil)
 }
 
 // follow returns the part of v at the result of parsePath.

@@ -215,7 +215,8 @@ func (e evaluator) list(x *syntax.List) nested {
 func elementsOf(x syntax.Expr) (list []syntax.Expr) {
 	switch x := x.(type) {
 	case *syntax.Call:
-		if strings.EqualFold(x.Func, "ARRAY") {
+		switch strings.ToUpper(x.Func) {
+		case "ARRAY", "ARRAY_CONSTRUCT", "LIST_VALUE":
 			return x.Args
 		}
 	case *syntax.List:

@@ -16,6 +16,7 @@ const (
 	readsKeys                         // f(json, 'a', 0, 'b')
 	readsKey                          // f(map, 'a', default), f(array, 1)
 	readsTuple                        // f(json, 'a', 'b') has a column for each key
+	picksKeys                         // f(object, 'a', 'b') is an object with just these keys
 	mapsElements                      // f(array, x -> …)
 	keepsFirst                        // returns its first argument, or some of that
 	keepsAll                          // returns its arguments in one value
@@ -52,11 +53,12 @@ var nestings = byFunction(map[nesting]string{
 		LIST_EXTRACT LIST_ELEMENT ARRAY_EXTRACT ARRAYELEMENT TUPLEELEMENT JSON_ARRAY_GET MAPLOOKUP
 		JSON_EXTRACT_ARRAY_ELEMENT_TEXT`,
 	readsTuple:   `JSON_TUPLE`,
+	picksKeys:    `OBJECT_PICK MAP_PICK`,
 	mapsElements: `TRANSFORM LIST_TRANSFORM ARRAY_TRANSFORM LIST_APPLY ARRAY_APPLY ARRAY_MAP ARRAYMAP ZIP_WITH`,
 	keepsFirst: `ANY_VALUE ARBITRARY ANY ANYLAST FIRST LAST FIRST_VALUE LAST_VALUE NTH_VALUE LAG LEAD MAX_BY MIN_BY
 		ARG_MAX ARG_MIN ARGMAX ARGMIN SLICE ARRAY_SLICE LIST_SLICE ARRAYSLICE ARRAY_DISTINCT LIST_DISTINCT ARRAY_COMPACT
 		ARRAY_REVERSE LIST_REVERSE SHUFFLE ARRAY_CONCAT_AGG ARRAY_UNION_AGG ARRAY_FLATTEN ARRAYFLATTEN JSON_STRIP_NULLS
-		JSONB_STRIP_NULLS JSON_UNQUOTE OBJECT_PICK STRIP_NULL_VALUE AS_OBJECT AS_ARRAY
+		JSONB_STRIP_NULLS JSON_UNQUOTE STRIP_NULL_VALUE AS_OBJECT AS_ARRAY
 		TO_ARRAY ASSUMENOTNULL`,
 	dropsFields: `DROPFIELDS OBJECT_DELETE MAP_DELETE JSON_REMOVE`,
 	keepsAll: `ARRAY_CONCAT ARRAY_CAT ARRAYCONCAT LIST_CONCAT LIST_CAT ARRAY_UNION ARRAY_APPEND ARRAY_PREPEND
@@ -164,6 +166,8 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 	switch n {
 	case readsPath, readsKeys, readsKey, readsTuple:
 		return e.read(v, rest, name, n)
+	case picksKeys:
+		return e.pick(v, rest)
 	case dropsFields:
 		v = e.without(v, rest)
 	case ordersFirst:
@@ -199,11 +203,7 @@ func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) ne
 	case name == "JSON_EXISTS" || name == "JSON_LENGTH" || name == "JSON_SIZE":
 		return e.choose(e.whole(e.path(v, args[0])), args[1:]...)
 	case name == "JSON_EXTRACT": // it can have several paths
-		var parts []nested
-		for _, path := range args {
-			parts = append(parts, e.path(v, path))
-		}
-		return e.oneOf(Identity, parts...)
+		return e.paths(v, args)
 	case n == readsPath || e.rules.name == "snowflake" || e.rules.name == "duckdb":
 		return e.choose(e.path(v, args[0]), args[1:]...)
 	case name == "JSONEXTRACT":

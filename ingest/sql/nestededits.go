@@ -79,6 +79,26 @@ func (e evaluator) without(v nested, paths []syntax.Expr) nested {
 	return b.finish()
 }
 
+// pick returns an object with only some keys of v, which may be given as an array. A computed key can be any of them.
+func (e evaluator) pick(v nested, keys []syntax.Expr) nested {
+	if list := elementsOf(first(keys)); len(keys) == 1 && list != nil {
+		keys = list
+	}
+	var names []string
+	for _, key := range keys {
+		name, ok := constantKey(key)
+		if !ok {
+			return e.choose(v, keys...)
+		}
+		names = append(names, name)
+	}
+	b := e.newBuilder(jsonShape)
+	for _, name := range names {
+		b.add(shapeField{name: name}, e.fieldAt(v, name))
+	}
+	return b.finish()
+}
+
 // withField returns v with a value at a path, or without that field if the value is nil. A struct keeps its order.
 func (e evaluator) withField(v nested, path string, value *nested) nested {
 	name, rest, isDeeper := strings.Cut(path, ".")
