@@ -62,7 +62,9 @@ func (r *resolver) resolveSetExpr(e syntax.SetExpr, s *scope) *relation {
 	case *syntax.SetOp:
 		return r.resolveSetOp(x, s)
 	case *syntax.Values:
-		return r.resolveValues(x, s)
+		rel := r.resolveValues(x, s)
+		rel.isUnread = len(x.Rows) == 0 // what the parser puts in place of a missing query
+		return rel
 	case *syntax.TableQuery:
 		return r.resolveTableQuery(x, s)
 	}

@@ -42,6 +42,8 @@ type relation struct {
 	deps        depSet // the columns that decide which rows there are
 	node        int32  // ID of the operator that produces the rows
 	table       int32  // table ID if it is a table scan, else -1
+	// isUnread is set for a query that was not understood. It has columns, but none is known.
+	isUnread bool
 	// hiddenCols is the number of columns at the end that a star does not expand to.
 	hiddenCols int
 	// openCols are the columns found in openSources so far, by name.

@@ -103,6 +103,8 @@ func (r *resolver) expandTable(b *binding, merged []mergedColumn, x *syntax.Star
 	}
 	if rel.table >= 0 && len(rel.openSources) > 0 {
 		list = append(list, outputColumn{"*", r.starColumn(rel, x), false})
+	} else if rel.isUnread {
+		list = append(list, outputColumn{"*", r.newColumn(column{node: rel.node, item: x, flags: isStar}), false})
 	}
 	return list
 }

@@ -239,8 +239,9 @@ func (r *resolver) declareResult(id int32, rel *relation, names []string) {
 	}
 	shown := len(rel.cols) - rel.hiddenCols
 	known := make([]string, 0, shown)
-	complete := len(rel.openSources) == 0 || !r.hasStar(rel) && !r.hasForeignColumns(rel)
+	complete := !r.hasStar(rel) && !r.hasForeignColumns(rel)
 	for i, c := range r.allColumns(rel)[:shown] {
+		complete = complete && r.columns[c].flags&isStar == 0 // hasStar misses a star over an unread query
 		if i < len(names) && r.columns[c].flags&isStar == 0 {
 			known = append(known, names[i])
 			r.declareShape(id, names[i], r.columns[c].shape)
