@@ -73,9 +73,14 @@ func (f *searcher) page(ctx context.Context, v *sharedView, hasPrevious bool) (*
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
 	query, quoted, withSimilar, withCount := f.query, f.quoted, sel.has("similar"), sel.has("totalCount")
+	withCursors := sel.at("edges").has("cursor") || sel.at("pageInfo").has("startCursor", "endCursor")
 	found, err := memoize(readCtx, s, v, len(query.Text), func(ctx context.Context, s *session, v *sharedView) (searchResult, error) {
 		f := searcher{session: s, view: v, query: query, quoted: quoted}
-		return f.find(ctx, hasPrevious, withSimilar, withCount)
+		found, err := f.find(ctx, hasPrevious, withSimilar, withCount)
+		if !withCursors { // they change with the index of heat, even if the order stays
+			clear(found.Cursors)
+		}
+		return found, err
 	})
 	if err != nil {
 		return nil, err
