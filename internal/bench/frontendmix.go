@@ -115,22 +115,28 @@ func (s *site) pairsQuery(task int, batch bool) string {
 	return aliased("paths(%s, first: 1) { paths }", pairs)
 }
 
-// schemaFields returns the fields that the gateway has, such as Query.node.
+// schemaFields returns the fields and arguments that the gateway has, such as Query.node and Query.node.of.
 func (s *site) schemaFields(ctx context.Context) (map[string]bool, error) {
 	var answer struct {
 		Schema struct {
 			Types []struct {
 				Name   string
-				Fields []struct{ Name string }
+				Fields []struct {
+					Name string
+					Args []struct{ Name string }
+				}
 			}
 		}
 	}
-	err := s.admin.ask(ctx, `{ schema: __schema { types { name fields { name } } } }`, nil, &answer)
+	err := s.admin.ask(ctx, `{ schema: __schema { types { name fields { name args { name } } } } }`, nil, &answer)
 	has := map[string]bool{}
 	for _, t := range answer.Schema.Types {
 		has[t.Name+".__typename"] = true
 		for _, f := range t.Fields {
 			has[t.Name+"."+f.Name] = true
+			for _, a := range f.Args {
+				has[t.Name+"."+f.Name+"."+a.Name] = true
+			}
 		}
 	}
 	return has, err
@@ -171,14 +177,16 @@ func queriesOfUI(has map[string]bool) (map[string]string, error) {
 	return queries, nil
 }
 
-// prune removes the fields that a server lacks from a selection, and adds the fragments that it uses to a document.
+// prune removes what a server lacks from a selection, and adds the fragments that it uses to a document.
 func prune(set *ast.SelectionSet, has map[string]bool, to *ast.QueryDocument) {
 	*set = slices.DeleteFunc(*set, func(selection ast.Selection) bool {
 		switch s := selection.(type) {
 		case *ast.Field:
-			if !has[s.ObjectDefinition.Name+"."+s.Name] {
+			field := s.ObjectDefinition.Name + "." + s.Name
+			if !has[field] {
 				return true
 			}
+			s.Arguments = slices.DeleteFunc(s.Arguments, func(a *ast.Argument) bool { return !has[field+"."+a.Name] })
 			prune(&s.SelectionSet, has, to)
 		case *ast.InlineFragment:
 			prune(&s.SelectionSet, has, to)
