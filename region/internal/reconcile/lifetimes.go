@@ -167,6 +167,7 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 		for _, key := range slices.SortedFunc(maps.Keys(x.rebound), graph.Key.Compare) {
 			deltas = append(deltas, x.rebound[key])
 		}
+		deltas = b.withoutRepeats(deltas)
 	}
 
 	state := l.options.Log.BeginBeside()
