@@ -278,6 +278,10 @@ func TestKilledMembers(t *testing.T) {
 		}
 		m.start(t)
 		agreed = max(agreed, eventually(t, "the gateways agree again", c.agree))
+		if m == c.region { // it reports a gap until it has applied its log again
+			isComplete := func() bool { return c.answersWith(t, "seed", []string{"seed_output"}) }
+			eventually(t, "the region has caught up", isComplete)
+		}
 		m.ready.Store(true)
 	}
 	stop()
@@ -309,15 +313,16 @@ func (c *members) answersWith(t *testing.T, from string, tables []string) bool {
 	for _, g := range c.gateways {
 		var a struct {
 			Lineage struct {
-				Nodes []struct{ Node struct{ Name string } }
+				Complete bool
+				Nodes    []struct{ Node struct{ Name string } }
 			}
 		}
-		code := ask(t, g.url, fmt.Sprintf(`{ lineage(of: {namespace: "db", name: %q}, direction: DOWNSTREAM, depth: 1, limit: 100000) { nodes { node { name } } } }`, from), nil, &a)
+		code := ask(t, g.url, fmt.Sprintf(`{ lineage(of: {namespace: "db", name: %q}, direction: DOWNSTREAM, depth: 1, limit: 100000) { complete nodes { node { name } } } }`, from), nil, &a)
 		seen := map[string]bool{}
 		for _, n := range a.Lineage.Nodes {
 			seen[n.Node.Name] = true
 		}
-		if code != "" || slices.ContainsFunc(tables, func(name string) bool { return !seen[name] }) {
+		if code != "" || !a.Lineage.Complete || slices.ContainsFunc(tables, func(name string) bool { return !seen[name] }) {
 			return false
 		}
 	}
