@@ -147,6 +147,8 @@ type Reconciler struct {
 
 	mu               sync.Mutex // guards the fields below
 	applied, settled uint64
+	// awaited is the highest offset that WaitSettled has been called with, and lastEnd the end of the latest round.
+	awaited, lastEnd uint64
 	// moved is closed and replaced when applied or settled has changed, and when the reconciler has stopped.
 	moved     chan struct{}
 	stopped   bool

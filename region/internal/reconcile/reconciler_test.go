@@ -167,6 +167,22 @@ func TestLaterEventsDoNotHoldUpARound(t *testing.T) {
 	})
 }
 
+func TestRoundEndsAtTheAwaitedOffset(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t, openLog(t), 0)
+		r.stage("a", func(node string) ([]string, error) { return map[string][]string{"a3": {"b"}}[node], nil })
+		go func() { _, _ = r.WaitSettled(t.Context(), 2) }()
+		for _, name := range []string{"a1", "a2", "a3"} {
+			r.send(name)
+			r.apply()
+		}
+
+		go r.Run(t.Context())
+		synctest.Wait()
+		r.want(2, "a1 a2", "a3") // the conclusion from a3 has not been applied
+	})
+}
+
 func TestFailingStageKeepsItsWorkAndStopsNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, openLog(t), 0)

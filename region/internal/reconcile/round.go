@@ -52,11 +52,24 @@ func (r *Reconciler) Run(ctx context.Context) {
 	}
 }
 
-// round does the work that follows from the log up to its present end. It reports whether a stage has failed, which
-// does not keep the others from running.
+// nextEnd returns the offset at which the next round ends: the highest that somebody has begun to wait for, or else the
+// end of the log. While intake is faster than the reconciler, each round up to that end takes longer than the last.
+func (r *Reconciler) nextEnd() uint64 {
+	end := r.logEnd()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.awaited > max(r.lastEnd, r.settled) {
+		end = min(end, r.awaited)
+	}
+	r.lastEnd = end
+	return end
+}
+
+// round does the work that follows from the log up to nextEnd. It reports whether a stage has failed, which does not
+// keep the others from running.
 func (r *Reconciler) round(ctx context.Context) (failed bool) {
 	// Events that were appended together are examined together, however the log is split into batches.
-	end := r.logEnd()
+	end := max(r.nextEnd(), r.replayEnd)
 	if r.waitApplied(ctx, end) != nil {
 		return true
 	}

@@ -54,6 +54,9 @@ func (r *Reconciler) Settled() uint64 {
 func (r *Reconciler) WaitSettled(ctx context.Context, offset uint64) (applied uint64, err error) {
 	r.waiters.Add(1)
 	defer r.waiters.Add(-1)
+	r.mu.Lock()
+	r.awaited = max(r.awaited, offset)
+	r.mu.Unlock()
 	signal(r.hurry)
 	return r.wait(ctx, func() bool { return r.settled >= offset })
 }
