@@ -291,7 +291,7 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 			return name, x.missing(table)
 		}
 		if n, ok := x.find(table); ok {
-			return n, true
+			return x.onOwnServer(n), true
 		}
 		if n, ok := x.match(&x.dropped, table); ok {
 			x.missing(table)

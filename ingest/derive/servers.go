@@ -1,6 +1,7 @@
 package derive
 
 import (
+	"cmp"
 	"strings"
 
 	"headwater/graph"
@@ -38,4 +39,24 @@ func (x *Names) atServer(server string, table []string) graph.Name {
 	}
 	name.Namespace = append(others, naming.StandIn(scheme, x.subject.Namespace))[0]
 	return folded(name)
+}
+
+// onOwnServer moves a table that was found in the graph to the server of the process, if its datasets of that platform
+// are all on one. A statement can't reach a table of the same name on another server, such as that of staging.
+func (x *Names) onOwnServer(found graph.Name) graph.Name {
+	platform, own := naming.PlatformOf(found.Namespace), ""
+	if platform.Dialect == "" || platform.Dialect == "hive" { // an engine can have several such catalogs
+		return found
+	}
+	for _, d := range x.reported {
+		if naming.PlatformOf(d.Namespace).Scheme != platform.Scheme {
+			continue
+		}
+		if own != "" && own != d.Namespace {
+			return found
+		}
+		own = d.Namespace
+	}
+	found.Namespace = cmp.Or(own, found.Namespace)
+	return found
 }
