@@ -62,7 +62,7 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 	// While a renamed table is the only one that has had the name, the name is simply its alias.
 	// Once the lineage has been carried to the new name, it stays there.
 	carried := carriedOrigin + t.endOf(t.present).to.ID().String()
-	related = related || slices.ContainsFunc(h.Contributions, func(c *plan.Contribution) bool {
+	related = related || t.hasLostAlias() || slices.ContainsFunc(h.Contributions, func(c *plan.Contribution) bool {
 		return strings.HasSuffix(c.Record.Origin, carried)
 	})
 	if reused := len(t.filled()) > 1; reused || related {
@@ -169,6 +169,13 @@ func (t *timeline) join() {
 	}
 }
 
+// hasLostAlias reports whether the last table was renamed, but the name no longer leads to it. That happens when a job
+// cleans up with DROP TABLE IF EXISTS.
+func (t *timeline) hasLostAlias() bool {
+	end := t.endOf(t.present)
+	return end.renamed() && t.ends[len(t.ends)-1].to != end.to
+}
+
 // filled returns the lifetimes that a job has written, or that a table has been renamed into.
 func (t *timeline) filled() []int {
 	set := map[int]bool{}
@@ -260,16 +267,17 @@ func (t *timeline) nameOf(table int) (name graph.Name, since int64) {
 // carriedOrigin is in the origins of the reports that carry makes, followed by the ID of the new name.
 const carriedOrigin = "/renamed/"
 
-// carry returns reports that each writer of a renamed table has written it under its new name.
+// carry returns reports that each writer of a renamed table has written it under its new name. There is one for each
+// rename, so that it does not matter whether the name was examined between two.
 func (t *timeline) carry() (reports []graph.Delta) {
 	for _, u := range t.users {
-		done := map[graph.Name]bool{}
+		done := map[int64]bool{}
 		for _, w := range slices.Backward(u.writes) {
 			end := t.endOf(t.at(w.end))
-			if !end.renamed() || done[end.to] {
+			if !end.renamed() || done[end.at] {
 				continue
 			}
-			done[end.to] = true
+			done[end.at] = true
 			var contents []*graph.Content
 			for _, d := range w.datasets {
 				output := graph.Dataset{Name: end.to, Lineage: d.Lineage, Facts: graph.Facts{Columns: d.Facts.Columns}}
@@ -280,5 +288,6 @@ func (t *timeline) carry() (reports []graph.Delta) {
 			reports = append(reports, graph.Delta{Subject: r.Subject, Origin: origin, Time: end.at, Content: *graph.Sum(contents...)})
 		}
 	}
+	slices.Reverse(reports) // the oldest of each writer comes first
 	return reports
 }
