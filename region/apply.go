@@ -346,7 +346,10 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 			return err
 		}
 	}
-	return n.derive(ctx, s, d, p, planned)
+	if err := n.derive(ctx, s, d, p, planned); err != nil {
+		return err
+	}
+	return n.deriveRerun(ctx, s, d, planned)
 }
 
 // A deltaError is an error of one delta, not of the store.

@@ -155,14 +155,19 @@ func (n *Node) retireDerived(ctx context.Context, s *plan.State, d *graph.Delta,
 			next.Time = max(next.Time, run.Start+1)
 		}
 	}
-	p, err := n.plan(ctx, s, &next)
+	return n.planDerived(ctx, s, &next, planned)
+}
+
+// planDerived plans a delta of derived lineage that has no new names.
+func (n *Node) planDerived(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
+	p, err := n.plan(ctx, s, d)
 	if err != nil {
 		return err
 	}
 	if planned(p); p.Change == nil {
 		return nil
 	}
-	return n.trackSchemas(ctx, s, &next, p.Change)
+	return n.trackSchemas(ctx, s, d, p.Change)
 }
 
 // loadWhole loads a contribution with all its parts, so that its current content is known.

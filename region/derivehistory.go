@@ -152,6 +152,12 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 	if err := n.ruleNewNames(p.Change); err != nil {
 		return err
 	}
+
+	// Tables that are copies of each other could pass their schemas around for ever.
+	result := graph.Delta{Subject: next.Subject, Origin: next.Origin, Content: next.Content, Time: m.at / instant}
+	if d.Task == graph.Rederive && n.reconciler.IsRepeated(n.derivations.cause, result) {
+		return nil
+	}
 	return n.trackSchemas(ctx, s, &next, p.Change)
 }
 

@@ -176,7 +176,12 @@ func (n *Node) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int
 	}
 	l.mu.Unlock()
 
-	err = n.inBackgroundView(ctx, func(v view.View) error { return n.examineDoubtful(ctx, v, changed) })
+	err = n.inBackgroundView(ctx, func(v view.View) (err error) {
+		if all, err = n.leadsOfUnstable(ctx, v); err != nil {
+			return err
+		}
+		return n.examineDoubtful(ctx, v, changed)
+	})
 	l.mu.Lock()
 	for _, id := range changed {
 		if _, doubtful := l.examined[id]; err != nil {

@@ -24,6 +24,7 @@ func (n *Node) openReconciler() (err error) {
 		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,
 		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs, Region: n.options.Region,
 	}
+	o.StabilityChanged = func(job graph.ID) { n.leads.jobs.invalidate([]graph.ID{job}, nil) }
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))
 	}

@@ -109,6 +109,9 @@ func (s *State) PutDeletions(node graph.ID, l Deletions) {
 	}
 }
 
+// HasDeletions reports whether a data store, whose deletions have been loaded, was ever dropped or renamed.
+func (s *State) HasDeletions(node graph.ID) bool { return len(s.deletions[node]) > 0 }
+
 // PutWriters adds the contributions that ever wrote or dropped a data store.
 func (s *State) PutWriters(node graph.ID, keys []graph.Key) {
 	set := s.writers[node]

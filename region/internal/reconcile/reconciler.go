@@ -59,6 +59,8 @@ type Options struct {
 	// Pace returns a function that long work calls between its steps, to leave the cores to queries. It leaves
 	// them more while canWait returns true.
 	Pace func(canWait func() bool) func(context.Context)
+	// StabilityChanged is called when a job enters or leaves the result of Unstable. It must not use the reconciler.
+	StabilityChanged func(job graph.ID)
 
 	// ApplyRules passes the events that the current naming rules need to report.
 	ApplyRules func(ctx context.Context, report func(context.Context, [][]graph.Delta) error) error
@@ -130,7 +132,7 @@ type Reconciler struct {
 	// stages has all that are enabled, in their order.
 	stages                          []*stage
 	recovery, rules, variants, jobs *stage
-	drawn                           drawn
+	repeats                         repeats
 
 	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
 	replayEnd uint64
@@ -163,7 +165,7 @@ type Reconciler struct {
 // New returns a reconciler that continues where the last one on the log has stopped. Run does its work.
 func New(o Options) (*Reconciler, error) {
 	r := &Reconciler{
-		options: o, applied: o.Applied, settled: o.Applied, defined: max(o.Applied, 1), drawn: drawn{},
+		options: o, applied: o.Applied, settled: o.Applied, defined: max(o.Applied, 1),
 		wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), moved: make(chan struct{}),
 	}
 	r.recovery = r.addStage(&stage{doing: "finding the work that was pending before the start", examine: r.recover})
@@ -198,6 +200,9 @@ func New(o Options) (*Reconciler, error) {
 
 	if err := r.resume(); err != nil {
 		return nil, fmt.Errorf("read up to where the log is settled: %w", err)
+	}
+	if err := r.openRepeats(); err != nil {
+		return nil, fmt.Errorf("read the jobs without a stable lineage: %w", err)
 	}
 	if err := r.Removals.resume(); err != nil {
 		return nil, err
@@ -269,6 +274,7 @@ func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
 	var from Span
 	for _, to := range spans {
 		marks = r.dirty(marks, b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
+		r.noteReports(b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
 		from = to
 	}
 	redefines := slices.ContainsFunc(b.Refreshes, mayRedefine)

@@ -4,45 +4,127 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/cespare/xxhash/v2"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 )
 
 // Which runs count depends on which names are one table, and that depends on the symlinks and renames in the runs that
-// count. If these contradict each other there may be no stable result, and conclusions would undo each other for ever.
+// count. Likewise, two tables may each get their columns from the other. There may then be no stable result, and
+// conclusions would undo each other for ever. Such a job is called unstable until it reports again.
 
 // maxRepeats is how often the same conclusion is drawn from one cause.
 const maxRepeats = 2
 
-// drawn counts the conclusions of each cause that is not settled yet, by their hashes. Only the loop uses it.
-type drawn map[uint64]map[uint64]uint8
+// unstableKey is the name under which the log has the IDs of the unstable jobs.
+const unstableKey = "unstable"
 
-// forget drops the counts of the causes up to an offset.
-func (d drawn) forget(settled uint64) {
-	maps.DeleteFunc(d, func(cause uint64, _ map[uint64]uint8) bool { return cause <= settled })
+// repeats detects the conclusions that keep being undone.
+type repeats struct {
+	mu sync.Mutex // guards the fields below
+	// drawn counts the conclusions of each cause that is not settled yet, by their hashes.
+	drawn map[uint64]map[uint64]uint8
+	// unstable has the cause from which each unstable job's conclusions were repeated. unsaved is set if it has changed.
+	unstable map[graph.ID]uint64
+	unsaved  bool
 }
 
-// withoutRepeats removes the conclusions that have been drawn and undone too often. Their jobs stay as they are until
-// something else makes them pending.
-func (b *batch) withoutRepeats(deltas []graph.Delta) []graph.Delta {
-	r := b.reconciler
-	if r.drawn[b.cause] == nil && len(deltas) > 0 {
-		r.drawn[b.cause] = map[uint64]uint8{}
+// openRepeats reads the jobs that were unstable before the start.
+func (r *Reconciler) openRepeats() error {
+	p := &r.repeats
+	p.drawn, p.unstable = map[uint64]map[uint64]uint8{}, map[graph.ID]uint64{}
+	stored, err := r.options.Log.Meta(unstableKey)
+	for id := range slices.Chunk(stored, len(graph.ID{})) {
+		p.unstable[graph.ID(id)] = unknownCause
 	}
-	counts := r.drawn[b.cause]
+	return err
+}
+
+// IsRepeated counts a conclusion from a cause, and reports whether it has been drawn and undone too often. Nothing more
+// may then follow from it.
+func (r *Reconciler) IsRepeated(cause uint64, d graph.Delta) bool {
+	encoded, _ := json.Marshal(d) // a delta has only texts and numbers
+	hash, p := xxhash.Sum64(encoded), &r.repeats
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.drawn[cause] == nil {
+		p.drawn[cause] = map[uint64]uint8{}
+	}
+	if p.drawn[cause][hash] < maxRepeats {
+		p.drawn[cause][hash]++
+		return false
+	}
+
+	if job := d.Subject.ID(); job.Kind() == graph.ProcessKind && p.unstable[job] < cause {
+		p.unstable[job], p.unsaved = cause, true
+		r.options.StabilityChanged(job)
+		signal(r.wake)
+	}
+	return true
+}
+
+// withoutRepeats removes the conclusions for which IsRepeated returns true.
+func (b *batch) withoutRepeats(deltas []graph.Delta) []graph.Delta {
 	return slices.DeleteFunc(deltas, func(d graph.Delta) bool {
 		if d.Task != graph.Retire { // the others' times depend on what they replace
 			d.Time = 0
 		}
-		encoded, _ := json.Marshal(d) // a delta has only texts and numbers
-		hash := xxhash.Sum64(encoded)
-		if counts[hash] == maxRepeats {
-			r.options.Logger.Warn("symlinks or renames contradict each other, so a job has no stable lineage",
-				"namespace", d.Subject.Namespace, "job", d.Subject.Name)
-		}
-		counts[hash] = min(counts[hash], maxRepeats) + 1
-		return counts[hash] > maxRepeats
+		return b.reconciler.IsRepeated(b.cause, d)
 	})
+}
+
+// Unstable returns the unstable jobs, sorted.
+func (r *Reconciler) Unstable() []graph.ID {
+	r.repeats.mu.Lock()
+	defer r.repeats.mu.Unlock()
+	return slices.SortedFunc(maps.Keys(r.repeats.unstable), graph.ID.Compare)
+}
+
+// noteReports ends the instability of the jobs that have reported again, since that has them examined once more.
+func (r *Reconciler) noteReports(refreshes []plan.Refresh, cause uint64) {
+	p := &r.repeats
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for i := 0; i < len(refreshes) && len(p.unstable) > 0; i++ {
+		key := refreshes[i].Key
+		_, isDerived := graph.SourceOrigin(key.Origin)
+		if since, ok := p.unstable[key.Subject]; ok && since < cause && refreshes[i].Time != 0 && !isDerived {
+			delete(p.unstable, key.Subject)
+			p.unsaved = true
+			r.options.StabilityChanged(key.Subject)
+			signal(r.wake)
+		}
+	}
+}
+
+// saveUnstable stores the unstable jobs if they have changed. Only the loop calls it.
+func (r *Reconciler) saveUnstable() {
+	if !r.repeats.swapUnsaved(false) {
+		return
+	}
+	stored := []byte{}
+	for _, id := range r.Unstable() {
+		stored = append(stored, id[:]...)
+	}
+	if err := r.options.Log.SetMeta(unstableKey, stored); err != nil {
+		r.options.Logger.Warn("saving the jobs without a stable lineage failed; trying again later", "err", err)
+		r.repeats.swapUnsaved(true)
+	}
+}
+
+func (p *repeats) swapUnsaved(unsaved bool) (was bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	was, p.unsaved = p.unsaved, unsaved
+	return was
+}
+
+// forget drops the counts of the causes up to an offset.
+func (p *repeats) forget(settled uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	maps.DeleteFunc(p.drawn, func(cause uint64, _ map[uint64]uint8) bool { return cause <= settled })
 }

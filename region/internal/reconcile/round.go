@@ -36,10 +36,10 @@ func (r *Reconciler) Run(ctx context.Context) {
 			return
 		}
 		failed := r.round(ctx)
+		r.saveUnstable()
 
 		r.mu.Lock()
 		r.updateSettledLocked()
-		r.drawn.forget(r.settled)
 		r.movedLocked()
 		if r.pendingLocked() > 0 {
 			signal(r.wake)

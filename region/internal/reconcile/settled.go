@@ -21,6 +21,7 @@ func (r *Reconciler) updateSettledLocked() {
 		}
 	}
 	r.settled = min(settled, r.followUps.firstCauseAfter(r.applied)-1)
+	r.repeats.forget(r.settled)
 }
 
 func (r *Reconciler) movedLocked() {

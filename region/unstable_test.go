@@ -1,0 +1,96 @@
+package region
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/google/go-cmp/cmp"
+
+	"headwater/internal/doubt"
+)
+
+// tell sends the runs of a story in batches, and lets each settle.
+func (r *testNode) tell(story []string, batchSize int) {
+	r.t.Helper()
+	for batch := range slices.Chunk(story, batchSize) {
+		r.append(reportsOf(batch...)...)
+		r.settle()
+	}
+}
+
+func swap(from, to string) string {
+	return fmt.Sprintf("DROP TABLE IF EXISTS %[2]s; ALTER TABLE %[1]s RENAME TO %[2]s", from, to)
+}
+
+func TestBatchesDoNotChangeConclusions(t *testing.T) {
+	for name, c := range map[string]struct {
+		story []string
+		want  string
+	}{
+		"a table is swapped in twice": {[]string{
+			"1 j0: t3 > t1", "2 j1: t2 > t1", "3 first: > t0=t1", "4 j1: t4 > t1", "5 second: > t0=t1",
+		}, "t0 comes from t4 deleted:false"},
+		"the old name is dropped after a rename": {[]string{
+			"1 j0: t2 > t0", "2 j1: " + swap("t0", "t1"), "3 clean: > -t0",
+		}, "t1 comes from t2 deleted:false"},
+		"a variant brings back a dropped table": {[]string{
+			"1 j0: INSERT INTO t1 SELECT * FROM t0", "25 j0: INSERT INTO t2 SELECT * FROM t0",
+			"49 j0: INSERT INTO t1 SELECT * FROM t0", "73 j0: INSERT INTO t2 SELECT * FROM t0",
+			"97 j0: INSERT INTO t1 SELECT * FROM t0", "98 clean: > -t1 -t2",
+			"121 j0: INSERT INTO t2 SELECT * FROM t0", "145 j0: INSERT INTO t1 SELECT * FROM t0",
+		}, "t2 is t2 deleted:false"},
+		"the same statement brings back a dropped table": {[]string{
+			"1 j0: CREATE TABLE t1 AS SELECT * FROM t0", "2 clean: > -t1", "25 j0: CREATE TABLE t1 AS SELECT * FROM t0",
+		}, "t1 is t1 deleted:false"},
+		"the same statement drops it again": {
+			daily(3, "j0: CREATE TABLE t1 AS SELECT * FROM t0", "clean: DROP TABLE t1"), "t1 is t1 deleted:true",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var answers [2][]string
+			for i, size := range []int{1, len(c.story)} {
+				r := start(t, vfs.NewMem(), "data", reconciling())
+				r.tell(c.story, size)
+				answers[i] = r.answers()
+			}
+			if diff := cmp.Diff(answers[0], answers[1]); diff != "" || !slices.Contains(answers[0], c.want) {
+				t.Errorf("want %q in\n%s\n(-one by one +at once):\n%s", c.want, strings.Join(answers[0], "\n"), diff)
+			}
+		})
+	}
+}
+
+func (r *testNode) doubtsStability() bool {
+	leads, _, err := r.node.findDoubtfulJobs(r.t.Context())
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
+		return l.Reason == unstableReason && slices.Contains(l.Writes, table("t0").ID())
+	})
+}
+
+func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	r.tell([]string{
+		"3 j3: t2 > +t0(c2)", "4 j0: " + swap("t1", "t0"), "6 j1: CREATE TABLE t1 AS SELECT * FROM t0",
+		"7 j1: CREATE TABLE t0 AS SELECT * FROM t1", "10 j3: INSERT INTO t0 SELECT * FROM t2", "14 j3: t1 > +t0(c2)",
+		"16 j3: " + swap("t1", "t2"), "17 move: > t1=t0", "18 j3: CREATE TABLE t0 AS SELECT * FROM t1",
+	}, 1)
+	if !r.doubtsStability() {
+		t.Fatal("no doubt")
+	}
+	r.stop()
+	r = start(t, r.fs, "data", reconciling())
+	if !r.doubtsStability() {
+		t.Fatal("no doubt after a restart")
+	}
+
+	r.tell([]string{"20 j1: t3 > t4", "21 j3: t3 > t4"}, 2)
+	if r.doubtsStability() {
+		t.Error("the doubt stays")
+	}
+}
