@@ -14,13 +14,14 @@ import (
 // UnmarshalYAML is yaml.Unmarshal with [QuoteYAML]. It checks no limits; see [YAML].
 func UnmarshalYAML(text string, into any) error {
 	err := yaml.Unmarshal([]byte(text), into)
-	if err == nil {
-		return nil
+	if _, isParsed := err.(*yaml.TypeError); err == nil || isParsed || !mayNeedQuotes(text) {
+		return err
 	}
-	if quoted := QuoteYAML(text); quoted != text {
-		return yaml.Unmarshal([]byte(quoted), into)
+	quoted, err := quoteMarks(text)
+	if err != nil {
+		return err
 	}
-	return err
+	return yaml.Unmarshal([]byte(quoted), into)
 }
 
 var (
@@ -33,33 +34,46 @@ var (
 // QuoteYAML returns a text for the decoder, in which the values with a question mark in brackets or braces have quotes.
 // YAML allows {link: /p?x=1}, but the decoder does not. Lines keep their numbers.
 func QuoteYAML(text string) string {
-	if !strings.Contains(text, "?") || yamlMarks(text) > YAMLMarks.max {
+	if !mayNeedQuotes(text) {
 		return text
 	}
-	if _, valid := yamlDocuments(text); valid {
+	if _, err := yamlDocuments(text); err == nil {
 		return text
 	}
+	quoted, _ := quoteMarks(text) // the caller's decoder reports the fault
+	return quoted
+}
 
+// mayNeedQuotes reports whether a text has a question mark within a value, and is small enough to be parsed.
+func mayNeedQuotes(text string) bool {
+	return strings.Contains(text, "?") && yamlMarks(text) <= YAMLMarks.max && innerMarks.MatchString(text)
+}
+
+// quoteMarks is QuoteYAML for a text that the decoder rejects. If its first document has another fault, it returns that
+// fault and a text which fails there.
+func quoteMarks(text string) (string, error) {
 	// With letters in place of the marks, the decoder finds where the values are.
 	text = strings.TrimPrefix(text, "\ufeff")
 	masked := innerMarks.ReplaceAllStringFunc(text, strings.NewReplacer("?", "q").Replace)
-	documents, _ := yamlDocuments(masked)
+	documents, err := yamlDocuments(masked)
 	if len(documents) == 0 {
-		return masked // decoding fails at the real fault
+		return masked, err
 	}
 	q := yamlQuoter{text: text, masked: masked, line: 1, column: 1}
 	for _, document := range documents {
 		q.visit(document)
 	}
-	return q.out.String() + text[q.copied:]
+	return q.out.String() + text[q.copied:], nil
 }
 
 // yamlDocuments returns the documents of a text up to the first that is not valid.
-func yamlDocuments(text string) (documents []*yaml.Node, valid bool) {
+func yamlDocuments(text string) (documents []*yaml.Node, _ error) {
 	for in := yaml.NewDecoder(strings.NewReader(text)); ; {
 		document := new(yaml.Node)
-		if err := in.Decode(document); err != nil {
-			return documents, errors.Is(err, io.EOF)
+		if err := in.Decode(document); errors.Is(err, io.EOF) {
+			return documents, nil
+		} else if err != nil {
+			return documents, err
 		}
 		documents = append(documents, document)
 	}
