@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/internal/fieldpath"
 )
 
 // partsOf yields the path of an output with the sources of its value as a whole, and then each constructed field.
@@ -34,9 +35,9 @@ func partsOf(out *sql.Output) iter.Seq2[string, []sql.Source] {
 
 // repeatsField reports whether an output is a field of a ROW of Flink that the output for its column has as well.
 func repeatsField(t *sql.Target, out *sql.Output) bool {
-	column, _, isField := strings.Cut(out.Name, ".")
-	return isField && t.Table.Connected &&
-		slices.ContainsFunc(t.Outputs, func(o sql.Output) bool { return o.Name == column && o.Fields != nil })
+	return t.Table.Connected && fieldpath.IsNested(out.Name) && slices.ContainsFunc(t.Outputs, func(o sql.Output) bool {
+		return o.Fields != nil && o.Name == fieldpath.Column(out.Name)
+	})
 }
 
 // appendOutput appends the lineage of an output and of its constructed fields. convert returns false for a source that
@@ -66,11 +67,11 @@ func (m *contentBuilder) appendOutput(
 
 // impliesColumn returns graph.Source.ImpliesColumn. A flat name that has a dot must be written in quotes.
 func (m *contentBuilder) impliesColumn(s *sql.Source) bool {
-	dot := strings.IndexByte(s.Column, '.')
-	if dot <= 0 || s.Table.Known {
+	column := fieldpath.Column(s.Column)
+	if column == "" || column == s.Column || s.Table.Known {
 		return false
 	}
-	prefix := s.Column[:dot+1]
+	prefix := s.Column[:len(column)+1]
 	isField, ok := m.fieldPrefixes[prefix]
 	if !ok {
 		isQuoted := func(quote string) bool { return strings.Contains(m.analysis.Text, quote+prefix) }

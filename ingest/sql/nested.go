@@ -155,7 +155,7 @@ func (r *resolver) field(v nested, name string) nested {
 			d.at = r.places[d.at-1].rest
 		case d.at > 0 && !isKnown && (r.places[d.at-1].unnamed || v.shape.isStruct()):
 			// The query would fail unless the engine has given this name to one of the fields.
-			d = d.inRoles(compose(Transformation, d.kinds))
+			d = d.whole()
 		case d.at > 0, !d.opaque && isAssigned:
 			continue
 		case !d.opaque:
@@ -199,7 +199,7 @@ func (r *resolver) depsNear(s depSet, name string) []dep {
 func (r *resolver) intoBase(d dep, name string) dep {
 	b := r.baseColumns[d.base]
 	if !r.allowNesting(strings.Count(b.path, ".")+1, 1+(len(b.path)+len(name))/bytesPerField) {
-		return d.inRoles(compose(Transformation, d.kinds))
+		return d.whole()
 	}
 	if b.path != "*" && b.path != "" {
 		name = b.path + "." + name
@@ -217,7 +217,7 @@ func (r *resolver) intoField(d dep, name string, unnamed bool) dep {
 	id, ok := r.placeIDs[p]
 	if !ok {
 		if !r.allowNesting(p.depth, 1) {
-			return d.inRoles(compose(Transformation, d.kinds))
+			return d.whole()
 		}
 		if r.placeIDs == nil {
 			r.placeIDs = map[place]int32{}

@@ -23,6 +23,9 @@ func (d dep) inRoles(k Kind) dep {
 	return dep{base: d.base, kinds: k, masked: d.masked && k&Direct != 0, opaque: true, undivided: d.undivided}
 }
 
+// whole returns d for a value that is computed from all of its value.
+func (d dep) whole() dep { return d.inRoles(compose(Transformation, d.kinds)) }
+
 // keepsFields reports whether the value has the fields of the base column under the same paths.
 func (d dep) keepsFields() bool { return d.at == 0 && !d.opaque }
 

@@ -46,7 +46,7 @@ func (f *fromBuilder) bindWindowTable(x *syntax.TableFunc) (int32, bool) {
 	}
 	deps := normalize(acc.deps)
 	for i := range deps {
-		deps[i] = deps[i].inRoles(compose(Transformation, deps[i].kinds))
+		deps[i] = deps[i].whole()
 	}
 	bound := r.newColumn(column{deps: r.deps.store(deps), inputs: r.ints.store(acc.inputs), node: node, item: call})
 	r.release(acc)

@@ -215,7 +215,7 @@ func (r *resolver) appendSources(to []Source, s depSet) []Source {
 	var all dep // of a base column, at all places
 	for i, d := range s {
 		if d.at > 0 {
-			d = d.inRoles(compose(Transformation, d.kinds))
+			d = d.whole()
 		}
 		if i > 0 && d.base == all.base {
 			all.merge(d)
