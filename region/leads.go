@@ -126,7 +126,9 @@ func (l *leads) isTagged(id graph.ID) bool {
 func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Facts) }
 
 // isDoubtful reports whether the facts of a process show that some of it was not understood.
-func isDoubtful(f *graph.Facts) bool { return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" }
+func isDoubtful(f *graph.Facts) bool {
+	return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, doubt.IsFieldTag)
+}
 
 // unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
 func unresolvedColumnsOf(f *graph.Facts) string {
@@ -272,6 +274,11 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 		if err != nil && !reconcile.IsDamaged(err) {
 			return err
 		}
+		ofFields, err := leadsOfFields(ctx, v, id)
+		if err != nil && !reconcile.IsDamaged(err) {
+			return err
+		}
+		leads = append(leads, ofFields...)
 		if lead.Reason != "" {
 			leads = append(leads, lead)
 		}

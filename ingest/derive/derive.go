@@ -140,8 +140,8 @@ type contentBuilder struct {
 	reported *graph.Content
 	// stars has the written tables that get columns from a star whose columns are not known.
 	stars map[graph.Name]bool
-	// unresolved has the columns for the [mention.UnresolvedTag], in lower case.
-	unresolved []string
+	// These have the entries of [mention.UnresolvedTag], [mention.RemovedTag] and [mention.PositionalTag], in lower case.
+	unresolved, removed, positional []string
 	// fieldPrefixes caches the results of impliesColumn.
 	fieldPrefixes map[string]bool
 }
@@ -166,6 +166,7 @@ func (m *contentBuilder) build() *graph.Content {
 		m.addFlow(m.write(n), f)
 		if !m.hasReportedLineage(n) {
 			m.noteUnresolved(f)
+			m.noteFields(f)
 		}
 	}
 	for i := range m.analysis.Changes {

@@ -33,9 +33,42 @@ func (m *contentBuilder) noteUnresolved(f *sql.Target) {
 	}
 }
 
-// tagUnresolved adds the tag for what noteUnresolved has recorded, if that is anything.
-func (m *contentBuilder) tagUnresolved() {
-	if len(m.unresolved) > 0 {
-		m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: mention.UnresolvedTag, Value: mention.JoinUnresolved(m.unresolved)})
+// noteFields records the fields that the stored flows of a write may follow wrongly.
+func (m *contentBuilder) noteFields(f *sql.Target) {
+	for i := range f.Outputs {
+		for _, path := range f.Outputs[i].Positional {
+			m.positional = append(m.positional, strings.ToLower(path))
+		}
+		for path, sources := range partsOf(&f.Outputs[i]) {
+			for k := range sources {
+				m.noteRemoved(&sources[k], f.Table, path)
+			}
+		}
 	}
+}
+
+// noteRemoved records the fields that a source loses on its way to a path of a table.
+func (m *contentBuilder) noteRemoved(s *sql.Source, table *sql.Table, path string) {
+	if s.Column == "*" || s.Table == table && strings.EqualFold(s.Column, path) {
+		return // the flow is coarse, or leads nowhere else
+	}
+	for _, field := range m.analysis.RemovedFields(s) {
+		entry := s.Column + "." + field + mention.RemovedArrow + path
+		if s.KeepsFields {
+			entry += "." + field
+		}
+		m.removed = append(m.removed, strings.ToLower(entry))
+	}
+}
+
+// tagUnresolved adds the tags for what noteUnresolved and noteFields have recorded.
+func (m *contentBuilder) tagUnresolved() {
+	add := func(name string, entries []string) {
+		if len(entries) > 0 {
+			m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: name, Value: mention.JoinUnresolved(entries)})
+		}
+	}
+	add(mention.UnresolvedTag, m.unresolved)
+	add(mention.PositionalTag, m.positional)
+	add(mention.RemovedTag, m.removed)
 }

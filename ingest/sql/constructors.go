@@ -2,6 +2,7 @@ package sql
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,12 +132,14 @@ func (e evaluator) addItem(b builder, name string, x syntax.Expr) {
 	b.add(f, v)
 }
 
-// addRemaining adds the fields of a value, except for those with some lower-case names as far as its type is known.
+// addRemaining adds the fields of a value, except for those at some lower-case paths.
 func (e evaluator) addRemaining(b builder, v nested, except map[string]bool) {
 	if !v.shape.isComplete() {
-		v.deps = slices.DeleteFunc(slices.Clone(v.deps), func(d dep) bool {
-			return d.at > 0 && except[lower(e.places[d.at-1].name)]
-		})
+		for _, path := range slices.Sorted(maps.Keys(except)) {
+			if except[path] {
+				v.deps = e.depsWithout(v.deps, path)
+			}
+		}
 		b.addOthers(v)
 		return
 	}

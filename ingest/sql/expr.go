@@ -29,9 +29,9 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 				r.addNested(evaluator{r, s, in, to}.concatenation(operandsOf(x)), role, to)
 				return
 			}
-			if keys := r.removedKeys(x); keys != nil && role == Identity {
+			if keys := r.removedKeys(x); keys != nil && role&Direct != 0 {
 				ev := evaluator{r, s, in, to}
-				r.addKept(ev.choose(ev.without(ev.value(x.Args[0]), keys), keys...), role, Transformation, to)
+				r.addKept(ev.without(ev.value(x.Args[0]), keys), role, Transformation, to)
 				return
 			}
 			role = transformedRole(role)

@@ -211,7 +211,7 @@ func (f *fromBuilder) bindGenerator(
 	if paths := filePaths(call); len(paths) > 0 {
 		return f.bindFiles(paths, alias, call)
 	}
-	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && !r.isXMLMethod(call) {
+	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && !r.isBuiltInMethod(call) {
 		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text), Reason: "it is not known what the function reads"})
 	}
 	return f.bindGenerated(call, alias, columns, ordinality, offset)

@@ -25,6 +25,18 @@ func constantKey(e syntax.Expr) (string, bool) {
 	return key, ok && isKey(key)
 }
 
+// constantKeys is constantKey for a list. It returns nil if any key is computed.
+func constantKeys(list []syntax.Expr) (keys []string) {
+	for _, e := range list {
+		key, ok := constantKey(e)
+		if !ok {
+			return nil
+		}
+		keys = append(keys, key)
+	}
+	return keys
+}
+
 // isKey reports whether a text can be part of a dotted path. One with the braces of a template is computed.
 func isKey(text string) bool {
 	return !strings.ContainsAny(text, "*{}") && !strings.Contains("."+text+".", "..")

@@ -18,7 +18,7 @@ func (r *resolver) receiver(x *syntax.Call, s *scope) syntax.Expr {
 	switch {
 	case strings.HasPrefix(parts[0].Text, "@"):
 		return &syntax.Variable{Span: at, Name: parts[0].Text}
-	case r.isXMLMethod(x) || r.isVariable(parts[0].Text) || r.startsWithColumn(parts, s):
+	case r.isBuiltInMethod(x) || r.isVariable(parts[0].Text) || r.startsWithColumn(parts, s):
 		return &syntax.Ref{Name: syntax.Name{Span: at, Parts: parts}}
 	}
 	return nil
@@ -45,12 +45,25 @@ func (r *resolver) startsWithColumn(parts []syntax.Ident, s *scope) bool {
 	return false
 }
 
-// isXMLMethod reports whether a call has the name of a method of T-SQL's type xml.
-func (r *resolver) isXMLMethod(x *syntax.Call) bool {
-	return r.rules.name == "tsql" && len(x.Name.Parts) > 1 && xmlMethods[strings.ToUpper(x.Func)] && !isInDBO(x)
+// isBuiltInMethod reports whether a call has the name of a method of one of T-SQL's own types.
+func (r *resolver) isBuiltInMethod(x *syntax.Call) bool {
+	return r.rules.name == "tsql" && len(x.Name.Parts) > 1 && builtInMethods[strings.ToUpper(x.Func)] && !isInDBO(x)
 }
 
-var xmlMethods = wordSet(`VALUE QUERY EXIST NODES`)
+// builtInMethods are those of xml, of hierarchyid, and of geometry and geography.
+var builtInMethods = wordSet(`
+VALUE QUERY EXIST NODES
+
+GETANCESTOR GETDESCENDANT GETLEVEL GETREPARENTEDVALUE ISDESCENDANTOF TOSTRING
+
+STAREA STASBINARY STASTEXT STBOUNDARY STBUFFER STCENTROID STCONTAINS STCONVEXHULL STCROSSES STCURVEN STCURVETOLINE
+STDIFFERENCE STDIMENSION STDISJOINT STDISTANCE STENDPOINT STENVELOPE STEQUALS STEXTERIORRING STGEOMETRYN STGEOMETRYTYPE
+STINTERIORRINGN STINTERSECTION STINTERSECTS STISCLOSED STISEMPTY STISRING STISSIMPLE STISVALID STLENGTH STNUMCURVES
+STNUMGEOMETRIES STNUMINTERIORRING STNUMPOINTS STOVERLAPS STPOINTN STPOINTONSURFACE STRELATE STSTARTPOINT STSYMDIFFERENCE
+STTOUCHES STUNION STWITHIN ASBINARYZM ASGML ASTEXTZM BUFFERWITHCURVES BUFFERWITHTOLERANCE CURVETOLINEWITHTOLERANCE
+ENVELOPEANGLE ENVELOPECENTER FILTER INSTANCEOF ISVALIDDETAILED MAKEVALID MINDBCOMPATIBILITYLEVEL NUMRINGS REDUCE
+REORIENTOBJECT RINGN SHORTESTLINETO
+`)
 
 // isInDBO reports whether a qualified call names a function in T-SQL's default schema.
 func isInDBO(x *syntax.Call) bool {

@@ -160,6 +160,9 @@ func (r *resolver) field(v nested, name string) nested {
 			continue
 		case !d.opaque:
 			d = r.intoBase(d, name)
+			if r.isRemoved(d) {
+				continue
+			}
 		}
 		acc.deps = append(acc.deps, d)
 	}
@@ -201,11 +204,16 @@ func (r *resolver) intoBase(d dep, name string) dep {
 	if !r.allowNesting(strings.Count(b.path, ".")+1, 1+(len(b.path)+len(name))/bytesPerField) {
 		return d.whole()
 	}
-	if b.path != "*" && b.path != "" {
-		name = b.path + "." + name
-	}
-	d.base, d.undivided = r.internColumn(b.table, name), false
+	d.base, d.undivided = r.internColumn(b.table, b.fieldPrefix()+name), false
 	return d
+}
+
+// fieldPrefix returns what the paths of the fields of b begin with. The fields of a whole row are columns.
+func (b baseColumn) fieldPrefix() string {
+	if b.path == "*" || b.path == "" {
+		return ""
+	}
+	return b.path + "."
 }
 
 // intoField returns d as a dependency of a value that has the value of d in a field.

@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// fieldsText is lineageText with the fields of outputs in their place. A plus marks the sources that keep their fields.
+// fieldsText is lineageText with the fields of outputs in their place. A plus marks the sources that keep their fields,
+// and a minus the fields that they lose.
 func fieldsText(a *Analysis) string {
 	var flows []*Target
 	for _, t := range a.Flows {
@@ -22,6 +23,9 @@ func fieldsText(a *Analysis) string {
 				for i := range sources {
 					if sources[i].KeepsFields {
 						sources[i].Column += "+"
+					}
+					for _, path := range a.RemovedFields(&f.Sources[i]) {
+						sources[i].Column += " -" + path
 					}
 				}
 				name := strings.TrimSuffix(o.Name+"."+f.Path, ".")

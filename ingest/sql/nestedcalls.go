@@ -81,8 +81,9 @@ var nestings = byFunction(map[nesting]string{
 	pairsToJSON: `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT
 		JSONB_BUILD_OBJECT`,
 	pairsToMap: `MAP MAP_FROM_ARRAYS`,
-	setsFields: `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSON_REPLACE`,
-	addsFields: `JSON_INSERT JSONB_INSERT JSON_MODIFY`,
+	setsFields: `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSONB_SET_LAX
+		JSON_REPLACE JSON_MODIFY`,
+	addsFields: `JSON_INSERT JSONB_INSERT JSON_ARRAY_APPEND JSON_ARRAY_INSERT`,
 	stacksRows: `STACK`,
 })
 
@@ -109,7 +110,8 @@ func (e evaluator) walkNestedCall(x *syntax.Call, name string, role, inner Kind)
 		slices.ContainsFunc(x.Args, isLambda) != (n == mapsElements) {
 		return false
 	}
-	if n > mapsElements && role != Identity { // the result has all of the arguments, and is used as a whole
+	losesFields := (n == dropsFields || n == setsFields) && role&Direct != 0
+	if n > mapsElements && role != Identity && !losesFields { // the result has all of the arguments, and is used as a whole
 		return false
 	}
 	v := e.call(x, name, n)
@@ -169,7 +171,7 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 	case picksKeys:
 		return e.pick(v, rest)
 	case dropsFields:
-		v = e.without(v, rest)
+		v = e.without(v, droppedPaths(rest))
 	case ordersFirst:
 		v = e.ordered(v)
 	case collectsFirst:

@@ -2,10 +2,12 @@ package sql
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
 )
 
 // parsed returns JSON as a value of a type, which may be nil. A struct takes only the keys that it declares.
@@ -34,9 +36,8 @@ func (e evaluator) update(x *syntax.Call, replaces bool) nested {
 	set := map[string]bool{}
 	for i := 1; i < len(x.Args); i++ {
 		name := argumentName(x, i)
-		if keys, isExact := pathKeys(x.Args[i]); name == "" && isExact && len(keys) > 0 && i+1 < len(x.Args) {
-			name = strings.Join(keys, ".")
-			replaces = replaces && !strings.ContainsAny(x.Args[i].Range().In(e.text), "[,") // other elements remain
+		if path, isOnly := editedPath(x.Args[i]); name == "" && path != "" && i+1 < len(x.Args) {
+			name, replaces = path, replaces && isOnly
 			i++
 		}
 		if name == "" {
@@ -61,17 +62,42 @@ func (e evaluator) update(x *syntax.Call, replaces bool) nested {
 	return b.finish()
 }
 
-// without returns a value without the fields that some paths name, as far as its fields are known.
-func (e evaluator) without(v nested, paths []syntax.Expr) nested {
+// elementStep matches the subscript of an array in any kind of JSON path.
+var elementStep = regexp.MustCompile(`\[\s*[^"'\s]|[{,/]\s*-?\d+\s*([,}/]|$)`)
+
+// editedPath returns the dotted path that an argument names, or "" if it is computed. isOnly is false if the edit leaves
+// other values at that path, such as the other elements of an array.
+func editedPath(x syntax.Expr) (path string, isOnly bool) {
+	text, _ := constantString(x)
+	if keys := constantKeys(elementsOf(x)); keys != nil {
+		text = "{" + strings.Join(keys, ",") + "}"
+	}
+	text, appends := strings.CutPrefix(text, "append ") // T-SQL's JSON_MODIFY
+	keys, isExact := parsePath(text)
+	if !isExact {
+		return "", false
+	}
+	return strings.Join(keys, "."), !appends && !elementStep.MatchString(text)
+}
+
+// droppedPaths returns the fields that are gone once the parts at some JSON paths are removed.
+func droppedPaths(args []syntax.Expr) (paths []string) {
+	for _, x := range args {
+		if path, isOnly := editedPath(x); path != "" && isOnly {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+// without returns a value without the fields at some dotted paths.
+func (e evaluator) without(v nested, paths []string) nested {
 	dropped := map[string]bool{}
 	for _, path := range paths {
-		keys, isExact := pathKeys(path)
-		switch {
-		case !isExact || strings.ContainsAny(path.Range().In(e.text), "[,"): // other elements may keep the field
-		case len(keys) > 1 && v.shape.isComplete():
-			v = e.withField(v, strings.Join(keys, "."), nil)
-		default:
-			dropped[lower(strings.Join(keys, "."))] = true
+		if fieldpath.IsNested(path) && v.shape.isComplete() {
+			v = e.withField(v, path, nil)
+		} else {
+			dropped[lower(path)] = true
 		}
 	}
 	b := e.newBuilder(cmp.Or(v.shape, &shape{}).kind)
@@ -84,13 +110,9 @@ func (e evaluator) pick(v nested, keys []syntax.Expr) nested {
 	if list := elementsOf(first(keys)); len(keys) == 1 && list != nil {
 		keys = list
 	}
-	var names []string
-	for _, key := range keys {
-		name, ok := constantKey(key)
-		if !ok {
-			return e.choose(v, keys...)
-		}
-		names = append(names, name)
+	names := constantKeys(keys)
+	if names == nil {
+		return e.choose(v, keys...)
 	}
 	b := e.newBuilder(jsonShape)
 	for _, name := range names {
@@ -131,12 +153,16 @@ func (e evaluator) withField(v nested, path string, value *nested) nested {
 
 // removedKeys returns the paths that PostgreSQL's j - 'a', j - ARRAY['a', 'b'] or j #- '{a,b}' removes. It returns nil
 // for any other operation.
-func (r *resolver) removedKeys(x *syntax.Op) []syntax.Expr {
+func (r *resolver) removedKeys(x *syntax.Op) []string {
 	if x.Op != "-" && x.Op != "#-" || len(x.Args) != 2 || r.rules.name != "postgres" {
 		return nil
 	}
 	if x.Op == "#-" {
-		return x.Args[1:]
+		return droppedPaths(x.Args[1:])
+	}
+	if text, _ := constantString(x.Args[1]); strings.HasPrefix(text, "{") { // '{a,b}'::text[]
+		keys, _ := parsePath(text)
+		return keys
 	}
 	keys := elementsOf(x.Args[1])
 	if keys == nil {
@@ -150,5 +176,5 @@ func (r *resolver) removedKeys(x *syntax.Op) []syntax.Expr {
 			return nil
 		}
 	}
-	return keys
+	return constantKeys(keys)
 }

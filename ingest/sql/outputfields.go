@@ -7,6 +7,15 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
+// An OutputField is a part of a nested value. The sources of the fields around it and in it are not repeated.
+type OutputField struct {
+	// Path is dotted and relative to the column. It is "" for the sources of the value as a whole.
+	Path    string
+	Sources []Source // empty for a constant
+	// MaskedBy is the name of a function that hides the values, or "".
+	MaskedBy string
+}
+
 // outputFields returns Output.Fields for a value.
 func (r *resolver) outputFields(v nested) []OutputField {
 	isConstructed := v.shape.hasFields() && v.shape.fields[0].isAssigned && !v.shape.is(isMixed)
@@ -80,21 +89,49 @@ func (l *fieldList) addAssigned(prefix string, s *shape) (added bool) {
 
 // asStored returns column c with the names that its fields get in a column of the table that a statement writes.
 func (r *resolver) asStored(t *Target, name string, c int32) int32 {
-	if r.columns[c].shape == nil || t.Mode == "CREATE" || t.Mode == "QUERY" || strings.HasSuffix(t.Mode, "VIEW") {
+	if r.columns[c].shape == nil || definesTypes(t) {
 		return c
 	}
 	r.loadSchema(t.Table.id)
-	r.storesByName = r.rules.name == "spark" && !insertsByPosition(t)
+	r.storesByName = r.writesByName(t)
 	defer func() { r.storesByName = false }()
 	return r.conformColumn(c, r.storedShape(t.Table.id, name))
 }
 
-// insertsByPosition reports whether a statement names none of the columns that it writes.
-func insertsByPosition(t *Target) bool {
-	if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); ok {
-		return len(insert.Columns) == 0 && !insert.ByName
+// definesTypes reports whether the columns of a target get the types of the values.
+func definesTypes(t *Target) bool {
+	return t.Mode == "CREATE" || t.Mode == "QUERY" || strings.HasSuffix(t.Mode, "VIEW")
+}
+
+// writesByName reports whether a statement matches the fields of structs with those of its table by name. A list of
+// columns does not make Spark do so.
+func (r *resolver) writesByName(t *Target) bool {
+	if r.rules.name != "spark" {
+		return r.rules.fieldsByName
 	}
-	return t.Mode != "MERGE" && t.Mode != "UPDATE"
+	if insert, ok := t.Statement.Tree.Body.(*syntax.Insert); ok {
+		return insert.ByName
+	}
+	return t.Mode == "MERGE" || t.Mode == "UPDATE"
+}
+
+// positionalStructs returns Output.Positional for a value that is written to a column.
+func (r *resolver) positionalStructs(t *Target, column string, s *shape) (paths []string) {
+	if definesTypes(t) || t.Table.Kind != BaseTable || r.writesByName(t) || r.storedShape(t.Table.id, column) != nil {
+		return nil
+	}
+	var visit func(path string, s *shape)
+	visit = func(path string, s *shape) {
+		if !s.isStruct() || !slices.ContainsFunc(s.fields, func(f shapeField) bool { return f.isAssigned && !f.unnamed }) {
+			return
+		}
+		paths = append(paths, path)
+		for _, f := range s.fields {
+			visit(path+"."+f.name, f.shape)
+		}
+	}
+	visit(column, s)
+	return paths
 }
 
 // conformColumn is conform for a column.

@@ -159,6 +159,9 @@ func (r *resolver) substitute(s depSet, table int32, sets []depSet, asWhole bool
 
 // appendDepsInRoles is like appendDeps for a value that is used in several roles, which are the kinds of use.
 func (r *resolver) appendDepsInRoles(to []dep, s depSet, use dep) []dep {
+	for _, path := range r.removedFrom(use) {
+		s = r.depsWithout(s, path)
+	}
 	for _, d := range s {
 		k := Kind(0)
 		for bit := Identity; bit <= Sort; bit <<= 1 {

@@ -49,6 +49,9 @@ type resolver struct {
 	cteNodes    []cteNode
 	events      []event // writes and renames, in the order of the script
 
+	// removedPaths are the paths within tables that dep.without refers to, in lower case.
+	removedPaths []string
+
 	deps    arena[dep]
 	ints    arena[int32]
 	strings arena[string]

@@ -257,15 +257,9 @@ type Output struct {
 	Unnamed bool
 	// Fields divides Sources among the fields that the script constructs. It is nil if there are none.
 	Fields []OutputField
-}
-
-// An OutputField is a part of a nested value. The sources of the fields around it and in it are not repeated.
-type OutputField struct {
-	// Path is dotted and relative to the column. It is "" for the sources of the value as a whole.
-	Path    string
-	Sources []Source // empty for a constant
-	// MaskedBy is the name of a function that hides the values, or "".
-	MaskedBy string
+	// Positional has the paths, from Name on, of the structs whose fields go by position into a type that is not known.
+	// The table may have other names for them than Fields.
+	Positional []string
 }
 
 // A Source is a column that an output depends on.
@@ -280,8 +274,10 @@ type Source struct {
 	Masked bool
 	// KeepsFields is set if each field that Column may have arrives under the same path in the output, as in a copy.
 	KeepsFields bool
-	// Undivided is set if a star or a position selects fields of Column, and its type is not known.
+	// Undivided is set if only some fields of Column are used and it is not known which, as with a star over no type.
 	Undivided bool
+
+	without uint32 // see Analysis.RemovedFields
 }
 
 // A Read is one scan of a table with the predicates that restrict its rows.

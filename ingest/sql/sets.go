@@ -7,9 +7,11 @@ import (
 
 // A dep is a dependency on one base column.
 type dep struct {
-	base  int32
-	at    int32 // the ID of the place in the value that depends on it; see nested
-	kinds Kind
+	base int32
+	at   int32 // the ID of the place in the value that depends on it; see nested
+	// without has a bit for each of resolver.removedPaths that no direct path takes from the base column.
+	without uint32
+	kinds   Kind
 	// masked is set if kinds has a direct kind, and all direct paths lead through a function that masks or counts.
 	masked bool
 	// opaque is set unless the fields of the base column keep their paths below that place.
@@ -20,7 +22,11 @@ type dep struct {
 
 // inRoles returns d with the kinds k that result from using its value as a whole.
 func (d dep) inRoles(k Kind) dep {
-	return dep{base: d.base, kinds: k, masked: d.masked && k&Direct != 0, opaque: true, undivided: d.undivided}
+	d.at, d.kinds, d.opaque = 0, k, true
+	if k&Direct == 0 {
+		d.masked, d.without = false, 0
+	}
+	return d
 }
 
 // whole returns d for a value that is computed from all of its value.
@@ -37,6 +43,10 @@ func (d *dep) merge(other dep) {
 	d.masked = (d.masked || other.masked) && !d.shows() && !other.shows()
 	if other.kinds&Direct != 0 {
 		d.opaque = other.opaque || d.opaque && d.kinds&Direct != 0
+		if d.kinds&Direct != 0 {
+			other.without &= d.without
+		}
+		d.without = other.without
 	}
 	d.kinds |= other.kinds
 	d.undivided = d.undivided || other.undivided

@@ -142,6 +142,9 @@ func (r *resolver) addOutput(t *Target, name string, c int32, tree syntax.Node, 
 	}
 	if !o.Star && !r.analysis.TimedOut {
 		o.Fields = r.outputFields(r.nestedIn(c))
+		if o.Fields != nil {
+			o.Positional = r.positionalStructs(t, name, col.shape)
+		}
 	}
 	t.Outputs = append(t.Outputs, o)
 	t.columns = append(t.columns, c)
@@ -226,7 +229,7 @@ func (r *resolver) appendSources(to []Source, s depSet) []Source {
 		b := r.baseColumns[d.base]
 		to = append(to, Source{
 			Table: r.tables[b.table], Column: b.path, Kinds: all.kinds, Masked: all.masked, KeepsFields: !all.opaque,
-			Undivided: all.undivided,
+			Undivided: all.undivided || all.without&otherPaths != 0, without: all.without,
 		})
 	}
 	return to

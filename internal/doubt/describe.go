@@ -125,7 +125,9 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		message = fmt.Sprintf("%s may %s %s, and was only partly understood: %s", subject, verbOf(h.use), names, reason)
 	}
 	d := New(l.Kind, nodes, "%s", message)
-	if l.Unresolved {
+	if l.Field != nil {
+		d.Remedy = l.Field.remedy()
+	} else if l.Unresolved {
 		d.Remedy = "Add the schemas of the tables that it reads, from DDL or their database, or write the table before each column."
 	}
 	if l.OnlyFailed {

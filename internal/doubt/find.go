@@ -88,6 +88,8 @@ type finder struct {
 	// order has the hits as they were found, and twins the pairs that may count.
 	order []*hit
 	twins []twinHit
+	// fieldHits wait for confirmFields.
+	fieldHits []fieldHit
 	// platforms has what is needed of the data stores of each. It is only filled if a source fails.
 	platforms map[string]mention.Use
 	gaps      []view.Gap
@@ -152,7 +154,10 @@ func (f *finder) examine(ctx context.Context) error {
 		return nil
 	})
 	f.gaps = append(f.gaps, gaps...)
-	return err
+	if err != nil {
+		return err
+	}
+	return f.confirmFields(ctx, columns)
 }
 
 // lookUp finds the leads that concern a node under any of its names.
@@ -225,6 +230,8 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.
 		for _, l := range p.byNode[id] {
 			if l.Kind == Twin {
 				f.twins = append(f.twins, twinHit{lead: l, store: n.ID, twin: l.Twins[1-slices.Index(l.Twins[:], id)], use: use})
+			} else if l.Field != nil {
+				f.fieldHits = append(f.fieldHits, fieldHit{l, n.ID, n.Name.Name, l.usesOf(id)})
 			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(l, n, does)) {
 				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
 			}
@@ -342,7 +349,7 @@ func (f *finder) hitEverything() {
 		for i := range p.Leads {
 			if l := &p.Leads[i]; l.Kind == Twin && len(f.twins) <= MaxOfKind {
 				f.twins = append(f.twins, twinHit{lead: l, store: l.Twins[0], twin: l.Twins[1], use: mention.Reads | mention.Writes})
-			} else if l.Kind != Twin && l.isSubstantial() {
+			} else if l.Kind != Twin && l.Field == nil && l.isSubstantial() {
 				f.hit(l, graph.ID{}, "", 0, 0)
 			}
 		}

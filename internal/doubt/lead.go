@@ -32,6 +32,8 @@ type Lead struct {
 	ColumnsOnly bool
 	// Unresolved is set if all that it lacks is the tables of some columns. Mentions.Columns then has the columns that it concerns.
 	Unresolved bool
+	// Field narrows Unresolved to a nested field, unless it is nil.
+	Field *fieldFault `json:",omitempty"`
 	// Reads and Writes are the data stores that it is known to use, and Mentions has those that it may.
 	Reads, Writes []graph.ID
 	Mentions      mention.Set

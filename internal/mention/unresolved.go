@@ -9,6 +9,16 @@ import (
 // have them. Its value lists these columns and those that are computed from them.
 const UnresolvedTag = "columns-unresolved"
 
+// These tags mark a process whose SQL does more with nested fields than its flows show. Their values are lists like that
+// of an [UnresolvedTag].
+const (
+	// RemovedTag lists the fields that a copy leaves out, each with RemovedArrow and the path to which the flow takes it.
+	RemovedTag   = "fields-removed"
+	RemovedArrow = " > "
+	// PositionalTag lists the structs that are written by position into a type that is not known.
+	PositionalTag = "fields-by-position"
+)
+
 const (
 	// maxUnresolved is how many columns the tag lists. If there are more, its value is anyColumn.
 	maxUnresolved = 40

@@ -1,0 +1,187 @@
+package doubt
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/fieldpath"
+	"headwater/internal/mention"
+)
+
+// A fieldFault limits a lead to the answers that follow some nested fields through its job. Paths are in lower case.
+type fieldFault struct {
+	// Path is in the data store that the job writes.
+	Path string
+	// Removed, if set, is a field that the job reads and leaves out, although a flow takes it to Path.
+	Removed string `json:",omitempty"`
+	// Otherwise Path is a struct that the job writes by position, and Names are those that it gives to the fields.
+	Names []string `json:",omitempty"`
+}
+
+// IsFieldTag reports whether [OfFields] makes leads of a tag.
+func IsFieldTag(t graph.Tag) bool {
+	return t.Name == mention.RemovedTag || t.Name == mention.PositionalTag
+}
+
+// OfFields returns the leads for the fields that the flows of a job may follow wrongly.
+func OfFields(job graph.ID, c *graph.Content) (leads []Lead) {
+	for _, t := range c.Facts.Tags {
+		if !IsFieldTag(t) {
+			continue
+		}
+		for i := range c.Writes {
+			w := &c.Writes[i]
+			l := Lead{Kind: PartlyUnderstood, Job: job, Writes: []graph.ID{w.Name.ID()}}
+			l.LimitToColumns(nil)
+			entries := mention.SplitUnresolved(t.Value)
+			if entries == nil { // there are too many to tell apart
+				c.InputsOf(w).EachSource(func(s *graph.Source) { l.Reads = append(l.Reads, s.Name.DataStore().ID()) })
+				l.Reads = graph.SortedSet(l.Reads)
+				leads = append(leads, l)
+			}
+			for _, entry := range entries {
+				if l := l; w.Lineage != nil && l.limitToField(entry, w.Lineage.Columns) {
+					leads = append(leads, l)
+				}
+			}
+		}
+	}
+	return leads
+}
+
+// limitToField makes a lead that of an entry of a tag. It returns false if the entry is about none of the columns.
+func (l *Lead) limitToField(entry string, columns []graph.ColumnLineage) bool {
+	if from, to, isRemoved := strings.Cut(entry, mention.RemovedArrow); isRemoved {
+		for _, c := range columns {
+			for _, s := range c.Inputs {
+				if fieldpath.Within(to, c.Column) && fieldpath.Within(from, s.Name.Column) {
+					l.Reads = append(l.Reads, s.Name.DataStore().ID())
+				}
+			}
+		}
+		l.Field = &fieldFault{Path: to, Removed: from}
+		l.Reason = "it removes or replaces " + from + ", which the answer still follows through it"
+		return l.Reads != nil
+	}
+
+	l.Field = &fieldFault{Path: entry}
+	for _, c := range columns {
+		if name := fieldOf(entry, c.Column); name != "" {
+			l.Field.Names = append(l.Field.Names, name)
+		}
+	}
+	slices.Sort(l.Field.Names)
+	l.Field.Names = slices.Compact(l.Field.Names)
+	l.Reason = "it fills the fields of " + entry + " by position, and a reader has other names for them"
+	return l.Field.Names != nil
+}
+
+// fieldOf returns the name of the field of outer that a path is within, or "".
+func fieldOf(outer, path string) string {
+	if len(path) == len(outer) || !fieldpath.Within(path, outer) {
+		return ""
+	}
+	return strings.ToLower(fieldpath.Column(path[len(outer)+1:]))
+}
+
+func (f *fieldFault) remedy() string {
+	if f.Removed != "" {
+		return "Disregard what the answer reaches only through the old value of that field, or let the job list the fields that it keeps."
+	}
+	return "Add the schema of the table that it writes, from DDL or its database."
+}
+
+// gives reports whether the job has a name for a field of the struct.
+func (f *fieldFault) gives(name string) bool {
+	_, ok := slices.BinarySearch(f.Names, name)
+	return ok
+}
+
+// isStranger reports whether a path is in a field of outer, which is the struct or a copy, that the job does not name.
+func (f *fieldFault) isStranger(outer, path string) bool {
+	name := fieldOf(outer, path)
+	return name != "" && !f.gives(name)
+}
+
+// A fieldHit is a data store of the scope that a lead with a fieldFault uses.
+type fieldHit struct {
+	lead  *Lead
+	store graph.ID
+	name  string
+	use   mention.Use
+}
+
+// scopeFields has what decides about fieldHits, by data store.
+type scopeFields struct {
+	// needed has the paths of the columns in the scope, and listed the columns that a source declares or a job names.
+	needed map[graph.ID][]string
+	listed map[graph.ID][]graph.Field
+}
+
+// confirmFields records those of finder.fieldHits that can change the answer.
+func (f *finder) confirmFields(ctx context.Context, listed map[graph.ID][]graph.Field) error {
+	if !f.ByColumn || !slices.ContainsFunc(f.fieldHits, func(h fieldHit) bool { return h.use&mention.Writes != 0 }) {
+		return nil
+	}
+	s := scopeFields{map[graph.ID][]string{}, listed}
+	columns := slices.DeleteFunc(slices.Concat(f.Readers, f.Writers), func(id graph.ID) bool { return !id.IsColumn() })
+	gaps, err := f.view.Nodes(ctx, graph.SortedSet(columns), view.WantBrief, func(n view.Node) error {
+		s.needed[n.ID.Base()] = append(s.needed[n.ID.Base()], strings.ToLower(n.Name.Column))
+		return nil
+	})
+	f.gaps = append(f.gaps, gaps...)
+
+	hasSource := map[*Lead]bool{}
+	for _, h := range f.fieldHits {
+		if h.use&mention.Reads != 0 && s.needs(h.store, h.lead.Field.Removed) {
+			hasSource[h.lead] = true
+		}
+	}
+	for _, h := range f.fieldHits {
+		fault := h.lead.Field
+		if h.use&mention.Writes == 0 || !s.needs(h.store, fault.Path) {
+			continue
+		}
+		if hasSource[h.lead] || fault.Removed == "" && s.missesReader(fault, h.store, f.byStore[h.store].use) {
+			f.hit(h.lead, h.store, h.name, mention.Writes, 0).isSure = true
+		}
+	}
+	return err
+}
+
+// needs reports whether the scope has a field of a data store, or a part of that field.
+func (s scopeFields) needs(store graph.ID, field string) bool {
+	return slices.ContainsFunc(s.needed[store], func(path string) bool { return fieldpath.Within(path, field) })
+}
+
+// missesReader reports whether the answer ends at a struct because its writer and a reader disagree on names.
+func (s scopeFields) missesReader(fault *fieldFault, store graph.ID, use mention.Use) bool {
+	isStranger := func(path string) bool { return fault.isStranger(fault.Path, path) }
+	if use&mention.Writes != 0 && slices.ContainsFunc(s.needed[store], isStranger) {
+		return true
+	}
+	isGiven := func(path string) bool { return fault.gives(fieldOf(fault.Path, path)) }
+	if use&mention.Reads == 0 || !slices.ContainsFunc(s.needed[store], isGiven) {
+		return false
+	}
+
+	// The reader may use the struct itself, or a copy of it, in which the writer's field is only implied.
+	lists := func(in graph.ID, match func(path string) bool) bool {
+		return slices.ContainsFunc(s.listed[in], func(c graph.Field) bool { return match(c.Path) })
+	}
+	for in, paths := range s.needed {
+		for _, path := range paths {
+			for outer := range fieldpath.Outers(path) {
+				name := fieldOf(outer, path)
+				if fault.gives(name) && !lists(in, func(p string) bool { return fieldOf(outer, p) == name }) &&
+					lists(in, func(p string) bool { return fault.isStranger(outer, p) }) {
+					return true
+				}
+			}
+		}
+	}
+	return lists(store, isStranger)
+}

@@ -1,0 +1,36 @@
+package server
+
+import "testing"
+
+func TestDoubtsOnFieldsAreNarrow(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			".headwater.yml": "dialect: spark",
+			"build.sql":      "create table a.raw as select json_object('mail', mail, 'city', city) props from a.people",
+			"clean.sql":      "create table a.clean as select props kept, json_remove(props, '$.mail') props from a.raw",
+			"read.sql":       "create table a.flat as select props:mail.host host, props:city city, kept:mail mail from a.clean",
+
+			"pack.sql": "insert into b.packed select struct(x, y) same, struct(v, w) other from b.people",
+			"copy.sql": "create table b.copied as select same, other renamed from b.packed",
+			"use.sql":  "create table b.flat as select same.x, renamed.mail from b.copied",
+		})
+		const up, down = "granularity: COLUMN, depth: 9, direction: UPSTREAM", "granularity: COLUMN, depth: 9, direction: DOWNSTREAM"
+		removed, positional := []string{"PARTLY_UNDERSTOOD clean.sql:0"}, []string{"PARTLY_UNDERSTOOD pack.sql:0"}
+		for field, want := range map[string][]string{
+			lineageOf("a.people#mail", down): removed,
+			lineageOf("a.flat#host", up):     removed,
+			lineageOf("a.people#city", down): nil,
+			lineageOf("a.flat#city", up):     nil,
+			lineageOf("a.flat#mail", up):     nil,
+			lineageOf("b.people#v", down):    positional,
+			lineageOf("b.flat#mail", up):     positional,
+			lineageOf("b.people#x", down):    nil,
+			lineageOf("b.people#y", down):    nil,
+			lineageOf("b.flat#x", up):        nil,
+			`overview(by: NAMESPACE)`:        nil,
+		} {
+			c.wantDoubts("reader", field, want...)
+		}
+	})
+}
