@@ -11,7 +11,7 @@ func TestDoubtsOnFieldsAreNarrow(t *testing.T) {
 			"clean.sql":      "create table a.clean as select props kept, json_remove(props, '$.mail') props from a.raw",
 			"read.sql":       "create table a.flat as select props:mail.host host, props:city city, kept:mail mail from a.clean",
 
-			"pack.sql": "insert into b.packed select struct(x, y) same, struct(v, w) other from b.people",
+			"pack.sql": "insert into b.packed (same, other) select struct(x, y) same, struct(v, w) other from b.people",
 			"copy.sql": "create table b.copied as select same, other renamed from b.packed",
 			"use.sql":  "create table b.flat as select same.x, renamed.mail from b.copied",
 		})
@@ -20,6 +20,9 @@ func TestDoubtsOnFieldsAreNarrow(t *testing.T) {
 		for field, want := range map[string][]string{
 			lineageOf("a.people#mail", down): removed,
 			lineageOf("a.flat#host", up):     removed,
+			lineageOf("a.clean#props", up):   removed,
+			lineageOf("a.clean#kept", up):    nil,
+			lineageOf("a.raw#props", down):   nil,
 			lineageOf("a.people#city", down): nil,
 			lineageOf("a.flat#city", up):     nil,
 			lineageOf("a.flat#mail", up):     nil,

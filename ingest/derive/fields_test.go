@@ -65,3 +65,33 @@ func TestFieldsOfAnUnknownTypeAreUnresolved(t *testing.T) {
 		}
 	}
 }
+
+func TestTagsOfFieldsThatFlowsDoNotShow(t *testing.T) {
+	d := Deriver{Naming: Naming{{Tables: []TableRule{{Namespace: "db"}}}}}
+	var many string
+	for i := range 32 {
+		many += fmt.Sprintf(", '$.k%d'", i)
+	}
+	for script, want := range map[string]string{
+		"insert into u select struct(a, struct(b) as n) s from t":                 "fields-by-position: s, s.n",
+		"insert into u by name select struct(a) s from t":                         "",
+		"insert into u select to_json(struct(a)) s from t":                        "",
+		"create table u (s struct<x:int>); insert into u select struct(a) from t": "",
+		"create table u as select json_remove(j, '$.A') k from t":                 "fields-removed: j.a > k.a",
+		"create table u as select md5(json_remove(j, '$.a')) k from t":            "fields-removed: j.a > k",
+		"create table u as select json_remove(j, '$.a[0].b') k from t":            "",
+		"create table u as select struct(s.*) k from (select s from t)":           "",
+		"create table u as select json_remove(j" + many + ") k from t":            "columns-unresolved: j, k",
+		"update t set j = json_remove(j, '$.a')":                                  "",
+	} {
+		job := graph.Name{Kind: graph.ProcessKind, Namespace: "jobs", Name: "j"}
+		derived, _ := d.Content(job, &graph.Content{SQL: script, Dialect: "spark"}, nil, nil)
+		got := ""
+		if tags := derived.Facts.Tags; len(tags) > 0 {
+			got = tags[0].Name + ": " + tags[0].Value
+		}
+		if got != want {
+			t.Errorf("%s: got %q, want %q", script, got, want)
+		}
+	}
+}

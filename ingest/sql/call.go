@@ -269,10 +269,13 @@ func (r *resolver) walkLambdas(args []syntax.Expr, name string, s *scope, role, 
 	to.subqueries = append(to.subqueries, arg.subqueries...)
 	r.release(arg)
 	switch name {
-	case "FILTER", "ARRAYFILTER", "ARRAY_FILTER", "LIST_FILTER", "MAP_FILTER", "ARRAY_SORT", "ARRAYSORT":
+	case "FILTER", "ARRAYFILTER", "ARRAY_FILTER", "LIST_FILTER", "ARRAY_SORT", "ARRAYSORT", "ARRAYREVERSESORT":
 		// The lambda decides which elements remain, or their order.
 		body = conditionalRole(role)
 		r.addKeptColumn(r.withValue(element, r.nestedIn(element).inArrays(1)), role, Transformation, to)
+	case "ARRAYFIRST", "ARRAYLAST", "FIND_FIRST":
+		body = conditionalRole(role)
+		r.addKeptColumn(element, role, Transformation, to)
 	default:
 		r.addColumn(element, body, to)
 	}

@@ -52,7 +52,13 @@ func (b builder) addOthers(v nested) {
 // addColumn adds a column of a query as a field.
 func (b builder) addColumn(name string, c int32) {
 	if b.r.columns[c].flags&isStar != 0 {
-		b.addOthers(b.r.nestedIn(c))
+		// The fields of a star stay together, so their names are not needed.
+		v := b.r.nestedIn(c)
+		v.deps = slices.Clone(b.r.copyable(v.deps))
+		for i := range v.deps {
+			v.deps[i].undivided = v.deps[i].undivided && v.deps[i].opaque
+		}
+		b.addOthers(v)
 	} else {
 		b.add(shapeField{name: name}, b.r.nestedIn(c))
 	}
@@ -205,7 +211,7 @@ func (e evaluator) list(x *syntax.List) nested {
 		case (hasBraces || x.Kind == "MAP") && i+1 < len(x.Items):
 			i++
 			e.addPairs(b, []syntax.Expr{it.Expr, x.Items[i].Expr})
-		case x.Kind == "ROW" && e.rules.name != "spark":
+		case x.Kind == "ROW" && e.rules.name != "spark", e.rules.name == "hive":
 			e.addItem(b, "", it.Expr)
 		default:
 			e.addItem(b, fieldName(it.Expr), it.Expr)
@@ -244,8 +250,11 @@ func (e evaluator) pack(x *syntax.Call, name string) nested {
 	isZip := strings.HasSuffix(name, "ZIP")
 	for i, a := range x.Args {
 		field := argumentName(x, i)
-		if strings.HasPrefix(name, "STRUCT") || name == "ARRAYS_ZIP" && e.rules.name != "snowflake" {
+		if strings.HasPrefix(name, "STRUCT") && e.rules.name != "hive" || name == "ARRAYS_ZIP" && e.rules.name != "snowflake" {
 			field = cmp.Or(field, fieldName(a))
+		}
+		if name == "TUPLE" { // an alias names only the expression
+			field = ""
 		}
 		if isZip {
 			b.add(shapeField{name: field}, e.oneOf(Transformation, e.value(a)).inArrays(-1))
@@ -259,7 +268,7 @@ func (e evaluator) pack(x *syntax.Call, name string) nested {
 	return b.finish()
 }
 
-// pairs returns the value of a call whose arguments are keys and values in turn, or an array of each.
+// pairs returns the value of a call whose arguments are keys and values in turn, an array of each, or one of pairs.
 func (e evaluator) pairs(x *syntax.Call, kind shapeKind) nested {
 	args := x.Args
 	if keys := elementsOf(first(args)); len(args) == 2 && len(keys) > 0 && len(keys) == len(elementsOf(args[1])) {
@@ -267,6 +276,9 @@ func (e evaluator) pairs(x *syntax.Call, kind shapeKind) nested {
 		for i, value := range elementsOf(x.Args[1]) {
 			args = append(args, keys[i], value)
 		}
+	}
+	if entries := elementsOf(first(args)); len(args) == 1 && entries != nil {
+		args = pairsOf(entries)
 	}
 	if x.Star {
 		args = []syntax.Expr{&syntax.Star{Span: x.Span}}
@@ -276,15 +288,36 @@ func (e evaluator) pairs(x *syntax.Call, kind shapeKind) nested {
 	return b.finish()
 }
 
+// pairsOf returns the keys and values of some rows in turn. An entry that is not written out counts as a computed key.
+func pairsOf(entries []syntax.Expr) (args []syntax.Expr) {
+	for _, x := range entries {
+		if row, ok := x.(*syntax.List); ok && len(row.Items) == 2 {
+			args = append(args, row.Items[0].Expr, row.Items[1].Expr)
+		} else {
+			args = append(args, x, nil)
+		}
+	}
+	return args
+}
+
 // cast returns the value of a cast to a type with a shape, which is nil for text.
 func (e evaluator) cast(x *syntax.Cast, to *shape) nested {
 	v := e.value(x.X)
 	if !to.isStruct() {
 		return e.oneOf(Transformation, v).asJSON(to)
 	}
+	if call, ok := x.X.(*syntax.Call); ok && nestings[strings.ToUpper(call.Func)] == readsPath {
+		v = v.asJSON(&shape{kind: jsonShape})
+	}
 	switch {
-	case v.shape.isStruct() && len(v.shape.fields) == len(to.fields):
-		v = e.conform(v, to)
+	case x.RenamesFields:
+		b := e.newBuilder(structShape)
+		for i, f := range to.fields {
+			b.add(shapeField{name: f.name}, e.fieldByPosition(v, strconv.Itoa(i+1)))
+		}
+		v = b.finish()
+	case v.shape.isStruct() && (len(v.shape.fields) == len(to.fields) || e.sharesName(v.shape, to)):
+		v = e.convert(v, to, false)
 		if _, isRow := x.X.(*syntax.List); isRow && !e.rules.fieldsByName {
 			return v // the cast only names the fields
 		}

@@ -25,13 +25,8 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 				r.walkAccess(x, s, role, in, to)
 				return
 			}
-			if role == Identity && x.Op == "||" {
-				r.addNested(evaluator{r, s, in, to}.concatenation(operandsOf(x)), role, to)
-				return
-			}
-			if keys := r.removedKeys(x); keys != nil && role&Direct != 0 {
-				ev := evaluator{r, s, in, to}
-				r.addKept(ev.without(ev.value(x.Args[0]), keys), role, Transformation, to)
+			if v, ok := (evaluator{r, s, in, to}).operation(x, role); ok {
+				r.addKept(v, role, Transformation, to)
 				return
 			}
 			role = transformedRole(role)
@@ -232,6 +227,15 @@ func (r *resolver) walkSub(x *syntax.Subquery, s *scope, role Kind, in selectCla
 // queryValue returns a row of a subquery as a value, and adds its columns to the inputs of the accumulator.
 func (r *resolver) queryValue(q *syntax.Query, rel *relation, to *accumulator) nested {
 	to.inputs = append(to.inputs, r.allColumns(rel)...)
+	if q.ForJSON {
+		rows := r.oneOf(Transformation, r.rowOfColumns(rel)).asJSON(nil)
+		if q.Root == "" {
+			return rows
+		}
+		b := r.newBuilder(jsonShape)
+		b.add(shapeField{name: q.Root}, rows)
+		return b.finish()
+	}
 	body := q.Body
 	for op, ok := body.(*syntax.SetOp); ok; op, ok = body.(*syntax.SetOp) {
 		body = op.Left

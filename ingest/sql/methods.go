@@ -65,6 +65,13 @@ ENVELOPEANGLE ENVELOPECENTER FILTER INSTANCEOF ISVALIDDETAILED MAKEVALID MINDBCO
 REORIENTOBJECT RINGN SHORTESTLINETO
 `)
 
+// isSpatialProperty reports whether a name may be a property of a column of T-SQL's geometry or geography.
+func (r *resolver) isSpatialProperty(parts []syntax.Ident) bool {
+	return r.rules.name == "tsql" && len(parts) == 2 && spatialProperties[strings.ToUpper(parts[1].Text)]
+}
+
+var spatialProperties = wordSet(`LAT LONG STX STY STSRID HASM HASZ`)
+
 // isInDBO reports whether a qualified call names a function in T-SQL's default schema.
 func isInDBO(x *syntax.Call) bool {
 	return strings.EqualFold(x.Name.Parts[len(x.Name.Parts)-2].Text, "dbo")

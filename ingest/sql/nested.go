@@ -247,46 +247,6 @@ func (r *resolver) intoPlace(d dep, at int32) dep {
 	return r.intoField(r.intoPlace(d, p.rest), p.name, p.unnamed)
 }
 
-// conform renames the fields of a struct to those of another type, where the engine matches them by position.
-func (r *resolver) conform(v nested, to *shape) nested {
-	if !r.needsRenaming(v.shape, to) {
-		return v
-	}
-	b := r.newBuilder(structShape)
-	for i, f := range v.shape.fields {
-		target := r.counterpart(v.shape, to, i)
-		b.add(shapeField{name: target.name, unnamed: target.unnamed}, r.conform(r.fieldAt(v, f.name), target.shape))
-	}
-	return b.finish().inArrays(v.shape.arrays)
-}
-
-// needsRenaming reports whether conform changes a name at any depth.
-func (r *resolver) needsRenaming(from, to *shape) bool {
-	if from == to || !from.isStruct() || !to.isStruct() || len(from.fields) != len(to.fields) {
-		return false
-	}
-	r.steps += len(from.fields)
-	for i, f := range from.fields {
-		target := r.counterpart(from, to, i)
-		if !strings.EqualFold(f.name, target.name) || r.needsRenaming(f.shape, target.shape) {
-			return true
-		}
-	}
-	return false
-}
-
-// counterpart returns the field that field i of a struct becomes in another type with as many fields.
-func (r *resolver) counterpart(from, to *shape, i int) *shapeField {
-	f := &from.fields[i]
-	if r.rules.fieldsByName && !f.unnamed {
-		return cmp.Or(to.find(f.name), f)
-	}
-	if same := to.find(f.name); same != nil && (from.is(isPartial) || to.is(isPartial) || r.storesByName) {
-		return same
-	}
-	return &to.fields[i]
-}
-
 // inArrays returns the value within n more levels of arrays. For n = -1 that is its element.
 func (v nested) inArrays(n int) nested {
 	if n == 0 || v.shape == nil && n < 0 {

@@ -15,17 +15,23 @@ const (
 	readsPath      nesting = iota + 1 // f(json, '$.a.b')
 	readsKeys                         // f(json, 'a', 0, 'b')
 	readsKey                          // f(map, 'a', default), f(array, 1)
+	testsPath                         // computes from the whole of the part at a path
+	testsKeys                         // likewise at a list of keys
 	readsTuple                        // f(json, 'a', 'b') has a column for each key
 	picksKeys                         // f(object, 'a', 'b') is an object with just these keys
+	foldsElements                     // f(array, x -> …) is one value
+	filtersEntries                    // f(map, (k, v) -> …)
 	mapsElements                      // f(array, x -> …)
 	keepsFirst                        // returns its first argument, or some of that
 	keepsAll                          // returns its arguments in one value
+	mergesMaps                        // like keepsAll, but the last value of a key wins
 	concatenates                      // like keepsAll, unless they are strings
 	ordersFirst                       // like keepsFirst, by comparing all fields
 	takesElement                      // returns elements of its first argument
 	collectsFirst                     // returns an array of the values of its first argument
 	collectsAll                       // returns an array of its arguments
 	convertsJSON                      // writes or parses JSON
+	fillsRecord                       // f(record, json)
 	parsesBySchema                    // f(text, 'a INT')
 	packsArguments                    // f(a, b)
 	pairsToStruct                     // f('a', a, 'b', b)
@@ -43,7 +49,7 @@ var nestings = byFunction(map[nesting]string{
 		JSON_VALUE JSON_QUERY JSON_VALUE_ARRAY JSON_QUERY_ARRAY JSON_EXTRACT JSONB_EXTRACT JSON_EXTRACT_SCALAR
 		JSON_EXTRACT_STRING JSON_EXTRACT_ARRAY JSON_EXTRACT_STRING_ARRAY JSON_EXTRACT_INT JSON_EXTRACT_BIGINT
 		JSON_EXTRACT_DOUBLE JSON_EXTRACT_BOOL JSONB_EXTRACT_STRING JSONB_PATH_QUERY JSONB_PATH_QUERY_FIRST
-		JSONB_PATH_QUERY_ARRAY VARIANT_GET TRY_VARIANT_GET JSON_EXISTS JSON_LENGTH JSON_SIZE OPENJSON JSON_TABLE`,
+		JSONB_PATH_QUERY_ARRAY VARIANT_GET TRY_VARIANT_GET OPENJSON JSON_TABLE`,
 	readsKeys: `JSON_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH JSONB_EXTRACT_PATH_TEXT JSONEXTRACT
 		JSONEXTRACTSTRING JSONEXTRACTINT JSONEXTRACTUINT JSONEXTRACTFLOAT JSONEXTRACTBOOL JSONEXTRACTRAW
 		JSONEXTRACTARRAYRAW JSONHAS SIMPLEJSONHAS SIMPLEJSONEXTRACTSTRING SIMPLEJSONEXTRACTINT SIMPLEJSONEXTRACTUINT
@@ -52,17 +58,26 @@ var nestings = byFunction(map[nesting]string{
 	readsKey: `ELEMENT_AT TRY_ELEMENT_AT GET GET_IGNORE_CASE STRUCT_EXTRACT STRUCT_ELEMENT MAP_EXTRACT MAP_EXTRACT_VALUE
 		LIST_EXTRACT LIST_ELEMENT ARRAY_EXTRACT ARRAYELEMENT TUPLEELEMENT JSON_ARRAY_GET MAPLOOKUP
 		JSON_EXTRACT_ARRAY_ELEMENT_TEXT`,
-	readsTuple:   `JSON_TUPLE`,
-	picksKeys:    `OBJECT_PICK MAP_PICK`,
-	mapsElements: `TRANSFORM LIST_TRANSFORM ARRAY_TRANSFORM LIST_APPLY ARRAY_APPLY ARRAY_MAP ARRAYMAP ZIP_WITH`,
+	testsPath: `JSON_EXISTS JSON_PATH_EXISTS JSONB_PATH_EXISTS JSON_LENGTH JSON_ARRAY_LENGTH JSON_SIZE JSON_KEYS JSON_TYPE
+		JSON_EACH JSON_TREE JSON_CONTAINS JSON_CONTAINS_PATH`,
+	testsKeys: `JSONLENGTH JSONTYPE JSONEXTRACTKEYS MAPCONTAINS MAP_CONTAINS MAP_CONTAINS_KEY`,
+	foldsElements: `REDUCE AGGREGATE EXISTS FORALL ANY_MATCH ALL_MATCH NONE_MATCH ARRAYEXISTS ARRAYALL ARRAYCOUNT ARRAYSUM
+		ARRAYAVG ARRAYMIN ARRAYMAX ARRAYFIRSTINDEX`,
+	filtersEntries: `MAP_FILTER MAPFILTER`,
+	fillsRecord:    `JSON_POPULATE_RECORD JSONB_POPULATE_RECORD JSON_POPULATE_RECORDSET JSONB_POPULATE_RECORDSET`,
+	readsTuple:     `JSON_TUPLE`,
+	picksKeys:      `OBJECT_PICK MAP_PICK`,
+	mapsElements:   `TRANSFORM LIST_TRANSFORM ARRAY_TRANSFORM LIST_APPLY ARRAY_APPLY ARRAY_MAP ARRAYMAP ZIP_WITH`,
 	keepsFirst: `ANY_VALUE ARBITRARY ANY ANYLAST FIRST LAST FIRST_VALUE LAST_VALUE NTH_VALUE LAG LEAD MAX_BY MIN_BY
 		ARG_MAX ARG_MIN ARGMAX ARGMIN SLICE ARRAY_SLICE LIST_SLICE ARRAYSLICE ARRAY_DISTINCT LIST_DISTINCT ARRAY_COMPACT
 		ARRAY_REVERSE LIST_REVERSE SHUFFLE ARRAY_CONCAT_AGG ARRAY_UNION_AGG ARRAY_FLATTEN ARRAYFLATTEN JSON_STRIP_NULLS
 		JSONB_STRIP_NULLS JSON_UNQUOTE STRIP_NULL_VALUE AS_OBJECT AS_ARRAY
-		TO_ARRAY ASSUMENOTNULL`,
+		TO_ARRAY ASSUMENOTNULL ARRAYREVERSE ARRAYDISTINCT`,
 	dropsFields: `DROPFIELDS OBJECT_DELETE MAP_DELETE JSON_REMOVE`,
 	keepsAll: `ARRAY_CONCAT ARRAY_CAT ARRAYCONCAT LIST_CONCAT LIST_CAT ARRAY_UNION ARRAY_APPEND ARRAY_PREPEND
-		LIST_APPEND LIST_PREPEND MAP_CONCAT MAP_CAT JSON_MERGE JSON_MERGE_PATCH JSON_MERGE_PRESERVE STRUCT_CONCAT`,
+		LIST_APPEND LIST_PREPEND JSON_MERGE JSON_MERGE_PATCH JSON_MERGE_PRESERVE STRUCT_CONCAT
+		JSON_PATCH MAPCONCAT`,
+	mergesMaps:   `MAP_CONCAT MAP_CAT MAPUPDATE`,
 	concatenates: `CONCAT`,
 	ordersFirst:  `MIN MAX SORT_ARRAY ARRAY_SORT LIST_SORT ARRAYSORT`,
 	takesElement: `UNNEST EXPLODE EXPLODE_OUTER POSEXPLODE POSEXPLODE_OUTER INLINE INLINE_OUTER FLATTEN ARRAYJOIN
@@ -74,13 +89,14 @@ var nestings = byFunction(map[nesting]string{
 	collectsAll: `ARRAY ARRAY_CONSTRUCT ARRAY_CONSTRUCT_COMPACT LIST_VALUE LIST_PACK JSON_ARRAY JSON_BUILD_ARRAY
 		JSONB_BUILD_ARRAY`,
 	convertsJSON: `TO_JSON TO_JSONB TO_JSON_STRING TOJSONSTRING ROW_TO_JSON ARRAY_TO_JSON JSON JSONB JSON_FORMAT
-		JSON_PARSE JSON_SERIALIZE JSON_STRING PARSE_JSON TRY_PARSE_JSON TO_VARIANT TO_VARIANT_OBJECT TO_OBJECT`,
+		JSON_PARSE JSON_SERIALIZE JSON_STRING PARSE_JSON TRY_PARSE_JSON TO_VARIANT TO_VARIANT_OBJECT TO_OBJECT
+		JSON_PRETTY JSONB_PRETTY`,
 	parsesBySchema: `FROM_JSON FROM_CSV`,
 	packsArguments: `STRUCT STRUCT_PACK ROW TUPLE ARRAYS_ZIP ARRAYZIP LIST_ZIP ZIP`,
 	pairsToStruct:  `NAMED_STRUCT`,
 	pairsToJSON: `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT
 		JSONB_BUILD_OBJECT`,
-	pairsToMap: `MAP MAP_FROM_ARRAYS`,
+	pairsToMap: `MAP MAP_FROM_ARRAYS MAP_FROM_ENTRIES`,
 	setsFields: `STRUCT_INSERT STRUCT_UPDATE WITHFIELD OBJECT_INSERT MAP_INSERT JSON_SET JSONB_SET JSONB_SET_LAX
 		JSON_REPLACE JSON_MODIFY`,
 	addsFields: `JSON_INSERT JSONB_INSERT JSON_ARRAY_APPEND JSON_ARRAY_INSERT`,
@@ -107,7 +123,7 @@ func isLambda(e syntax.Expr) bool {
 func (e evaluator) walkNestedCall(x *syntax.Call, name string, role, inner Kind) bool {
 	n := nestings[name]
 	if n == 0 || len(x.Args) == 0 && !(x.Star && n == pairsToJSON) ||
-		slices.ContainsFunc(x.Args, isLambda) != (n == mapsElements) {
+		slices.ContainsFunc(x.Args, isLambda) != (n >= foldsElements && n <= mapsElements) {
 		return false
 	}
 	losesFields := (n == dropsFields || n == setsFields) && role&Direct != 0
@@ -131,8 +147,24 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 	switch n {
 	case mapsElements:
 		return e.mapElements(x.Args)
+	case foldsElements:
+		return e.foldElements(x.Args)
+	case filtersEntries:
+		return e.filterEntries(x.Args)
+	case fillsRecord:
+		values := e.values(x.Args)
+		for i := range values {
+			values[i].shape = nil // the keys are matched by name with a type that is not known
+		}
+		return e.oneOf(Transformation, values...)
+	case mergesMaps:
+		args := slices.Clone(x.Args)
+		slices.Reverse(args)
+		values := e.values(args)
+		e.overrideKeys(args, values)
+		return e.oneOf(Transformation, values...)
 	case concatenates:
-		return e.concatenation(x.Args)
+		return e.concatenation(e.values(x.Args))
 	case keepsAll, collectsAll:
 		acc := e.acquire()
 		acc.byName = name == "STRUCT_CONCAT" || strings.HasPrefix(name, "JSON")
@@ -159,8 +191,8 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 
 	// The others work on their first argument, which may be a whole row: to_json(t.*).
 	var v nested
-	if n == convertsJSON && isBareStar(x.Args[0]) {
-		v = e.pack(&syntax.Call{Args: x.Args[:1]}, "STRUCT")
+	if row := e.wholeRow(x.Args[0]); n == convertsJSON && row != nil {
+		v = e.pack(&syntax.Call{Args: []syntax.Expr{row}}, "STRUCT")
 	} else {
 		v = e.value(x.Args[0])
 	}
@@ -168,6 +200,10 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 	switch n {
 	case readsPath, readsKeys, readsKey, readsTuple:
 		return e.read(v, rest, name, n)
+	case testsPath:
+		return e.whole(e.testedPart(v, rest, name))
+	case testsKeys:
+		return e.whole(e.subscripts(v, rest))
 	case picksKeys:
 		return e.pick(v, rest)
 	case dropsFields:
@@ -202,8 +238,6 @@ func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) ne
 		return e.choose(e.fieldByPosition(v, args[0].Range().In(e.text)), args...)
 	case n == readsKey || n == readsTuple:
 		return e.choose(e.subscript(v, args[0]), args[1:]...)
-	case name == "JSON_EXISTS" || name == "JSON_LENGTH" || name == "JSON_SIZE":
-		return e.choose(e.whole(e.path(v, args[0])), args[1:]...)
 	case name == "JSON_EXTRACT": // it can have several paths
 		return e.paths(v, args)
 	case n == readsPath || e.rules.name == "snowflake" || e.rules.name == "duckdb":
@@ -216,16 +250,28 @@ func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) ne
 	return e.subscripts(v, args)
 }
 
-// concatenation returns the value of a || b or concat(a, b). It has fields if the operands are evidently no strings.
-func (e evaluator) concatenation(args []syntax.Expr) nested {
-	values := e.values(args)
-	v := e.oneOf(Transformation, values...)
-	isJSON := e.rules.name == "postgres" && v.shape != nil
-	hasConstant := slices.ContainsFunc(values, func(v nested) bool { return v.shape == nil && len(v.deps) == 0 })
-	if hasConstant || !isJSON && !v.shape.isArray() {
-		return e.whole(v)
+// testedPart returns the part of a value that a function of the kind testsPath looks at.
+func (e evaluator) testedPart(v nested, args []syntax.Expr, name string) nested {
+	pathsComeLast := strings.HasPrefix(name, "JSON_CONTAINS")
+	switch {
+	case pathsComeLast && len(args) > 1:
+		return e.choose(e.paths(v, args[1:]), args[0])
+	case pathsComeLast || len(args) == 0 || e.rules.name == "bigquery": // its JSON_KEYS has only options
+		return e.choose(v, args...)
 	}
-	return v
+	return e.choose(e.path(v, args[0]), args[1:]...)
+}
+
+// wholeRow returns t.* for an argument that is a star, or in PostgreSQL the name of a table, and otherwise nil.
+func (e evaluator) wholeRow(x syntax.Expr) *syntax.Star {
+	if ref, ok := x.(*syntax.Ref); ok && e.rules.name == "postgres" && e.scope != nil && len(ref.Parts) == 1 {
+		b := e.scope.findTable(e.resolver, ref.Parts)
+		if b != nil && b.alias == "" && b.rel.table >= 0 && isOpen(b.rel) && !e.startsWithColumn(ref.Parts, e.scope) {
+			return &syntax.Star{Span: ref.Span, Qualifier: ref.Parts}
+		}
+	}
+	star, _ := x.(*syntax.Star)
+	return star
 }
 
 // ordered returns what is picked from values or arranged by comparing them, in which all fields of a struct take part.
@@ -280,45 +326,4 @@ func (e evaluator) stack(args []syntax.Expr) nested {
 		e.addItem(b, "col"+strconv.Itoa(i%width), a)
 	}
 	return b.finish()
-}
-
-// mapElements returns the array of the results of a lambda, whose parameters are the elements of the other arguments.
-func (e evaluator) mapElements(args []syntax.Expr) nested {
-	at := slices.IndexFunc(args, isLambda)
-	lambda := args[at].(*syntax.Lambda)
-	inner := &scope{parent: e.scope}
-	for _, p := range lambda.Params {
-		inner.params = append(inner.params, param{p.Text, -1}) // one without an array is the index
-	}
-	var elements []int32
-	for i, a := range slices.Concat(args[:at], args[at+1:]) {
-		start := len(e.to.inputs)
-		v := e.value(a).inArrays(-1)
-		elements = append(elements, e.newColumn(column{
-			deps: v.deps, shape: v.shape, masked: v.masked, inputs: e.ints.store(e.to.inputs[start:]), node: -1,
-		}))
-		if i < len(inner.params) {
-			inner.params[i].col = elements[i]
-		}
-	}
-
-	// An array of which the lambda uses nothing still decides the length.
-	acc := e.acquire()
-	e.walkExpr(lambda.Body, inner, Identity, e.in, acc)
-	for _, c := range elements {
-		if !slices.ContainsFunc(acc.inputs, func(in int32) bool { return e.isPartOf(in, c) }) {
-			e.addColumn(c, Transformation, acc)
-		}
-	}
-	return e.collect(acc, e.to).inArrays(1)
-}
-
-// isPartOf reports whether a column is another one or a field of that.
-func (r *resolver) isPartOf(part, of int32) bool {
-	for part > of && len(r.columns[part].inputs) > 0 {
-		r.checkDeadline()
-		inputs := r.columns[part].inputs
-		part = min(inputs[len(inputs)-1], part-1)
-	}
-	return part == of
 }

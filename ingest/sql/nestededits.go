@@ -114,6 +114,11 @@ func (e evaluator) pick(v nested, keys []syntax.Expr) nested {
 	if names == nil {
 		return e.choose(v, keys...)
 	}
+	return e.pickNamed(v, names)
+}
+
+// pickNamed is pick for constant keys.
+func (e evaluator) pickNamed(v nested, names []string) nested {
 	b := e.newBuilder(jsonShape)
 	for _, name := range names {
 		b.add(shapeField{name: name}, e.fieldAt(v, name))
@@ -149,32 +154,4 @@ func (e evaluator) withField(v nested, path string, value *nested) nested {
 		b.add(shapeField{name: name}, *value)
 	}
 	return b.finish().inArrays(v.shape.arrays)
-}
-
-// removedKeys returns the paths that PostgreSQL's j - 'a', j - ARRAY['a', 'b'] or j #- '{a,b}' removes. It returns nil
-// for any other operation.
-func (r *resolver) removedKeys(x *syntax.Op) []string {
-	if x.Op != "-" && x.Op != "#-" || len(x.Args) != 2 || r.rules.name != "postgres" {
-		return nil
-	}
-	if x.Op == "#-" {
-		return droppedPaths(x.Args[1:])
-	}
-	if text, _ := constantString(x.Args[1]); strings.HasPrefix(text, "{") { // '{a,b}'::text[]
-		keys, _ := parsePath(text)
-		return keys
-	}
-	keys := elementsOf(x.Args[1])
-	if keys == nil {
-		keys = x.Args[1:]
-	}
-	for _, k := range keys {
-		// A string can also be a number, a time or an interval.
-		cast, isCast := k.(*syntax.Cast)
-		key, ok := constantKey(k)
-		if !ok || key[0] <= '9' || isCast && (cast.Type == nil || !textTypes[cast.Type.Name]) {
-			return nil
-		}
-	}
-	return constantKeys(keys)
 }

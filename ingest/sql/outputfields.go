@@ -93,9 +93,10 @@ func (r *resolver) asStored(t *Target, name string, c int32) int32 {
 		return c
 	}
 	r.loadSchema(t.Table.id)
-	r.storesByName = r.writesByName(t)
-	defer func() { r.storesByName = false }()
-	return r.conformColumn(c, r.storedShape(t.Table.id, name))
+	if v := r.convert(r.nestedIn(c), r.storedShape(t.Table.id, name), r.writesByName(t)); v.shape != r.columns[c].shape {
+		return r.withValue(c, v)
+	}
+	return c
 }
 
 // definesTypes reports whether the columns of a target get the types of the values.

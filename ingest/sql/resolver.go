@@ -29,9 +29,9 @@ type resolver struct {
 	rules    *dialectRules
 	schemas  Catalog // may be nil
 	partial  bool    // see Options.PartialSchemas
-	// storesByName is set while asStored handles a write that matches the fields of structs by name.
-	storesByName bool
-	defaults     Defaults
+	// convertsByName is set while convert matches the fields of structs by name.
+	convertsByName bool
+	defaults       Defaults
 	// The catalog and database that USE last set.
 	currentCatalog, currentDatabase string
 	defaultsQuoted                  bool

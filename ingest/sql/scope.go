@@ -119,7 +119,7 @@ func (r *resolver) resolveRef(ref *syntax.Ref, s *scope, in selectClause) resolu
 		return resolution{v.col, 1, true} // a field of a record, such as the row of a FOR loop
 	}
 	// The first part may be a column, and the rest a path into it.
-	if m := r.resolveName(ref, parts[0], s, in, r.rules.structFields); m.ok {
+	if m := r.resolveName(ref, parts[0], s, in, r.rules.structFields || r.isSpatialProperty(parts)); m.ok {
 		return m
 	}
 	return r.unknownQualifier(ref, s)

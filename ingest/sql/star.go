@@ -52,6 +52,7 @@ func (r *resolver) selectRelation(list []outputColumn, node int32, sel *selectLi
 		of := sel.scope.tables[0].rel
 		star, ok := sel.tree.Items[0].Expr.(*syntax.Star)
 		if ok && len(list) == len(of.cols) && isPlainStar(star) && of.hiddenCols == 0 &&
+			!r.isUntypedElement(&sel.scope.tables[0]) &&
 			(len(star.Qualifier) == 0 || sel.scope.findTable(r, star.Qualifier) != nil) {
 			rel.names, rel.cols, rel.index, rel.table, rel.node = of.names, of.cols, of.index, -1, node
 			return rel
@@ -75,7 +76,10 @@ func (r *resolver) expandStar(x *syntax.Star, s *scope, list []outputColumn) []o
 			list = append(list, outputColumn{s.merged[i].name, s.merged[i].col, false})
 		}
 		for i := range s.tables {
-			if b := &s.tables[i]; !b.qualifiedOnly {
+			needsStruct := len(s.tables) == 1 && (!isPlainStar(x) || s.sel != nil && s.sel.tree.AsStruct)
+			if b := &s.tables[i]; needsStruct && r.isUntypedElement(b) {
+				list = r.expandFields(b.rel.cols[0], x, list)
+			} else if !b.qualifiedOnly {
 				list = r.expandTable(b, s.merged, x, list)
 			}
 		}
@@ -84,6 +88,13 @@ func (r *resolver) expandStar(x *syntax.Star, s *scope, list []outputColumn) []o
 		return list
 	}
 	return r.applyStarModifiers(x, s, list, start)
+}
+
+// isUntypedElement reports whether the first column of a table is the element of one of BigQuery's arrays, in place of
+// its fields.
+func (r *resolver) isUntypedElement(b *binding) bool {
+	return r.rules.name == "bigquery" && b.rel.isGenerator() && len(b.rel.cols) > 0 && b.rel.node >= 0 &&
+		r.nodes[b.rel.node].op == OpUnnest && b.rel.cols[0] == b.rel.openSources[0][0].generator-1
 }
 
 // expandTable appends the columns of one table that are not in merged.
@@ -139,7 +150,9 @@ func (r *resolver) starColumn(rel *relation, at syntax.Node) int32 {
 // expandQualifiedStar appends the columns of t.*, or the fields of struct.*.
 func (r *resolver) expandQualifiedStar(x *syntax.Star, s *scope, list []outputColumn) []outputColumn {
 	for at := s; at != nil; at = at.parent {
-		if b := at.findTable(r, x.Qualifier); b != nil {
+		if b := at.findTable(r, x.Qualifier); b != nil && r.isUntypedElement(b) {
+			return r.expandFields(b.rel.cols[0], x, list)
+		} else if b != nil {
 			return r.expandTable(b, nil, x, list)
 		}
 	}
@@ -197,65 +210,6 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 	others := r.withValue(c, r.undivided(v))
 	r.columns[others].flags |= isStar
 	return append(list, outputColumn{"*", others, false})
-}
-
-// applyStarModifiers applies EXCEPT, REPLACE, RENAME and patterns to list[start:].
-func (r *resolver) applyStarModifiers(x *syntax.Star, s *scope, list []outputColumn, start int) []outputColumn {
-	kept := list[:start]
-	replaced := make([]bool, len(x.Replace))
-	unlisted := false // some columns are not known by name
-	for _, o := range list[start:] {
-		r.steps += len(x.Except) + len(x.Replace) + len(x.Rename)
-		r.checkDeadline()
-		if !r.starIncludes(x, o.name) {
-			continue
-		}
-		unlisted = unlisted || r.columns[o.col].flags&isStar != 0
-		for i := range x.Replace {
-			if strings.EqualFold(x.Replace[i].Alias.Text, o.name) {
-				o.col, replaced[i] = r.replacementColumn(&x.Replace[i], s), true
-			}
-		}
-		for i := range x.Rename {
-			if strings.EqualFold(x.Rename[i][0].Text, o.name) {
-				o.name = x.Rename[i][1].Text
-			}
-		}
-		kept = append(kept, o)
-	}
-	if len(kept) == start {
-		r.addUnresolved(Unresolved{Span: x.Span, Name: "*", Reason: "it selects no column"})
-	}
-	if !unlisted {
-		return kept
-	}
-	for i := range x.Replace {
-		if !replaced[i] {
-			kept = append(kept, outputColumn{x.Replace[i].Alias.Text, r.replacementColumn(&x.Replace[i], s), false})
-		}
-	}
-	return kept
-}
-
-// starIncludes reports whether EXCEPT and the pattern of a star leave a column in.
-func (r *resolver) starIncludes(x *syntax.Star, name string) bool {
-	for _, e := range x.Except {
-		if strings.EqualFold(e.Text, name) {
-			return false
-		}
-	}
-	return x.Pattern == "" || name == "*" || r.matchesPattern(x.Pattern, name)
-}
-
-// replacementColumn returns the column for an item of REPLACE.
-func (r *resolver) replacementColumn(it *syntax.SelectItem, s *scope) int32 {
-	if s.sel != nil {
-		return s.sel.exprColumn(r, it.Expr, it)
-	}
-	acc := r.acquire()
-	defer r.release(acc)
-	r.walkExpr(it.Expr, s, Identity, inItems, acc)
-	return r.computedColumn(acc, column{node: -1, item: it})
 }
 
 // inheritOpenSources adds to rel the open sources of the tables that the stars in items expand. If

@@ -133,23 +133,69 @@ func (f *finder) confirmFields(ctx context.Context, listed map[graph.ID][]graph.
 		return nil
 	})
 	f.gaps = append(f.gaps, gaps...)
+	if err != nil {
+		return err
+	}
 
-	hasSource := map[*Lead]bool{}
+	sources := map[*Lead][]graph.ID{}
 	for _, h := range f.fieldHits {
-		if h.use&mention.Reads != 0 && s.needs(h.store, h.lead.Field.Removed) {
-			hasSource[h.lead] = true
+		if h.use&mention.Reads != 0 {
+			sources[h.lead] = append(sources[h.lead], h.store)
 		}
 	}
 	for _, h := range f.fieldHits {
-		fault := h.lead.Field
-		if h.use&mention.Writes == 0 || !s.needs(h.store, fault.Path) {
+		if h.use&mention.Writes == 0 || f.hits[hitKey{job: h.lead.Job}] != nil {
 			continue
 		}
-		if hasSource[h.lead] || fault.Removed == "" && s.missesReader(fault, h.store, f.byStore[h.store].use) {
+		var matters bool
+		if fault := h.lead.Field; fault.Removed == "" {
+			matters = s.missesReader(fault, h.store, f.byStore[h.store].use)
+		} else if matters, err = f.followsRemoved(ctx, s, h, sources[h.lead]); err != nil {
+			return err
+		}
+		if matters {
 			f.hit(h.lead, h.store, h.name, mention.Writes, 0).isSure = true
 		}
 	}
-	return err
+	return nil
+}
+
+// followsRemoved reports whether the answer follows a removed field from one of some data stores into that of a hit.
+func (f *finder) followsRemoved(ctx context.Context, s scopeFields, h fieldHit, sources []graph.ID) (found bool, _ error) {
+	fault := h.lead.Field
+	var within string // the end of the removed path, below a column of the scope
+	for _, source := range sources {
+		if s.needs(source, fault.Removed) && s.needs(h.store, fault.Path) {
+			return true, nil
+		}
+		for outer := range fieldpath.Outers(fault.Removed) {
+			if slices.Contains(s.needed[source], outer) {
+				within = fault.Removed[len(outer):]
+			}
+		}
+	}
+	hasPath := func(outer string) bool { return fieldpath.Within(fault.Path, outer) }
+	if within == "" || f.byStore[h.store].use&mention.Writes == 0 || !slices.ContainsFunc(s.needed[h.store], hasPath) {
+		return false, nil
+	}
+
+	// The sources of the whole column are too many only if a job further upstream sets that field.
+	var fields []graph.ID
+	for store, paths := range s.needed {
+		for _, c := range s.listed[store] {
+			outer, _, ok := strings.Cut(strings.ToLower(c.Path)+".", within+".")
+			if ok && store != h.store && slices.Contains(paths, outer) {
+				fields = append(fields, store.Column(c.Path))
+			}
+		}
+	}
+	up := view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Upstream}
+	gaps, err := f.view.Flows(ctx, graph.SortedSet(fields), up, func(flows []view.Flow) error {
+		found = found || len(flows) > 0
+		return nil
+	})
+	f.gaps = append(f.gaps, gaps...)
+	return found, err
 }
 
 // needs reports whether the scope has a field of a data store, or a part of that field.

@@ -83,6 +83,8 @@ func (p *parser) tablePrimary() TableRef {
 		ref = p.tableCall(start, lateral)
 	case (p.is("FINAL") || p.is("NEW") || p.is("OLD")) && p.isAhead(1, "TABLE") && p.atAhead(2, '('):
 		ref = p.changedRows(start)
+	case p.is("UNPIVOT") && p.d.Name == "redshift" && p.identAhead(1):
+		ref = p.unpivotObject(start)
 	case p.is("ROWS") && p.isAhead(1, "FROM") && p.atAhead(2, '('):
 		ref = p.rowsFrom(start)
 	case p.is("SELECT") || (p.is("PIVOT") || p.is("UNPIVOT")) && p.i > 0 && p.toks[p.i-1].ch == '(' && p.startsPivot(p.i):

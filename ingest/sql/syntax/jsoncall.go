@@ -77,3 +77,17 @@ func (p *parser) jsonClause(c *Call) bool {
 	}
 	return true
 }
+
+// unpivotObject parses Redshift's UNPIVOT object AS value AT key.
+func (p *parser) unpivotObject(start int32) TableRef {
+	p.next()
+	f := &TableFunc{Call: &Call{Func: "UNPIVOT", Args: []Expr{p.expr()}}}
+	f.Call.Span = p.spanFrom(start)
+	for _, word := range [...]string{"AS", "AT"} {
+		if p.take(word) {
+			f.Alias.Columns = append(f.Alias.Columns, p.ident())
+		}
+	}
+	f.Span = p.spanFrom(start)
+	return f
+}

@@ -84,7 +84,9 @@ func (p *parser) cast(start int32) Expr {
 			p.expr()
 			p.take("ON", "CONVERSION", "ERROR")
 			continue
-		case p.take("RENAME", "FIELDS"), p.take("ADD", "FIELDS"), p.take("NOT", "NULL"), p.take("NULL"):
+		case p.take("RENAME", "FIELDS"):
+			c.RenamesFields = true
+		case p.take("ADD", "FIELDS"), p.take("NOT", "NULL"), p.take("NULL"):
 			continue
 		case p.eat(','):
 			p.expr()

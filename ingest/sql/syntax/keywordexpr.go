@@ -214,6 +214,20 @@ func (p *parser) mapOrArray(start int32, w string) Expr {
 	return l
 }
 
+// nameFields gives the items of the structs in a constructor the names that its type has for them.
+func nameFields(x Expr, t *Type) {
+	l, ok := x.(*List)
+	for k := 0; ok && t != nil && k < len(l.Items); k++ {
+		switch it := &l.Items[k]; {
+		case l.Kind == "ARRAY" && len(t.Args) == 1:
+			nameFields(it.Expr, t.Args[0])
+		case k < len(t.Fields) && len(t.Fields[k].Name.Parts) > 0 && it.Alias.Text == "":
+			it.Alias = Ident{Span: Span{it.End, it.End}, Text: t.Fields[k].Name.Parts[0].Text}
+			nameFields(it.Expr, t.Fields[k].Type)
+		}
+	}
+}
+
 // typedConstructor parses STRUCT<a INT>(…), ARRAY<INT>[…].
 func (p *parser) typedConstructor(w string) Expr {
 	i, start := p.i, p.pos()
@@ -225,17 +239,11 @@ func (p *parser) typedConstructor(w string) Expr {
 	case p.at('['):
 		x := p.bracketArray("ARRAY")
 		x.(*List).Span = p.spanFrom(start)
+		nameFields(x, t)
 		return x
 	case p.at('('):
 		x := p.row(start, w)
-		if l, ok := x.(*List); ok && w == "STRUCT" {
-			for k := range l.Items {
-				if k < len(t.Fields) && l.Items[k].Alias.Text == "" {
-					l.Items[k].Alias = Ident{Span: Span{l.Items[k].End, l.Items[k].End},
-						Text: t.Fields[k].Name.Parts[0].Text}
-				}
-			}
-		}
+		nameFields(x, t)
 		return x
 	}
 	p.i = i

@@ -139,7 +139,7 @@ func (p *parser) mentionAt(i int, into bool) int {
 	}
 	t := at(i)
 	switch {
-	case p.startsPivot(i):
+	case p.startsPivot(i), p.d.Name == "redshift" && t.wordIs(p.text, "UNPIVOT"):
 		return -1
 	case t.kind == tQuoted:
 		if strings.Contains(p.textOf(t), "/") {

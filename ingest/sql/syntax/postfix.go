@@ -33,6 +33,12 @@ func (p *parser) postfix(start int32, x Expr) Expr {
 				}
 				f.Span = p.spanFrom(start)
 				return f
+			case next.ch == ':' && p.d.ClickHouseSyntax: // json.a.:Int64
+				p.step(2)
+				x = p.castTo(start, x)
+			case p.d.ClickHouseSyntax && p.textOf(next) == "^" && p.identAhead(2): // json.^a is the object at a
+				p.step(2)
+				x = p.field(start, x)
 			case next.kind == tWord || next.kind == tQuoted || next.kind == tNumber || next.kind == tVar:
 				p.next()
 				x = p.field(start, x)
@@ -131,6 +137,9 @@ func (p *parser) index(start int32, x Expr) Expr {
 	open := p.i
 	p.next()
 	ix := &Index{X: x}
+	if p.at('*') && p.atAhead(1, ']') { // all elements
+		p.next()
+	}
 	if !p.at(':') && !p.at(']') {
 		ix.At = p.sliceBound()
 	}
@@ -173,7 +182,12 @@ func (p *parser) star(start int32, of []Ident) *Star {
 				(p.is("EXCLUDE") || p.d.ClickHouseSyntax && !p.startsQuery(p.i+1) && !p.isAhead(1, "ALL") &&
 					!p.isAhead(1, "DISTINCT")) && p.identAhead(1)):
 			p.next()
-			p.names(func(id Ident) { s.Except = append(s.Except, id) })
+			p.dottedNames(func(n Name) {
+				s.Except = append(s.Except, n.Parts[len(n.Parts)-1])
+				if len(n.Parts) > 1 {
+					s.ExceptPaths = append(s.ExceptPaths, n)
+				}
+			})
 		case p.is("REPLACE") && (p.atAhead(1, '(') || p.d.Name == "duckdb"):
 			p.next()
 			one := !p.at('(')
@@ -208,10 +222,15 @@ func (p *parser) star(start int32, of []Ident) *Star {
 // names calls f for each name in (a, b), or for a single one. Of a dotted name
 // it passes the last part.
 func (p *parser) names(f func(Ident)) {
+	p.dottedNames(func(n Name) { f(n.Parts[len(n.Parts)-1]) })
+}
+
+// dottedNames is names with all parts of each name.
+func (p *parser) dottedNames(f func(Name)) {
 	one := func() {
 		n := p.name()
 		if len(n.Parts) > 0 {
-			f(n.Parts[len(n.Parts)-1])
+			f(n)
 		}
 	}
 	if !p.inParens(func() { p.list(one) }) {

@@ -74,7 +74,7 @@ func (p *parser) limit(q *Query) {
 func (p *parser) tailExtra(q *Query) bool {
 	switch p.word() {
 	case "FOR":
-		return p.forClause()
+		return p.forClause(q)
 	case "WITH":
 		switch {
 		case p.take("WITH", "TOTALS"), p.take("WITH", "UR"), p.take("WITH", "RS"), p.take("WITH", "CS"),
@@ -137,7 +137,7 @@ func (p *parser) settings() {
 }
 
 // forClause parses FOR UPDATE, FOR SHARE, FOR JSON, FOR XML and their options.
-func (p *parser) forClause() bool {
+func (p *parser) forClause(q *Query) bool {
 	switch p.wordAhead(1) {
 	case "UPDATE", "SHARE", "NO", "KEY", "READ", "FETCH":
 		p.step(2)
@@ -156,9 +156,15 @@ func (p *parser) forClause() bool {
 		}
 		return true
 	case "JSON", "XML", "BROWSE":
+		q.ForJSON = p.isAhead(1, "JSON")
 		p.step(2)
 		for !p.atEnd() && !p.atCloser() && !p.is("OPTION") && !(p.d.TSQLSyntax && p.hasClass(statementWord) || p.blockEnd()) {
-			p.skip()
+			if q.ForJSON && p.take("ROOT") {
+				q.Root = "root"
+				p.inParens(func() { q.Root = p.value() })
+			} else {
+				p.skip()
+			}
 		}
 		return true
 	}

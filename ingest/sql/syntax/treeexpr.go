@@ -20,6 +20,8 @@ type (
 		Replace   []SelectItem
 		Rename    [][2]Ident
 		Pattern   string // a regular expression for the names: COLUMNS('…'), * ILIKE '…'
+		// ExceptPaths are the dotted names of which Except has the last parts.
+		ExceptPaths []Name
 	}
 
 	// A Literal is a constant. Kind is STRING, NUMBER, NULL, BOOL, DATE,
@@ -85,6 +87,8 @@ type (
 		Span
 		X    Expr
 		Type *Type
+		// RenamesFields is set for Snowflake's RENAME FIELDS, which matches fields by position.
+		RenamesFields bool
 	}
 
 	// An Op applies an operator to its operands, such as AND, NOT, =, +, ||,

@@ -15,6 +15,9 @@ type (
 		LimitBy       []Expr // ClickHouse's LIMIT n BY
 		// Pipes are the |> steps of BigQuery's pipe syntax.
 		Pipes []Pipe
+		// ForJSON is set for T-SQL's FOR JSON, and Root is the key that its option ROOT puts around the rows.
+		ForJSON bool
+		Root    string
 	}
 
 	// A With is a WITH clause.
