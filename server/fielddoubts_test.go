@@ -16,18 +16,18 @@ func TestDoubtsOnFieldsAreNarrow(t *testing.T) {
 			"use.sql":  "create table b.flat as select same.x, renamed.mail from b.copied",
 		})
 		const up, down = "granularity: COLUMN, depth: 9, direction: UPSTREAM", "granularity: COLUMN, depth: 9, direction: DOWNSTREAM"
-		removed, positional := []string{"PARTLY_UNDERSTOOD clean.sql:0"}, []string{"PARTLY_UNDERSTOOD pack.sql:0"}
+		doubted := []string{"PARTLY_UNDERSTOOD"}
 		for field, want := range map[string][]string{
-			lineageOf("a.people#mail", down): removed,
-			lineageOf("a.flat#host", up):     removed,
-			lineageOf("a.clean#props", up):   removed,
+			lineageOf("a.people#mail", down): doubted,
+			lineageOf("a.flat#host", up):     doubted,
+			lineageOf("a.clean#props", up):   doubted,
 			lineageOf("a.clean#kept", up):    nil,
 			lineageOf("a.raw#props", down):   nil,
 			lineageOf("a.people#city", down): nil,
 			lineageOf("a.flat#city", up):     nil,
 			lineageOf("a.flat#mail", up):     nil,
-			lineageOf("b.people#v", down):    positional,
-			lineageOf("b.flat#mail", up):     positional,
+			lineageOf("b.people#v", down):    doubted,
+			lineageOf("b.flat#mail", up):     doubted,
 			lineageOf("b.people#x", down):    nil,
 			lineageOf("b.people#y", down):    nil,
 			lineageOf("b.flat#x", up):        nil,
