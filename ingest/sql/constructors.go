@@ -250,7 +250,8 @@ func (e evaluator) pack(x *syntax.Call, name string) nested {
 	isZip := strings.HasSuffix(name, "ZIP")
 	for i, a := range x.Args {
 		field := argumentName(x, i)
-		if strings.HasPrefix(name, "STRUCT") && e.rules.name != "hive" || name == "ARRAYS_ZIP" && e.rules.name != "snowflake" {
+		if strings.HasPrefix(name, "STRUCT") && e.rules.name != "hive" ||
+			name == "ARRAYS_ZIP" && e.rules.name != "snowflake" {
 			field = cmp.Or(field, fieldName(a))
 		}
 		if name == "TUPLE" { // an alias names only the expression
@@ -277,7 +278,7 @@ func (e evaluator) pairs(x *syntax.Call, kind shapeKind) nested {
 			args = append(args, keys[i], value)
 		}
 	}
-	if entries := elementsOf(first(args)); len(args) == 1 && entries != nil {
+	if entries := elementsOf(first(args)); len(args) == 1 && entries != nil && kind == mapShape {
 		args = pairsOf(entries)
 	}
 	if x.Star {

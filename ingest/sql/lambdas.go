@@ -88,7 +88,8 @@ func comparedKeys(l *syntax.Lambda) (keys []string, areKept bool) {
 	if !ok || len(op.Args) < 2 || len(l.Params) == 0 {
 		return nil, false
 	}
-	if ref, ok := op.Args[0].(*syntax.Ref); !ok || len(ref.Parts) != 1 || !strings.EqualFold(ref.Parts[0].Text, l.Params[0].Text) {
+	ref, ok := op.Args[0].(*syntax.Ref)
+	if !ok || len(ref.Parts) != 1 || !strings.EqualFold(ref.Parts[0].Text, l.Params[0].Text) {
 		return nil, false
 	}
 	switch op.Op {

@@ -65,8 +65,8 @@ func (e evaluator) update(x *syntax.Call, replaces bool) nested {
 // elementStep matches the subscript of an array in any kind of JSON path.
 var elementStep = regexp.MustCompile(`\[\s*[^"'\s]|[{,/]\s*-?\d+\s*([,}/]|$)`)
 
-// editedPath returns the dotted path that an argument names, or "" if it is computed. isOnly is false if the edit leaves
-// other values at that path, such as the other elements of an array.
+// editedPath returns the dotted path that an argument names, or "" if it is computed. isOnly is false if the edit
+// leaves other values at that path, such as the other elements of an array.
 func editedPath(x syntax.Expr) (path string, isOnly bool) {
 	text, _ := constantString(x)
 	if keys := constantKeys(elementsOf(x)); keys != nil {

@@ -29,7 +29,7 @@ func (e evaluator) operation(x *syntax.Op, role Kind) (nested, bool) {
 		return nested{}, false
 	}
 	if keys := removedKeys(x); (keys != nil || x.Op == "#-") && role&Direct != 0 {
-		return e.without(e.value(x.Args[0]), keys), true
+		return e.choose(e.without(e.value(x.Args[0]), keys), x.Args[1]), true
 	}
 	if x.Op != "@>" {
 		return nested{}, false

@@ -93,7 +93,8 @@ func (r *resolver) asStored(t *Target, name string, c int32) int32 {
 		return c
 	}
 	r.loadSchema(t.Table.id)
-	if v := r.convert(r.nestedIn(c), r.storedShape(t.Table.id, name), r.writesByName(t)); v.shape != r.columns[c].shape {
+	v := r.convert(r.nestedIn(c), r.storedShape(t.Table.id, name), r.writesByName(t))
+	if v.shape != r.columns[c].shape {
 		return r.withValue(c, v)
 	}
 	return c
@@ -121,9 +122,10 @@ func (r *resolver) positionalStructs(t *Target, column string, s *shape) (paths 
 	if definesTypes(t) || t.Table.Kind != BaseTable || r.writesByName(t) || r.storedShape(t.Table.id, column) != nil {
 		return nil
 	}
+	isNamed := func(f shapeField) bool { return f.isAssigned && !f.unnamed }
 	var visit func(path string, s *shape)
 	visit = func(path string, s *shape) {
-		if !s.isStruct() || !slices.ContainsFunc(s.fields, func(f shapeField) bool { return f.isAssigned && !f.unnamed }) {
+		if !s.isStruct() || !slices.ContainsFunc(s.fields, isNamed) {
 			return
 		}
 		paths = append(paths, path)

@@ -52,11 +52,15 @@ func OfFields(job graph.ID, c *graph.Content) (leads []Lead) {
 	return leads
 }
 
-// limitToField makes a lead that of an entry of a tag. It returns false if the entry is about none of the columns.
+// limitToField makes a lead that of an entry of a tag. It returns false if the columns give no reason for it.
 func (l *Lead) limitToField(entry string, columns []graph.ColumnLineage) bool {
 	if from, to, isRemoved := strings.Cut(entry, mention.RemovedArrow); isRemoved {
 		for _, c := range columns {
 			for _, s := range c.Inputs {
+				shows := s.Kinds&graph.DirectKinds != 0 && !s.Masking
+				if shows && strings.EqualFold(to, c.Column) && strings.EqualFold(from, s.Name.Column) {
+					return false // the new value is computed from the old one
+				}
 				if fieldpath.Within(to, c.Column) && fieldpath.Within(from, s.Name.Column) {
 					l.Reads = append(l.Reads, s.Name.DataStore().ID())
 				}
@@ -89,7 +93,8 @@ func fieldOf(outer, path string) string {
 
 func (f *fieldFault) remedy() string {
 	if f.Removed != "" {
-		return "Disregard what the answer reaches only through the old value of that field, or let the job list the fields that it keeps."
+		return "Disregard what the answer reaches only through the old value of that field, " +
+			"or let the job list the fields that it keeps."
 	}
 	return "Add the schema of the table that it writes, from DDL or its database."
 }
@@ -161,7 +166,9 @@ func (f *finder) confirmFields(ctx context.Context, listed map[graph.ID][]graph.
 }
 
 // followsRemoved reports whether the answer follows a removed field from one of some data stores into that of a hit.
-func (f *finder) followsRemoved(ctx context.Context, s scopeFields, h fieldHit, sources []graph.ID) (found bool, _ error) {
+func (f *finder) followsRemoved(
+	ctx context.Context, s scopeFields, h fieldHit, sources []graph.ID,
+) (found bool, _ error) {
 	fault := h.lead.Field
 	var within string // the end of the removed path, below a column of the scope
 	for _, source := range sources {

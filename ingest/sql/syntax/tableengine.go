@@ -2,8 +2,8 @@ package syntax
 
 import "strings"
 
-// engineArguments parses the arguments of ClickHouse's table engines. Distributed(cluster, db, t) and Buffer(db, t, …) read
-// another table.
+// engineArguments parses the arguments of ClickHouse's table engines. Distributed(cluster, db, t) and
+// Buffer(db, t, …) read another table.
 func (p *parser) engineArguments(t *definition) {
 	at := -1
 	switch strings.ToUpper(t.using) {
