@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"headwater/graph"
@@ -153,7 +154,10 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 		}
 		o.names, o.creates = append(o.names, shortName(w.Name.Name)), o.creates || w.Lifecycle == "CREATE"
 		o.spellings = append(o.spellings, shortName(w.Name.Name))
+		// The graph lacks the aliases of a retired report, and that must not become the evidence for its retirement.
+		itself := []graph.ID{table}
 		for _, a := range w.Aliases {
+			itself = append(itself, x.graph.Resolve(a.From), x.graph.Resolve(a.To))
 			o.spellings = append(o.spellings, shortName(a.To.Name))
 		}
 		if !w.RenamedFrom.IsZero() {
@@ -169,7 +173,7 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 				if in.Name.Column != "" {
 					o.kinds[source] |= in.Kinds
 				}
-				if source == table {
+				if slices.Contains(itself, source) {
 					continue // that it reads its own rows says how it updates them, not what they are
 				}
 				o.sources = append(o.sources, source)

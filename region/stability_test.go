@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/google/go-cmp/cmp"
 
+	"headwater/graph"
 	"headwater/internal/doubt"
 )
 
@@ -92,5 +93,27 @@ func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 	r.tell([]string{"20 j1: t3 > t4", "21 j3: t3 > t4"}, 2)
 	if r.doubtsStability() {
 		t.Error("the doubt stays")
+	}
+}
+
+func TestRetirementDoesNotRestOnTheAliasesThatItWithdraws(t *testing.T) {
+	aliased := func(line, from, to string) graph.Delta {
+		d := runOf(line)
+		d.Content.Writes[0].Aliases = []graph.Alias{{From: table(from), To: table(to)}}
+		return d
+	}
+	r := start(t, vfs.NewMem(), "data", reconciling())
+	r.append(aliased("1 old: t1 > t0", "t2", "t0"), aliased("2 old: t1 > t0", "t2", "t0"))
+	r.tell([]string{"4 new: t1 > t0", "7 new: t1 > t0"}, 2)
+	const counts = "t0 is written by old deleted:false"
+	if slices.Contains(r.answers(), counts) {
+		t.Fatal("the old job has no successor")
+	}
+
+	// Now the old job only reads its own output, so nothing shows that the new one does the same.
+	r.append(aliased("3 other: t3 > t2", "t1", "t2"))
+	r.settle()
+	if got := r.answers(); !slices.Contains(got, counts) {
+		t.Errorf("got\n%s", strings.Join(got, "\n"))
 	}
 }
