@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/task"
 	"headwater/internal/columntype"
+	"headwater/internal/mention"
 )
 
 // A Kind says what has changed.
@@ -46,6 +47,10 @@ type Change struct {
 	// Fingerprint identifies the kind and the later state.
 	Fingerprint uint64
 }
+
+// Instant is how close updates of a node are if they follow from one report, as when its SQL is analyzed again. Only
+// the state after the last of them counts.
+const Instant = time.Microsecond
 
 // Harms reports whether the change can alter what existing readers get.
 func (c *Change) Harms() bool { return c.Rows || len(c.Columns) > 0 }
@@ -207,7 +212,8 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 // missingTags returns the tags that others lacks, as text. Those that only describe headwater's analysis do not count.
 func missingTags(tags, others []graph.Tag) (missing []string) {
 	for _, t := range tags {
-		if slices.Contains(others, t) || t.Name == task.IncompleteTag || t.Name == derive.TimedOutTag {
+		isOwn := t.Name == task.IncompleteTag || t.Name == derive.TimedOutTag || t.Name == mention.UnresolvedTag
+		if isOwn || slices.Contains(others, t) {
 			continue
 		}
 		text := t.Name

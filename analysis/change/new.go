@@ -55,7 +55,7 @@ func FindInNew(ctx context.Context, reader view.Reader, now view.View, nodes []*
 		}
 		if first < n.Updated && err == nil {
 			var found []Change
-			found, gaps, err = Find(ctx, reader, now, updated[i:i+1], time.Unix(0, first))
+			found, gaps, err = Find(ctx, reader, now, updated[i:i+1], time.Unix(0, first).Add(Instant))
 			changes = append(changes, found...)
 		}
 	}

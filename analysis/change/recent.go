@@ -54,7 +54,7 @@ func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int6
 	if err != nil || was.node == nil || len(was.versions) == 0 {
 		return u, gaps, err
 	}
-	now, more, err := stateAt(ctx, reader, id, at)
+	now, more, err := stateAt(ctx, reader, id, at+int64(Instant))
 	if gaps = append(gaps, more...); err != nil || now.node == nil {
 		return update{matters: true}, gaps, err
 	}

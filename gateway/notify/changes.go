@@ -114,7 +114,7 @@ func (e *detection) changesOf(ctx context.Context, rule string, u nodeUpdate) (*
 		}
 		return errors.Join(err, v.Close())
 	}
-	err := read(at, func(v view.View, n *view.Node) error {
+	err := read(at.Add(change.Instant), func(v view.View, n *view.Node) error {
 		changes, more, err := change.Find(ctx, e.Reader, v, []*view.Node{n}, at.Add(-1))
 		for _, found := range changes {
 			if found.Echo {
@@ -137,6 +137,9 @@ func (e *detection) changesOf(ctx context.Context, rule string, u nodeUpdate) (*
 	}
 	if e.note(rule, false, gaps); err != nil || len(gaps) > 0 {
 		return &updateChanges{}, err
+	}
+	if u.time-c.before.time <= int64(change.Instant) { // it counts as a part of that update
+		c.facts = nil
 	}
 	// SQL and schemas matter most, so they lead the message.
 	slices.SortFunc(c.facts, func(a, b Fact) int {
