@@ -22,7 +22,7 @@ func (n *Node) openReconciler() (err error) {
 		ApplyRules: n.applyRules,
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,
-		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs, Region: n.options.Region,
+		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs, Region: n.options.Region, Analyzer: n.analyzer(),
 	}
 	o.StabilityChanged = func(job graph.ID) { n.leads.jobs.invalidate([]graph.ID{job}, nil) }
 	for _, r := range n.options.Renamings {

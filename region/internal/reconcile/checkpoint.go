@@ -28,6 +28,8 @@ type checkpoint struct {
 	// position, such as a standby's that was behind, may lack some of them.
 	Applied  uint64 `json:"applied"`
 	Timeline uint32 `json:"timeline"`
+	// Analysis is what had been derived again by Applied.
+	Analysis analysis `json:"analysis"`
 }
 
 // resume reads the checkpoint, and schedules the recovery unless nothing was pending.
@@ -41,10 +43,14 @@ func (r *Reconciler) resume() error {
 	// A checkpoint that can't be used only costs time.
 	last := r.logEnd()
 	var c checkpoint
-	if json.Unmarshal(stored, &c) == nil && c.Version == rulesVersion && c.Applied <= last &&
+	if json.Unmarshal(stored, &c) == nil && c.Applied <= last &&
 		l.Check(graph.LogPosition{Offset: c.Applied, Timeline: c.Timeline}) == nil {
-		r.saved = c
+		r.saved.Analysis = c.Analysis
+		if c.Version == rulesVersion {
+			r.saved = c
+		}
 	}
+	r.resumeAnalysis()
 	r.resumed = r.saved
 	if r.saved.Settled != last || r.applied != last {
 		r.replayEnd = last
@@ -68,6 +74,7 @@ func (r *Reconciler) Checkpoint(stopping bool, saveOthers func() error) (trimmab
 	r.mu.Lock()
 	saved := r.saved
 	next := checkpoint{Version: rulesVersion, Settled: max(saved.Settled, r.settled), Applied: r.applied}
+	next.Analysis = r.analysis
 	_, recovering := r.recovery.pending[everything]
 	recovering = recovering || len(r.recovery.examining) > 0
 
@@ -79,7 +86,7 @@ func (r *Reconciler) Checkpoint(stopping bool, saveOthers func() error) (trimmab
 		return 0, err
 	}
 	hasMoved := next.Settled != saved.Settled || next.Applied != saved.Applied
-	if hasMoved && !recovering && (stopping || !isIdle) {
+	if !recovering && (hasMoved && (stopping || !isIdle) || next.Analysis != saved.Analysis) {
 		next.Timeline = r.options.Log.Position(next.Applied).Timeline
 		encoded, _ := json.Marshal(next) // it has only numbers
 		if err := r.options.Log.SetMeta(checkpointKey, encoded); err != nil {

@@ -13,6 +13,7 @@
 //	lifetimes   tells apart the tables that have had one name           lifetimes.go
 //	removals    keeps the flows hidden that editors have removed        removals.go
 //	activity    marks the jobs that no longer run                       activity.go
+//	analysis    derives stored SQL again after an upgrade               analysis.go
 //
 // Every piece of pending work has a cause: the offset of the earliest event from outside that it may follow from. So
 // have the entries that the region appends itself, which are called follow-ups: conclusions, and requests to derive
@@ -80,7 +81,8 @@ type Options struct {
 	// Replaces enables the stage of lifetimes.
 	Replaces lifetime.Replaces
 	// Derives is set if lineage is derived from SQL.
-	Derives bool
+	Derives  bool
+	Analyzer Analyzer
 	// Retention is how long removals that have ended are kept. A negative one is for ever.
 	Retention time.Duration
 }
@@ -156,6 +158,7 @@ type Reconciler struct {
 	stopped   bool
 	followUps followUps
 	saved     checkpoint
+	analysis  analysis
 	// lastEffect is the position of the last batch that has changed a row.
 	lastEffect uint64
 	// defined is doubt.Backlog.Defined.

@@ -1,0 +1,51 @@
+package region
+
+import (
+	"slices"
+	"time"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/region/internal/reconcile"
+)
+
+// analyzerVersion is raised for each release that may derive other lineage from the same SQL and schemas. Regions then
+// derive their stored SQL again.
+const analyzerVersion = 1
+
+// analyzer returns reconcile.Options.Analyzer.
+func (n *Node) analyzer() reconcile.Analyzer {
+	if n.options.Derive == nil {
+		return reconcile.Analyzer{}
+	}
+	return reconcile.Analyzer{Version: analyzerVersion, Since: n.analyzedSince}
+}
+
+// analyzedSince implements reconcile.Analyzer.Since. The whole history is derived again, because a difference between
+// two analyzers would otherwise look like a change of the job.
+func (n *Node) analyzedSince(c *plan.Contribution, all []*plan.Contribution) (int64, error) {
+	if _, isDerived := graph.SourceOrigin(c.Record.Origin); isDerived {
+		return 0, nil
+	}
+	contents, err := c.Contents()
+	if err != nil || !slices.ContainsFunc(contents, func(c *graph.Content) bool { return c.SQL != "" }) {
+		return 0, err
+	}
+
+	// A frozen star would get columns that its table did not have then.
+	reported, err := c.PeriodAt(plan.Forever)
+	if err != nil {
+		return 0, err
+	}
+	for _, other := range all {
+		if other.Record.Origin != graph.DerivedOrigin(c.Record.Origin) {
+			continue
+		}
+		derived, err := other.PeriodAt(plan.Forever)
+		if err != nil || n.outlivesSchemas(c, &reported, &derived, time.Now().UnixNano()) {
+			return 0, err
+		}
+	}
+	first, _, err := c.Changed()
+	return first, err
+}

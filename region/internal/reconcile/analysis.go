@@ -1,0 +1,125 @@
+package reconcile
+
+import (
+	"context"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// An Analyzer is what derives lineage from SQL. If the checkpoint has another version, all stored SQL is derived again.
+type Analyzer struct {
+	Version int
+	// Since returns from which time on one of a subject's contributions is to be derived again, or 0 if not at all.
+	Since func(c *plan.Contribution, all []*plan.Contribution) (int64, error)
+}
+
+// An analysis says how far stored SQL has been derived by a version of the analyzer: up to the subject After, in the
+// order of IDs, or all of it.
+type analysis struct {
+	Version int      `json:"version"`
+	After   graph.ID `json:"after,omitzero"`
+	Done    bool     `json:"done"`
+}
+
+const (
+	// analyzedSubjects is how many subjects a pass reads, before the other stages get their turn.
+	analyzedSubjects = 256
+	// analyzedRuns is about how many runs one entry of the log derives again. Applying it can't pause for queries.
+	analyzedRuns = 64
+)
+
+// resumeAnalysis adds the last stage, unless the analyzer has derived all stored SQL.
+func (r *Reconciler) resumeAnalysis() {
+	version := r.options.Analyzer.Version
+	if r.logEnd() == 0 {
+		r.saved.Analysis = analysis{Version: version, Done: true}
+	}
+	r.analysis = r.saved.Analysis
+	if r.options.Analyzer.Since == nil || r.analysis.Version == version && r.analysis.Done {
+		return
+	}
+	if r.analysis.Version != version {
+		r.analysis = analysis{Version: version}
+	}
+
+	// Another analysis may connect a job to any table, so all answers are pending.
+	r.options.Logger.Info("analyzing stored SQL again; until then, answers have the doubt PENDING")
+	s := r.addStage(&stage{doing: "analyzing stored SQL again", examine: r.analyzeAgain})
+	r.mark(s, item{id: everything}, unknownCause)
+}
+
+// analyzeAgain implements stage.examine. It has the SQL of the next subjects derived again.
+func (r *Reconciler) analyzeAgain(ctx context.Context, b *batch) error {
+	yield := r.options.Pace(func() bool { return r.waiters.Load() == 0 })
+	next := r.analysis // only this goroutine changes it
+	next.Done = true
+	var subjects []graph.ID
+	for record, err := range r.options.Store.Contributions(ctx, graph.Key{Subject: next.After}) {
+		if err != nil {
+			return err
+		}
+		if len(subjects) == analyzedSubjects {
+			next.Done = false
+			break
+		}
+		if id := record.Subject.ID(); id != next.After {
+			subjects, next.After = append(subjects, id), id
+		}
+	}
+
+	entries, err := r.analysisTasks(ctx, subjects, yield)
+	if err != nil {
+		return err
+	}
+	for _, tasks := range entries {
+		if err := b.conclude(ctx, tasks, nil); err != nil {
+			return err
+		}
+		yield(ctx)
+	}
+
+	r.mu.Lock()
+	r.analysis = next
+	r.mu.Unlock()
+	if !next.Done {
+		b.again(item{id: everything})
+	}
+	return nil
+}
+
+// analysisTasks returns the tasks graph.Rederive for the SQL of some subjects, divided into entries of the log.
+func (r *Reconciler) analysisTasks(
+	ctx context.Context, subjects []graph.ID, yield func(context.Context),
+) (entries [][]graph.Delta, err error) {
+	runs := 0
+	add := func(record *plan.Record, since int64) {
+		if len(entries) == 0 || runs >= analyzedRuns {
+			entries, runs = append(entries, nil), 0
+		}
+		task := graph.Delta{Task: graph.Rederive, Subject: record.Subject, Origin: record.Origin, Time: since}
+		entries[len(entries)-1] = append(entries[len(entries)-1], task)
+		runs += len(record.Runs)
+	}
+	err = r.read(ctx, func(v view.View) error {
+		for _, subject := range subjects {
+			all, err := view.StoredContributions(ctx, v, subject)
+			if err != nil && !IsDamaged(err) {
+				return err
+			}
+			for _, c := range all {
+				since, err := r.options.Analyzer.Since(c, all)
+				if err != nil && !IsDamaged(err) {
+					return err
+				}
+				if since != 0 {
+					add(&c.Record, since)
+				}
+			}
+			yield(ctx)
+		}
+		return ctx.Err()
+	})
+	return entries, err
+}
