@@ -102,7 +102,12 @@ func (s *Source) ImpliedColumn() string {
 	if !s.ImpliesColumn {
 		return ""
 	}
-	column, _, _ := strings.Cut(s.Name.Column, ".")
+	return OutermostColumn(s.Name.Column)
+}
+
+// OutermostColumn returns the first segment of a dotted path.
+func OutermostColumn(path string) string {
+	column, _, _ := strings.Cut(path, ".")
 	return column
 }
 

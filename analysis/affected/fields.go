@@ -5,8 +5,8 @@ package affected
 
 import (
 	"context"
-	"regexp"
 	"slices"
+	"sync"
 
 	"headwater/analysis/script"
 	"headwater/graph"
@@ -42,28 +42,19 @@ func splitOuterUses(uses []link, altered map[graph.ID][]alteration) (own, ofOute
 // findFieldName returns a failure if a script has a flow from an altered field, and selects it with a dot. To look up a
 // key that JSON or a map lacks is no error.
 func findFieldName(code *script.Script, altered []alteration, uses []link) finding {
+	selectors := sync.OnceValue(func() fieldpath.Selectors { return fieldpath.SelectorsIn(code.Text) })
 	for _, l := range uses {
 		a, ok := alteredField(l, altered)
 		if !ok {
 			continue
 		}
-		name := regexp.QuoteMeta(lastPart(a.column))
-		selector, err := regexp.Compile(`(?i)` + noSelector + `|(\.\s*["\x60]?` + name + `)(?:[^\pL\pN_]|$)`)
-		if err != nil { // the name is not UTF-8
-			continue
-		}
-		for _, at := range selector.FindAllStringSubmatchIndex(code.Text, -1) {
-			if at[2] >= 0 {
-				where := excerpt(code, syntax.Span{Start: int32(at[2]), End: int32(at[3])})
-				return fails(a, NamesColumn, "names %t#"+a.column+" in "+where, "")
-			}
+		if start, end, ok := selectors().Find(a.column); ok {
+			where := excerpt(code, syntax.Span{Start: int32(start), End: int32(end)})
+			return fails(a, NamesColumn, "names %t#"+a.column+" in "+where, "")
 		}
 	}
 	return finding{}
 }
-
-// noSelector matches the dots that select no field of a struct: in comments, strings and the paths of JSON.
-const noSelector = `--.*|/\*(?s:.*?)\*/|'(?:\\.|[^'\\])*'|"\$[^"]*"|:[\w.\[\]]+`
 
 // inspectFields returns what altered fields do to a task that does not fail. A copy of their column takes the
 // alteration over, and anything else that is computed from them changes.

@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"headwater/graph"
 )
@@ -211,7 +210,7 @@ func (d *deriver) removedOuter(from, to graph.ID, fromPath, toPath string) bool 
 		return false
 	}
 	outermost := func(id graph.ID, path string) graph.ID {
-		if column, _, isField := strings.Cut(path, "."); isField {
+		if column := graph.OutermostColumn(path); column != path {
 			return id.Column(column)
 		}
 		return id

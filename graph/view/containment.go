@@ -267,7 +267,12 @@ func (c *Containment) appendFlow(flows []Flow, r relative, f Flow, wanted graph.
 	if f.Kinds != 0 && f.Kinds&wanted == 0 {
 		return flows
 	}
-	if !r.isCarriedBy(&f) || c.pathOf(f.To) == "" {
+	var field fieldpath.Arrival
+	if to := c.stores[f.To.Base()]; to != nil && r.outer != "" && f.To.IsColumn() {
+		stored := fieldpath.Flow{From: r.outer, To: c.pathOf(f.To), KeepsFields: f.Kinds.KeepsFields()}
+		field = to.carrier.Follow(r.path, stored)
+	}
+	if field.Path == "" {
 		return append(flows, f)
 	}
 
@@ -281,9 +286,8 @@ func (c *Containment) appendFlow(flows []Flow, r relative, f Flow, wanted graph.
 	if f.Kinds&wanted == 0 {
 		return flows
 	}
-	path, exact := c.stores[f.To.Base()].carrier.Carry(r.path, r.outer, c.pathOf(f.To))
-	f.To, f.Coarse = f.To.Column(path), !exact
-	c.remember(f.To, path)
+	f.To, f.Coarse = f.To.Column(field.Path), !field.Exact
+	c.remember(f.To, field.Path)
 	return append(flows, f)
 }
 

@@ -49,11 +49,9 @@ func Parents(columns []graph.Field) []int {
 	parents, at := make([]int, len(columns)), indexByPath(columns)
 	for i, c := range columns {
 		parents[i] = -1
-		path := strings.ToLower(c.Path)
-		for end := strings.LastIndexByte(path, '.'); end > 0; end = strings.LastIndexByte(path[:end], '.') {
-			if parent, ok := at[path[:end]]; ok {
+		for outer := range fieldpath.Outers(strings.ToLower(c.Path)) {
+			if parent, ok := at[outer]; ok {
 				parents[i] = parent
-				break
 			}
 		}
 	}

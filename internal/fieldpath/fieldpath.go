@@ -57,6 +57,27 @@ func Outers(path string) iter.Seq[string] {
 // ends although jobs pack a value into itself. The zero value is ready for use.
 type Carrier struct{ grown map[string]bool }
 
+// A Flow leads from the column From to the column To, which is empty if that is unknown or a whole data store.
+type Flow struct {
+	From, To    string
+	KeepsFields bool
+}
+
+// An Arrival is the field at which a flow puts a path. Path is empty if it affects the flow's whole target instead.
+type Arrival struct {
+	Path string
+	// Exact is set if the field has nothing but the values of that path.
+	Exact bool
+}
+
+// Follow returns where a path within f.From arrives. Walks and tags both follow this rule.
+func (c *Carrier) Follow(path string, f Flow) (a Arrival) {
+	if f.KeepsFields && f.To != "" {
+		a.Path, a.Exact = c.Carry(path, f.From, f.To)
+	}
+	return a
+}
+
 // Carry returns where a path within from arrives if from is copied to to. At a limit it returns a path that contains
 // the right one, and false.
 func (c *Carrier) Carry(path, from, to string) (arrives string, exact bool) {
