@@ -32,7 +32,7 @@ func (x *Index) ImpliedFields(store graph.ID) (fields []graph.Field) {
 // addField records the path of a field, unless its data store has it.
 func (p *propagation) addField(id graph.ID, path string) {
 	if s := p.stores[id.Base()]; s.pathOf(id) == "" {
-		s.paths[id], p.index.fields[id] = strings.ToLower(path), path
+		s.paths[id], p.index.fields[id] = path, path
 	}
 }
 
@@ -90,8 +90,7 @@ func (p *propagation) passOnNested(a *arrival, s *store) {
 		return
 	}
 	own := columntype.Path(s.pathOf(a.node))
-	column, _, _ := strings.Cut(own, ".")
-	for _, other := range s.columnsFrom(column) {
+	for _, other := range s.columnsFrom(graph.OutermostColumn(own)) {
 		switch {
 		case !fieldpath.Overlap(other.path, own) || other.id == a.node || s.declared[place{other.id, a.Name}]:
 		case len(other.path) >= len(own):
@@ -107,12 +106,11 @@ func (p *propagation) passOnNested(a *arrival, s *store) {
 // carry returns what a flow from a column means for a path within that.
 func (p *propagation) carry(f flow, path, column string) flow {
 	to := p.stores[f.to.Base()]
-	target := to.pathOf(f.to)
-	f.keepsFields = f.keepsFields && target != ""
-	if f.keepsFields {
-		target, f.keepsFields = to.carrier.Carry(path, column, target)
-		f.to = f.to.Column(target)
-		p.addField(f.to, target)
+	field := to.carrier.Follow(path, fieldpath.Flow{From: column, To: to.pathOf(f.to), KeepsFields: f.keepsFields})
+	f.keepsFields = field.Exact
+	if field.Path != "" {
+		f.to = f.to.Column(field.Path)
+		p.addField(f.to, field.Path)
 	}
 	return f
 }

@@ -1,10 +1,14 @@
 package tags
 
 import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"headwater/graph"
+	"headwater/graph/view"
 )
 
 func TestTagsFollowFields(t *testing.T) {
@@ -40,5 +44,48 @@ func TestTagsFollowFields(t *testing.T) {
 		if strings.Join(got, " ") != want {
 			t.Errorf("a tag on %s reaches %s, want %s", tagged, got, want)
 		}
+	}
+}
+
+func TestTagsReachWhatTheWalkReaches(t *testing.T) {
+	paths := strings.Fields("a a.x a.y a.x.z b b.x b.x.z")
+	kinds := []graph.Kinds{graph.Identity, graph.Identity, graph.Transformation, graph.Filter}
+	for seed := range uint64(40) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 64))
+			column := func(i int) graph.Name { return table(fmt.Sprint(i)).Of(paths[random.IntN(len(paths))]) }
+			root := column(0)
+			deltas := []graph.Delta{described(root.Name, []graph.Tag{{Name: "pii", Column: root.Column}}, paths...)}
+			for i := range 30 {
+				from, to := column(i%5), column(i%5+1)
+				source := graph.Source{Name: from, Kinds: kinds[random.IntN(len(kinds))], KeepsFields: i%7 == 0}
+				d := copies(fmt.Sprint(i), "", to.Name)
+				d.Content.Writes[0].Lineage.Columns[0] = graph.ColumnLineage{
+					Column: to.Column, Inputs: []graph.Source{source},
+				}
+				deltas = append(deltas, d)
+			}
+
+			v, walked := viewOf(t, deltas...), map[graph.ID]bool{root.ID(): true}
+			q := view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Downstream, Kinds: graph.DirectKinds, Fields: true}
+			for queue := []graph.ID{root.ID()}; len(queue) > 0; queue = queue[1:] {
+				_, err := v.Flows(t.Context(), queue[:1:1], q, func(flows []view.Flow) error {
+					for _, f := range flows {
+						walked[f.To], queue = true, append(queue, f.To)
+					}
+					return nil
+				})
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+			tagged := map[graph.ID]bool{}
+			for id := range propagated(t, MaxMarks, deltas...).All() {
+				tagged[id] = true
+			}
+			if !maps.Equal(tagged, walked) {
+				t.Errorf("the %d tagged columns are not the %d of the walk", len(tagged), len(walked))
+			}
+		})
 	}
 }

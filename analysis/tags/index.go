@@ -96,6 +96,9 @@ type Index struct {
 	columns map[graph.ID][]graph.ID
 	// fields has the paths of the implied fields that tags have reached.
 	fields map[graph.ID]string
+	// names has the data stores and processes of the nodes with marks, and paths their columns.
+	names map[graph.ID]graph.Name
+	paths map[graph.ID]string
 	// outers has the columns that contain each field with marks, the outermost first.
 	outers map[graph.ID][]graph.ID
 	// inflows has, for each first tag that also certainly flows in, one of the nodes from which it does.

@@ -85,6 +85,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 	if err := p.spread(ctx, first, q.Previous, func(tag string) bool { return !isRestricted(tag) }); err != nil {
 		return nil, err
 	}
+	p.keepNames(q.Previous)
 	x.finish()
 	return x, nil
 }
@@ -253,7 +254,7 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		if own := p.index.Find(f.to, a.Name); own != nil && !own.Propagated() && !next.Possible && p.index.inflows[at].IsZero() {
 			p.index.inflows[at] = a.node
 		}
-		if from.region != to.region && from.region != "" && to.region != "" {
+		if from.name.Region != to.name.Region && from.name.Region != "" && to.name.Region != "" {
 			p.index.Crossings = append(p.index.Crossings, Crossing{a.Name, a.node, f.to, next.Possible})
 		}
 	}

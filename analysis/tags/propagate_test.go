@@ -38,19 +38,24 @@ func copies(job, from, to string) graph.Delta {
 	return graph.Delta{Subject: process(job), Origin: "test", Time: 1, Content: graph.Content{Writes: []graph.Dataset{written}}}
 }
 
-// propagated returns the index of a graph in which pii is restricted.
-func propagated(t *testing.T, limit int, deltas ...graph.Delta) *Index {
+func viewOf(t *testing.T, deltas ...graph.Delta) view.View {
 	store, err := pebble.Open("graph", pebble.Options{Region: "eu", FS: vfs.NewMem(), Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer store.Close()
+	t.Cleanup(func() { store.Close() })
 	graphtest.Feed(t, store, deltas...)
 	v, err := store.View(t.Context(), view.At{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer v.Close()
+	t.Cleanup(func() { v.Close() })
+	return v
+}
+
+// propagated returns the index of a graph in which pii is restricted.
+func propagated(t *testing.T, limit int, deltas ...graph.Delta) *Index {
+	v := viewOf(t, deltas...)
 	q := Query{Config: &Config{Definitions: map[string]Definition{"pii": {}, "gold": {}}}, Restricted: []string{"pii"}}
 	for _, d := range deltas {
 		q.Roots = append(q.Roots, d.Subject.ID())

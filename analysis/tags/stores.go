@@ -17,14 +17,14 @@ const batchSize = 2000
 
 // A store is what propagation knows of a data store, or of a process with first tags.
 type store struct {
-	region string
+	name graph.Name
 	// spellings are its name and those of its aliases, without namespaces.
 	spellings []string
 	// names are the IDs under which contributions may report it.
 	names []graph.ID
 	// declared is what declaredTags returns.
 	declared map[place]bool
-	// columns are those of the node, and nested is set if some are fields of others. paths is set by pathOf.
+	// columns are those of the node, and nested is set if some are fields of others. paths is set by spellingOf.
 	columns []graph.Field
 	nested  bool
 	paths   map[graph.ID]string
@@ -53,11 +53,14 @@ func (s *store) excepts(at place) bool {
 }
 
 // pathOf returns the path of a column in lower case, or "" if the data store has no such column.
-func (s *store) pathOf(column graph.ID) string {
+func (s *store) pathOf(column graph.ID) string { return strings.ToLower(s.spellingOf(column)) }
+
+// spellingOf is pathOf in the case that was reported.
+func (s *store) spellingOf(column graph.ID) string {
 	if s.paths == nil {
 		s.paths = make(map[graph.ID]string, len(s.columns))
 		for _, f := range s.columns {
-			s.paths[column.Column(f.Path)] = strings.ToLower(f.Path)
+			s.paths[column.Column(f.Path)] = f.Path
 		}
 	}
 	return s.paths[column]
@@ -77,8 +80,7 @@ type flow struct {
 
 // mayCarry reports whether a flow with SQL may carry the values of a column.
 func (f *flow) mayCarry(path string) bool {
-	outermost, _, _ := strings.Cut(path, ".")
-	return strings.Contains(f.sql, outermost)
+	return strings.Contains(f.sql, graph.OutermostColumn(path))
 }
 
 // carriesValues reports whether a flow of some kinds may carry values. Flows of unknown kind do.
@@ -111,7 +113,7 @@ func (p *propagation) load(ctx context.Context, ids []graph.ID, each func(*view.
 }
 
 func newStore(n *view.Node) *store {
-	s := &store{region: n.Name.Region, names: []graph.ID{n.ID}, declared: declaredTags(n)}
+	s := &store{name: n.Name, names: []graph.ID{n.ID}, declared: declaredTags(n)}
 	s.spellings = []string{n.Name.Name}
 	for _, alias := range n.Aliases {
 		s.names, s.spellings = append(s.names, alias.ID()), append(s.spellings, alias.Name)

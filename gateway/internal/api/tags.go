@@ -188,6 +188,19 @@ func (s *session) definedTag(ctx context.Context, tag *string) (string, error) {
 	return name, nil
 }
 
+// nameMissing gives the nodes whose region is missing the names that an index of tags has. A restricted reader gets
+// none, since the policy can't examine these nodes.
+func (l *nodeList) nameMissing(x *tags.Index) {
+	if l.idsOnly || l.view.restricted != nil {
+		return
+	}
+	for _, id := range l.ids {
+		if name, ok := x.Name(id); ok && l.nodes.get(id) == nil {
+			l.nodes.put(&view.Node{ID: id, Name: name, Column: &graph.Field{Path: name.Column}})
+		}
+	}
+}
+
 // Tagged implements the GraphQL field Query.tagged.
 func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int, after *string) (*Tagged, error) {
 	if _, err := checkFirst(&first, 0); err != nil {
@@ -246,6 +259,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 	if err := a.load(ctx, ids, []string{"places", "node"}, []string{"places", "path"}); err != nil {
 		return nil, fmt.Errorf("tagged nodes: %w", err)
 	}
+	a.nodes.nameMissing(x)
 	for i, p := range places {
 		answer.Places = append(answer.Places, &TaggedNode{
 			Node: a.nodes.typed(p.shown), Tag: newTag(a.view, x, p.node, p.Mark), Path: a.nodes.allTyped(ids[ends[i]:ends[i+1]]),
