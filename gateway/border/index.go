@@ -63,6 +63,8 @@ type content struct {
 	sources map[graph.ID][]graph.ID // the reverse of targets, sorted
 	regions map[graph.ID]string     // of all ids here, but of global tables
 	names   map[graph.ID]graph.Name // of the ids in sources and members
+	// remoteTargets has the target of each remote name, in the order of their arrival.
+	remoteTargets []graph.ID
 	// holders has the results of Holders. hasHolders spares readers the lock while there are none.
 	holders    map[graph.ID][]string
 	hasHolders atomic.Bool
@@ -180,6 +182,9 @@ func (x *Index) Add(names ...graph.Name) {
 		if _, ok := x.targets[id]; !ok {
 			x.targets[id] = to
 			x.regions[id] = n.Region
+			if remote.Is(n.Namespace) {
+				x.remoteTargets = append(x.remoteTargets, to)
+			}
 			if target.Region != "" {
 				x.regions[to] = target.Region
 			}
@@ -213,6 +218,13 @@ func (x *Index) Sources(id graph.ID) []graph.ID {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	return x.sources[id]
+}
+
+// RemoteTargets returns the names that other regions refer to by remote names, sorted.
+func (x *Index) RemoteTargets() []graph.ID {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return graph.SortedSet(slices.Clone(x.remoteTargets))
 }
 
 // Region returns the region of a name on the border; false for all others.

@@ -11,12 +11,19 @@ import (
 )
 
 // Overview implements view.View. A container belongs to the region that the catalog says for its data stores. Aliases of
-// single data stores are not applied, but global tables are.
+// single data stores are not applied, except for those of remote names. Global tables are.
 func (v *federatedView) Overview(ctx context.Context) (*view.Overview, error) {
 	v.markUntracked()
+	aliases, missing, err := v.findRemoteAliases(ctx)
+	if err != nil {
+		return nil, err
+	}
 	found := make([]*view.Overview, len(v.regions))
 	ask := func(ctx context.Context, r *region, opened walk.PartialWalker) error {
 		o, err := opened.Overview(ctx)
+		if err == nil {
+			o, err = aliases.without(ctx, r, opened, o)
+		}
 		if err != nil {
 			return err
 		}
@@ -36,60 +43,30 @@ func (v *federatedView) Overview(ctx context.Context) (*view.Overview, error) {
 			merged.add(o, v.containerOf)
 		}
 	}
-	more, err := v.addGlobalTables(ctx, &merged)
+	joined, err := aliases.flows(ctx, v)
 	if err != nil {
 		return nil, err
 	}
+	global, err := v.globalFlows(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, more := range [...]countedFlows{joined, global} {
+		merged.addFlows(more, 1)
+		gaps = mergeGaps(gaps, more.gaps)
+	}
 	o := merged.Overview(merged.flows)
-	o.Gaps = v.withCommonGaps(mergeGaps(gaps, more))
+	o.Gaps = v.withCommonGaps(mergeGaps(gaps, missing))
 	return o, nil
 }
 
-// addGlobalTables adds the flows of tasks that read or write global tables: they are flows of the members.
-func (v *federatedView) addGlobalTables(ctx context.Context, m *overviewMerger) ([]view.Gap, error) {
+// globalFlows counts the flows of tasks that read or write global tables: they are flows of the members.
+func (v *federatedView) globalFlows(ctx context.Context) (countedFlows, error) {
 	var members []graph.ID
-	isMember := map[graph.ID]bool{}
 	for id := range v.index.Members() {
-		members, isMember[id] = append(members, id), true
+		members = append(members, id)
 	}
-	if len(members) == 0 {
-		return nil, nil
-	}
-	flows := map[[2]graph.ID]int{}
-	down, err := view.TableFlows(ctx, v, members, graph.Downstream, func(f view.Flow) {
-		if !f.Via.IsZero() {
-			flows[[2]graph.ID{f.From, f.To}]++
-		}
-	})
-	if err != nil {
-		return nil, err
-	}
-	up, err := view.TableFlows(ctx, v, members, graph.Upstream, func(f view.Flow) {
-		if !f.Via.IsZero() && !isMember[f.To] {
-			flows[[2]graph.ID{f.To, f.From}]++
-		}
-	})
-	if err != nil {
-		return nil, err
-	}
-	var ids []graph.ID
-	for ends := range flows {
-		ids = append(ids, ends[:]...)
-	}
-	slices.SortFunc(ids, graph.ID.Compare)
-	containers := map[graph.ID]int{}
-	gaps, err := v.Nodes(ctx, slices.Compact(ids), view.WantBrief, func(n view.Node) error {
-		containers[n.ID] = m.Number(view.Container{Region: n.Name.Region, Namespace: n.Name.Namespace, Path: view.ContainerPath(n.Name)})
-		return nil
-	})
-	for ends, n := range flows {
-		from, ok := containers[ends[0]]
-		to, ok2 := containers[ends[1]]
-		if ok && ok2 {
-			m.flows[[2]int{from, to}] += n
-		}
-	}
-	return mergeGaps(mergeGaps(down, up), gaps), err
+	return flowsAround(ctx, v, members, func(f view.Flow) bool { return !f.Via.IsZero() })
 }
 
 // containerOf returns the container that the data stores of a region's container belong to by the catalog.
@@ -106,7 +83,7 @@ type overviewMerger struct {
 }
 
 // add adds the overview of a region. Several regions may report the same data stores of a container, so its number is
-// the largest that one of them reports. Names of global tables are left to addGlobalTables.
+// the largest that one of them reports. Names of global tables are left to globalFlows.
 func (m *overviewMerger) add(o *view.Overview, resolve func(view.Container) view.Container) {
 	numbers := make([]int, len(o.Containers))
 	counts := map[int]int{}

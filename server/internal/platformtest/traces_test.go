@@ -91,8 +91,8 @@ var differsWithTraces = regexp.MustCompile(strings.Join([]string{
 	`^Process.reportedBy .*"application"`,
 	// The facets of services and the aliases of endpoints record how regions have met.
 	`^<nil>\..* of query { node\(`, `^DataStore.aliases .*namespace: "(service|kafka|aws)`,
-	// A caller's region has only the client's side of a call: its duration, and the address that it used.
-	`^Traffic\.p\d\d`, `overview`,
+	// A caller's region has only the client's side of a call's duration.
+	`^Traffic\.p\d\d`,
 }, "|"))
 
 // sendTraces sends the spans of libraryTraces in random order, those of each service to a random region.
