@@ -44,7 +44,15 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 				if isSet(f, "why") {
 					return wrongFlags("show does not take --why")
 				}
+				warn, lacksRegion := a.Missing, false
+				a.Missing = func(e *apiclient.Error) {
+					lacksRegion = true
+					warn(e)
+				}
 				r, err := apiclient.JobSources(ctx, a, process(strings.Join(names[:len(names)-1], ""), names[len(names)-1]))
+				if err == nil && r.Answer.ID == "" && lacksRegion {
+					return fmt.Errorf("%s may be in a region that did not answer", strings.Join(names, " "))
+				}
 				if err == nil && r.Answer.ID == "" {
 					return fmt.Errorf("%w: no process is called %s", errNotFound, strings.Join(names, " "))
 				}
