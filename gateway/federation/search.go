@@ -26,7 +26,7 @@ const filteredPage = 1000
 // several regions have is found once, so filling a page may take several rounds.
 func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page view.SearchPage, err error) {
 	if observer := v.observer(); observer != nil {
-		observer.Searched(ctx, q)
+		defer func(asked view.SearchQuery) { observer.Searched(ctx, asked, page) }(q)
 	}
 	after, err := view.ParseRank(q.After)
 	if err != nil {
@@ -35,6 +35,9 @@ func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page vi
 	deadline := regionDeadline(ctx)
 	// The regions do not know the catalog, so that what they find in a region is selected here.
 	regions, wanted := v.regions, q.Region
+	if !q.Ancestor.IsZero() {
+		regions = v.regionsWith(q.Ancestor)
+	}
 	pageSize := q.Limit
 	if q.Region = ""; wanted != "" {
 		q.Limit = max(pageSize, filteredPage)
@@ -76,6 +79,16 @@ func (v *federatedView) Search(ctx context.Context, q view.SearchQuery) (page vi
 			return page, nil
 		}
 	}
+}
+
+// regionsWith returns the regions that have a part of a node. A report names its parent, so no other has its children.
+func (v *federatedView) regionsWith(id graph.ID) []*region {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	parts := v.regionNodes(v.nodeOf(v.entry(id)))
+	return slices.DeleteFunc(slices.Clone(v.regions), func(r *region) bool {
+		return !slices.ContainsFunc(parts, func(n *regionNode) bool { return n.region == r })
+	})
 }
 
 // searchRegions returns the next matches of each region. They are complete up to a rank if there are more, and

@@ -57,7 +57,7 @@ func (v *rowView) descendantsOf(ctx context.Context, ancestor graph.ID) (found [
 		if err != nil {
 			return nil, err
 		}
-		children, _, err := descendants(ctx, v, names, graph.SortedSet(candidates))
+		children, _, err := descendants(ctx, v, names, graph.SortedSet(candidates), nil)
 		if err != nil {
 			return nil, err
 		}

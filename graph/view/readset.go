@@ -33,8 +33,8 @@ type ReadSet struct {
 // A ReadObserver is called for reads whose results can change while a ReadSet stays valid, with the context of the
 // read. It may be called concurrently.
 type ReadObserver interface {
-	// Searched is called for each search.
-	Searched(ctx context.Context, q SearchQuery)
+	// Searched is called after each search.
+	Searched(ctx context.Context, q SearchQuery, found SearchPage)
 	// Observed is called for each node that is read with WantObserved or WantPartitions.
 	Observed(ctx context.Context, n *Node, want Want)
 }
@@ -142,10 +142,10 @@ func (v *trackedView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuer
 }
 
 func (v *trackedView) Search(ctx context.Context, q SearchQuery) (SearchPage, error) {
-	if observer := v.observer(); observer != nil {
-		observer.Searched(ctx, q)
-	}
 	page, err := v.View.Search(ctx, q)
+	if observer := v.observer(); observer != nil {
+		observer.Searched(ctx, q, page)
+	}
 	v.numbers.addIDs(page.IDs...)
 	return page, err
 }

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -8,8 +9,12 @@ import (
 	"headwater/graph/plan"
 )
 
-// maxTaskCandidates is how many processes each search of Tasks examines.
-const maxTaskCandidates = 5000
+const (
+	// maxTaskCandidates is how many processes each search of Tasks examines.
+	maxTaskCandidates = 5000
+	// usualTasks is the length of its first page, which is enough for most parents.
+	usualTasks = 200
+)
 
 // Tasks returns the descendants of a process, such as the tasks of a DAG and the jobs that these start.
 // It returns none for any other node. cut is set if some may be missing because there are too many.
@@ -18,81 +23,79 @@ func Tasks(ctx context.Context, v View, parent *Node) (tasks []graph.ID, cut boo
 		return nil, false, nil, nil
 	}
 
-	// Each region finds the descendants of its own name for the parent. The search by name adds those whose chain of
-	// parents crosses a border.
-	queries := []SearchQuery{{Ancestor: parent.ID}}
-	names, regions := []graph.ID{parent.ID}, []string{parent.Name.Region}
-	for _, alias := range parent.Aliases {
-		names = append(names, alias.ID())
-		if !slices.Contains(regions, alias.Region) {
-			queries, regions = append(queries, SearchQuery{Ancestor: alias.ID()}), append(regions, alias.Region)
-		}
-	}
-
-	// Few jobs that write have children, so their answers should not depend on regions that do not know them.
-	written, gaps, err := Uses(ctx, v, []graph.ID{parent.ID}, graph.Downstream)
-	if err != nil {
-		return nil, false, nil, err
-	}
-	if len(written) > 0 {
-		if found, more, err := hasChildren(ctx, v, parent); err != nil || !found {
-			return nil, false, append(gaps, more...), err
-		}
-	}
-
+	// A search follows the chains of parents within each region. They cross a border at a job that spans regions.
 	var candidates []graph.ID
-	for _, q := range append(queries, SearchQuery{Text: parent.Name.Name}) {
-		if q.Ancestor.IsZero() && len(candidates) == 0 {
-			return nil, false, gaps, nil
+	visited := map[graph.ID]bool{parent.ID: true}
+	for parents := []Node{*parent}; len(parents) > 0; {
+		known := len(candidates)
+		for i := range parents {
+			page, err := searchTasks(ctx, v, &parents[i])
+			if err != nil {
+				return nil, false, nil, err
+			}
+			candidates, cut, gaps = append(candidates, page.IDs...), cut || page.Next != "", append(gaps, page.Gaps...)
 		}
-		q.Processes, q.Limit = true, maxTaskCandidates
-		page, err := v.Search(ctx, q)
+		candidates = graph.SortedSet(candidates)
+		if len(candidates) == known {
+			break
+		}
+
+		// A gateway resolves only those aliases of a job that it has been asked for.
+		nodeOf, spanning := map[graph.ID]graph.ID{}, map[graph.ID]Node{}
+		missing, err := v.Nodes(ctx, append(slices.Clip(candidates), parent.ID), 0, func(n Node) error {
+			for _, alias := range n.Aliases {
+				nodeOf[alias.ID()] = n.ID
+				if alias.Region != n.Name.Region {
+					spanning[n.ID] = n
+				}
+			}
+			return nil
+		})
 		if err != nil {
 			return nil, false, nil, err
 		}
-		candidates, cut, gaps = append(candidates, page.IDs...), cut || page.Next != "", append(gaps, page.Gaps...)
-	}
-	tasks, more, err := descendants(ctx, v, names, graph.SortedSet(candidates))
-	return tasks, cut, append(gaps, more...), err
-}
-
-// hasChildren reports whether a process has children in one of the regions in which it has a name.
-func hasChildren(ctx context.Context, v View, parent *Node) (found bool, gaps []Gap, _ error) {
-	asked := map[string]bool{}
-	for i, name := range append([]graph.Name{parent.Name}, parent.Aliases...) {
-		if asked[name.Region] {
-			continue
-		}
-		asked[name.Region] = true
-		q := SearchQuery{Ancestor: parent.ID, Region: name.Region, Processes: true, Limit: 1}
-		if i > 0 {
-			q.Ancestor = name.ID()
-		}
-		page, err := v.Search(ctx, q)
+		found, more, err := descendants(ctx, v, []graph.ID{parent.ID}, candidates, nodeOf)
 		if err != nil {
-			return false, nil, err
+			return nil, false, nil, err
 		}
-		gaps = append(gaps, page.Gaps...)
-		if len(page.IDs) == 0 {
-			continue
-		}
-
-		// A region of an earlier release ignores Ancestor, so it also finds children of a job that does not exist.
-		name.Name += "\x00"
-		q.Ancestor = name.ID()
-		if page, err = v.Search(ctx, q); err != nil || len(page.IDs) == 0 {
-			return err == nil, gaps, err
+		tasks, gaps, parents = found, slices.Concat(gaps, missing, more), nil
+		for _, id := range tasks {
+			if n, ok := spanning[id]; ok && !visited[id] {
+				visited[id], parents = true, append(parents, n)
+			}
 		}
 	}
-	return false, gaps, nil
+	return tasks, cut, gaps, nil
 }
 
-// descendants returns those of some processes whose chain of parents leads to one of some names.
-func descendants(ctx context.Context, v View, names, among []graph.ID) (found []graph.ID, _ []Gap, _ error) {
+// searchTasks returns the descendants that a process has in its regions, and perhaps other processes.
+func searchTasks(ctx context.Context, v View, parent *Node) (SearchPage, error) {
+	q := SearchQuery{Ancestor: parent.ID, Processes: true, Limit: usualTasks}
+	page, err := v.Search(ctx, q)
+	if err != nil || page.Next == "" {
+		return page, err
+	}
+
+	// A region of an earlier release ignores Ancestor, so it finds the parent too. Only the name narrows its search.
+	q.Text, q.Limit = parent.Name.Name, maxTaskCandidates
+	page, err = v.Search(ctx, q)
+	if err != nil || slices.Contains(page.IDs, parent.ID) {
+		return page, err
+	}
+	q.Text = ""
+	return v.Search(ctx, q)
+}
+
+// descendants returns those of some processes whose chain of parents leads to one of some names. nodeOf has aliases
+// of these processes.
+func descendants(
+	ctx context.Context, v View, names, among []graph.ID, nodeOf map[graph.ID]graph.ID,
+) (found []graph.ID, _ []Gap, _ error) {
 	children := map[graph.ID][]graph.ID{}
 	gaps, err := v.Contributions(ctx, among, func(c plan.Version) error {
 		if c.Content != nil && !c.Content.Parent.IsZero() {
 			id := c.Content.Parent.ID()
+			id = cmp.Or(nodeOf[id], id)
 			children[id] = append(children[id], c.Record.Subject.ID())
 		}
 		return nil

@@ -110,11 +110,11 @@ func (s *session) dependOnRevisions(ctx context.Context, marks map[string]graph.
 }
 
 // Searched implements view.ReadObserver.
-func (t *viewTracker) Searched(ctx context.Context, q view.SearchQuery) {
+func (t *viewTracker) Searched(ctx context.Context, q view.SearchQuery, found view.SearchPage) {
 	if q.Ancestor.IsZero() {
 		t.dependOnMatches(ctx, q.Text, nil)
 	} else if t.session.isTracking() && ctx.Value(descendantsKey{}) == nil {
-		t.session.dependOnDescendants(ctx, q)
+		t.session.dependOnDescendants(ctx, q, &found)
 	}
 }
 
@@ -122,12 +122,16 @@ type descendantsKey struct{}
 
 // dependOnDescendants records that a search by ancestor must find the same. Any job may become a child of another, so
 // the search is repeated after any change.
-func (s *session) dependOnDescendants(ctx context.Context, q view.SearchQuery) {
+func (s *session) dependOnDescendants(ctx context.Context, q view.SearchQuery, found *view.SearchPage) {
 	find := func(ctx context.Context, s *session, v *sharedView) (view.SearchPage, error) {
 		s.dependOnRevisions(ctx, v.tracker.marks)
+		if found != nil {
+			return *found, nil
+		}
 		return v.tracker.whole.Search(context.WithValue(ctx, descendantsKey{}, true), q)
 	}
-	_, _ = memoize(ctx, s, s.currentView(), 0, find) // an error keeps the answer out of the cache
+	_, _ = memoize(ctx, s, s.currentView(), 0, find) // this first call only returns what was found
+	found = nil
 }
 
 // dependOnMatches records that no further node may match words, or if that is nil, have a text in its name.
