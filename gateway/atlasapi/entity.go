@@ -198,9 +198,16 @@ func (r *entityReader) related(k key) (map[string][]key, error) {
 	}
 	nodes, err := r.nodes([]graph.ID{k.node}, view.WantColumns)
 	if n := nodes[k.node]; n != nil {
+		inferred, gaps, err := view.InferredFields(r.ctx, r.view, []view.Node{*n})
+		if err != nil {
+			return nil, err
+		}
+		r.addGaps(gaps)
 		related["columns"] = nil
 		for _, f := range n.Facts.Columns {
-			related["columns"] = append(related["columns"], key{node: k.node.Column(f.Path)})
+			if id := k.node.Column(f.Path); !inferred[id] {
+				related["columns"] = append(related["columns"], key{node: id})
+			}
 		}
 	}
 	return related, err

@@ -2336,8 +2336,8 @@ type DataStore implements Node {
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
     """
-    Whether to add all fields that a source declares within the columns, such as those in the type ` + "`" + `struct<email:string>` + "`" + `. Each
-    column is then followed by its fields.
+    Whether to add all fields that a source declares within the columns, such as those in the type ` + "`" + `struct<email:string>` + "`" + `, and
+    those that SQL only constructs or looks up as keys. Each column is then followed by its fields.
     """
     nested: Boolean! = false
   ): ColumnConnection! @filtered @cost(times: "or(first, 100)")

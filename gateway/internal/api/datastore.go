@@ -82,7 +82,7 @@ func (d dataStore) Columns(first *int, after *string, nested bool) (*ColumnConne
 	if err != nil {
 		return nil, err
 	}
-	all := listedColumns(d.Node, nested)
+	all := d.list.listedColumns(d.Node, nested)
 	total := len(all)
 	c, _ := newConnection[*column](p, all, fieldPath)
 	c.TotalCount = &total
@@ -110,7 +110,7 @@ func (l *nodeList) columnsOn(p page, nested bool) *nodeList {
 			continue
 		}
 		cols.nodes.put(table) // columns have its filters and notices
-		all := listedColumns(table, nested)
+		all := l.listedColumns(table, nested)
 		from, to := pageBounds(p, all, fieldPath)
 		nodes := make([]view.Node, to-from)
 		for i := range nodes {
@@ -131,9 +131,13 @@ func (l *nodeList) columnsOn(p page, nested bool) *nodeList {
 }
 
 // listedColumns returns the elements of DataStore.columns. With nested, a field that has two spellings is listed once.
-func listedColumns(table *view.Node, nested bool) []graph.Field {
-	if !nested {
+func (l *nodeList) listedColumns(table *view.Node, nested bool) []graph.Field {
+	if !nested && len(l.inferred) == 0 {
 		return table.Facts.Columns
+	}
+	if !nested {
+		isInferred := func(f graph.Field) bool { return f.Ordinal == 0 && l.inferred[table.ID.Column(f.Path)] }
+		return slices.DeleteFunc(slices.Clone(table.Facts.Columns), isInferred)
 	}
 	all := table.AllColumns()
 	if !slices.ContainsFunc(all, func(f graph.Field) bool { return columntype.Path(f.Path) != f.Path }) {

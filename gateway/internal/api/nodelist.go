@@ -42,6 +42,8 @@ type nodeList struct {
 	tags *tags.Index
 	// curated has the filters and notices, if they are selected.
 	curated *curation
+	// inferred has the results of view.InferredFields, if columns are selected without their fields.
+	inferred map[graph.ID]bool
 	// columns has the nodes by data store, if this is a list of columns (see DataStore.columns).
 	columns map[graph.ID][]view.Node
 
@@ -98,6 +100,13 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 			if gaps, err = l.dropOutlivedColumns(ctx, nodes); err != nil {
 				return nil, nil, err
 			}
+		}
+		if sel.contains(listsPlainColumns) {
+			var more []view.Gap
+			if l.inferred, more, err = view.InferredFields(ctx, v, nodes); err != nil {
+				return nil, nil, err
+			}
+			gaps = append(gaps, more...)
 		}
 		if gaps = append(gaps, g...); len(nodes) < len(needed) && s.governsTags(ctx) {
 			if err := l.loadDroppedColumns(ctx, needed); err != nil {

@@ -75,6 +75,12 @@ func (s selection) union(o selection) selection {
 	return selection{op: s.op, sets: slices.Concat(s.sets, o.sets)}
 }
 
+// listsPlainColumns reports whether a field may be DataStore.columns without nested.
+func listsPlainColumns(f graphql.CollectedField) bool {
+	nested := f.Arguments.ForName("nested")
+	return f.Name == "columns" && (nested == nil || nested.Value.String() != "true")
+}
+
 // want returns the details of nodes that have to be read for the selection.
 func (s selection) want() view.Want {
 	var w view.Want

@@ -163,6 +163,60 @@ func TestParentAndPredecessorInAnotherRegion(t *testing.T) {
 	g.expectJobs("eu dag.submit", "eu dag.wait", "us dag.submit", "us dag.wait", "us spark")
 }
 
+func TestParentContainsItsTasksInOtherRegions(t *testing.T) {
+	g, eu, us, east, west := twoRegions(t)
+	under := func(parent, child object) object {
+		child["run"].(object)["facets"] = object{"parent": object{"run": parent["run"], "job": parent["job"]}}
+		return child
+	}
+
+	// us knows neither parent. It has the child of a task of one, and the best name of the only task of the other.
+	dag := ran("dag", 0, nil, east.tables("ops.log"))
+	submit := under(dag, ran("submit", 0, nil, nil))
+	script := west.sqlTask("fares.sql", loadFares)
+	script["task"].(object)["parent"] = object{"namespace": "jobs", "id": "app"}
+	eu.send(batch(dag, submit, script, ran("app", 0, nil, east.tables("ops.state"))))
+	us.send(batch(under(submit, ran("spark", 0, nil, west.tables("mart.tolls"))),
+		ran("nightly.fares", 1, west.tables("app.trips"), west.tables("mart.fares"))))
+	g.expectJobs("eu app", "eu dag", "eu submit", "us nightly.fares", "us spark")
+	const impact = `{ impact(of: %s) { complete affected { node { name } } } }`
+	g.expectAt(g.url, "ferry.mart.tolls", impact, refTo("jobs", "dag"))
+	g.expectAt(g.url, "ferry.mart.fares", impact, refTo("jobs", "app"))
+
+	us.send(batch(under(dag, ran("direct", 0, nil, west.tables("mart.sums")))))
+	g.settle()
+	g.expectAt(g.url, "ferry.mart.sums", `{ lineage(of: {region: "eu", namespace: "jobs", name: "dag"}) {
+		nodes { node { name } } } }`)
+}
+
+func TestPlainColumnsLeaveOutKeysAndConstructedFields(t *testing.T) {
+	g, eu, us, _, west := twoRegions(t)
+	us.send(batch(west.sqlTask("pack.sql",
+		"create table ods.visits as select who, props, json_build_object('a', id) as built from app.visits")))
+	eu.send(batch(west.sqlTask("read.sql",
+		"create table mart.towns as select (who).mail, props->>'town' as town from ods.visits")))
+	g.settle()
+	const query = `{ node(of: {name: "ods.visits"}) { ... on DataStore { columns(nested: %t) { nodes { path } } } } }`
+	g.expectAt(g.url, "[map[path:who] map[path:props] map[path:built] map[path:who.mail]]", query, false)
+	g.expectAt(g.url, "map[path:props.town] map[path:built] map[path:built.a]", query, true)
+}
+
+func TestTagsKeepTheirNamesWhileARegionIsDown(t *testing.T) {
+	g, _, us, _, west := twoRegions(t)
+	us.send(batch(west.sqlTask("fares.sql", loadFares)))
+	g.settle()
+	mutate(t, g.url, `defineTag(name: "pii")`)
+	mutate(t, g.url, `declare(changes: {kind: TAG, of: %s, value: "pii"})`,
+		refTo(west.namespace, "ferry.app.trips#fare"))
+	const query = `{ tagged(tag: "pii") { places { tag { why } node { name ... on Column { path } } } } }`
+	awaitAnswer(t, g.url, "name:ferry.mart.fares path:net", query)
+	us.stop()
+	awaitAnswer(t, g.url, "name:ferry.mart.fares path:net", query)
+	mutate(t, g.url, `defineTag(name: "gold")`)
+	awaitAnswer(t, g.url, "not verified", query)
+	awaitAnswer(t, g.url, "name:ferry.mart.fares path:net", query)
+}
+
 func TestJobMovesToAnotherRegion(t *testing.T) {
 	g, eu, us, east, _ := twoRegions(t)
 	for day := 60; day > 30; day-- {
@@ -180,6 +234,15 @@ func TestJobMovesToAnotherRegion(t *testing.T) {
 	g.expectAt(g.url, "FAILED_RUN", `{ rootCause(of: {name: "ferry.mart.fares"}) { suspects { cause { kind } } } }`)
 	g.expectAt(g.url, "consumers:[]", `{ node(of: %s) { ... on DataStore { consumers { name } } } }`,
 		refTo(east.namespace, "ferry.app.old"))
+
+	us.stop()
+	for _, of := range []string{`{name: "same"}`, `{name: "dag"}`, refTo("jobs", "same"), refTo("jobs", "renamed")} {
+		query := `{ node(of: ` + of + `) { name ... on Process { reportedBy { origin } } } }`
+		answer := newRespondent(t, g.url).answer(query)
+		if answer.(object)["errors"] == nil {
+			t.Errorf("the answer for %s does not mention the missing region: %s", of, encode(answer))
+		}
+	}
 }
 
 func TestApplicationIsOneButItsServicesAreNot(t *testing.T) {

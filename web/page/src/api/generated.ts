@@ -3197,7 +3197,7 @@ export const SearchColumnsDocument = new TypedDocumentString(`
     nodes {
       ...NodeSummary
       ... on DataStore {
-        columns(first: 1000) {
+        columns(first: 1000, nested: true) {
           nodes {
             id
             path
@@ -3316,7 +3316,7 @@ export const LineageDocument = new TypedDocumentString(`
       node {
         ...NodeSummary
         ... on DataStore {
-          columns(first: 200) {
+          columns(first: 200, nested: true) {
             totalCount
             nodes {
               id
@@ -3923,7 +3923,7 @@ export const PathsDocument = new TypedDocumentString(`
     nodes {
       ...NodeSummary
       ... on DataStore {
-        columns(first: 200) {
+        columns(first: 200, nested: true) {
           totalCount
           nodes {
             id
@@ -4137,7 +4137,7 @@ export const SiteNodeDocument = new TypedDocumentString(`
     query SiteNode($of: NodeRef!) {
   columns: node(of: $of) {
     ... on DataStore {
-      columns(first: 10000) {
+      columns(first: 10000, nested: true) {
         nodes {
           id
           path

@@ -1883,7 +1883,7 @@ fragment NodeSummary on Node {
     nodes {
       ...NodeSummary
       ... on DataStore {
-        columns(first: 1000) {
+        columns(first: 1000, nested: true) {
           nodes {
             id
             path
@@ -2000,7 +2000,7 @@ fragment NodeSummary on Node {
       node {
         ...NodeSummary
         ... on DataStore {
-          columns(first: 200) {
+          columns(first: 200, nested: true) {
             totalCount
             nodes {
               id
@@ -2600,7 +2600,7 @@ fragment NodeSummary on Node {
     nodes {
       ...NodeSummary
       ... on DataStore {
-        columns(first: 200) {
+        columns(first: 200, nested: true) {
           totalCount
           nodes {
             id
@@ -2810,7 +2810,7 @@ fragment NodeSummary on Node {
     query SiteNode($of: NodeRef!) {
   columns: node(of: $of) {
     ... on DataStore {
-      columns(first: 10000) {
+      columns(first: 10000, nested: true) {
         nodes {
           id
           path
