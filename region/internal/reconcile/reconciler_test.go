@@ -260,12 +260,12 @@ func TestCheckpointCountsOnlyForItsOwnLog(t *testing.T) {
 		// from is the offset after which work is looked for, or -1 if there is no need.
 		from int
 	}{
-		"all_is_settled":      {checkpoint{rulesVersion, 3, 3, 0}, 3, -1},
-		"some_is_not":         {checkpoint{rulesVersion, 1, 3, 0}, 3, 1},
-		"the_graph_is_behind": {checkpoint{rulesVersion, 3, 3, 0}, 1, 3},
-		"the_log_is_shorter":  {checkpoint{rulesVersion, 3, 4, 0}, 3, 0},
-		"another_history":     {checkpoint{rulesVersion, 3, 3, 7}, 3, 0},
-		"other_rules":         {checkpoint{rulesVersion + 1, 3, 3, 0}, 3, 0},
+		"all_is_settled":      {checkpoint{rulesVersion, 3, 3, 0, analysis{}}, 3, -1},
+		"some_is_not":         {checkpoint{rulesVersion, 1, 3, 0, analysis{}}, 3, 1},
+		"the_graph_is_behind": {checkpoint{rulesVersion, 3, 3, 0, analysis{}}, 1, 3},
+		"the_log_is_shorter":  {checkpoint{rulesVersion, 3, 4, 0, analysis{}}, 3, 0},
+		"another_history":     {checkpoint{rulesVersion, 3, 3, 7, analysis{}}, 3, 0},
+		"other_rules":         {checkpoint{rulesVersion + 1, 3, 3, 0, analysis{}}, 3, 0},
 		"of_an_older_release": {checkpoint{}, 3, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
