@@ -103,7 +103,7 @@ var layout = map[string][]string{
 	"ingest/runs":       {"internal/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/runuse"},
 	"analysis/health":   {"internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/runuse"},
 	"analysis/upstream": {"graph", "graph/view"},
-	"analysis/change":   {"internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
+	"analysis/change":   {"internal/columntype", "internal/mention", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
 	"analysis/deadline": {"internal/jobstate", "analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
 	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
