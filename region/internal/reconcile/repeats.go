@@ -27,7 +27,7 @@ type repeats struct {
 	mu sync.Mutex // guards the fields below
 	// drawn counts the conclusions of each cause that is not settled yet, by their hashes.
 	drawn map[uint64]map[uint64]uint8
-	// unstable has the cause from which each unstable job's conclusions were repeated. unsaved is set if it has changed.
+	// unstable has the cause from which each unstable job's conclusions were repeated. unsaved is set after a change.
 	unstable map[graph.ID]uint64
 	unsaved  bool
 }
