@@ -187,6 +187,10 @@ func (e *expander) checkEnd(end *flowEnd, node *nodeEntry, r *region, distance i
 		return
 	}
 	complete := true
+	for _, n := range e.undecided(node) {
+		complete = false
+		e.addMiss(n, distance)
+	}
 	nodes := e.regionNodes(node)
 	allResolved := e.resolve(node.base).allResolved // set by regionNodes
 	for _, n := range nodes {

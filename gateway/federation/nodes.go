@@ -83,7 +83,7 @@ func (v *federatedView) detailRequests(ids []graph.ID, want view.Want) map[*regi
 		if v.needsBase(node) {
 			wanted = append(wanted, node.base)
 		}
-		parts := v.parts(node)
+		parts := append(slices.Clip(v.parts(node)), v.undecided(node)...)
 		for i := range len(wanted) * len(parts) {
 			n := v.columnNode(parts[i%len(parts)], wanted[i/len(parts)])
 			if _, failed := n.region.gap(); failed || requested[n] || n.expectsDetails(want) {
@@ -143,6 +143,9 @@ func (v *federatedView) describe(
 			continue
 		}
 		seen[node] = true
+		if fetch && len(v.undecided(node)) > 0 {
+			return nil, nil, nil, nil
+		}
 		parts := v.parts(node)
 		if len(parts) > 1 {
 			parts = slices.Clone(parts)

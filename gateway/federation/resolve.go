@@ -180,6 +180,26 @@ func (v *federatedView) findRegionNodes(base *nodeEntry, res *resolution) []*reg
 	return nodes
 }
 
+// undecided returns what regions have yet to resolve before a node is known to be ambiguous: its aliases lead to
+// several nodes, which further aliases may make one. Regions that can't be asked are left out.
+func (v *federatedView) undecided(node *nodeEntry) (unresolved []*regionNode) {
+	if v.resolve(node.base).unaliased {
+		return nil
+	}
+	names, _ := v.AliasTargets(node.base.id) // it has no errors
+	for i := 0; i < len(names); i++ {
+		for _, n := range v.regionNodes(v.nodeOf(v.entry(names[i]))) {
+			if _, failed := n.region.gap(); !n.resolved && !failed {
+				unresolved = append(unresolved, n)
+			}
+		}
+		targets, _ := v.AliasTargets(names[i])
+		isListed := func(id graph.ID) bool { return slices.Contains(names, id) }
+		names = append(names, slices.DeleteFunc(targets, isListed)...)
+	}
+	return unresolved
+}
+
 // isDeleted reports whether a node is deleted. That is for the region to say whose name the node has, which learns
 // of drops and writes elsewhere: see package shared.
 func (v *federatedView) isDeleted(node *nodeEntry) bool {

@@ -214,6 +214,9 @@ func (w *remoteWalk) Resolve(_ context.Context, id graph.ID) (graph.ID, error) {
 		}
 		w.misses.add(w.columnNode(n, node), graph.Downstream, w.request.Depth) // no flows are needed
 	}
+	for _, n := range w.undecided(node) {
+		w.misses.add(n, graph.Downstream, w.request.Depth)
+	}
 	return node.id, nil
 }
 
