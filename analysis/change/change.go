@@ -209,11 +209,15 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 	return changes
 }
 
-// missingTags returns the tags that others lacks, as text. Those that only describe headwater's analysis do not count.
+// analysisTags only describe headwater's analysis.
+var analysisTags = []string{
+	task.IncompleteTag, derive.TimedOutTag, mention.UnresolvedTag, mention.RemovedTag, mention.PositionalTag,
+}
+
+// missingTags returns the tags that others lacks, as text, except analysisTags.
 func missingTags(tags, others []graph.Tag) (missing []string) {
 	for _, t := range tags {
-		isOwn := t.Name == task.IncompleteTag || t.Name == derive.TimedOutTag || t.Name == mention.UnresolvedTag
-		if isOwn || slices.Contains(others, t) {
+		if slices.Contains(analysisTags, t.Name) || slices.Contains(others, t) {
 			continue
 		}
 		text := t.Name

@@ -36,7 +36,7 @@ func partsOf(out *sql.Output) iter.Seq2[string, []sql.Source] {
 // repeatsField reports whether an output is a field of a ROW of Flink that the output for its column has as well.
 func repeatsField(t *sql.Target, out *sql.Output) bool {
 	return t.Table.Connected && fieldpath.IsNested(out.Name) && slices.ContainsFunc(t.Outputs, func(o sql.Output) bool {
-		return o.Fields != nil && o.Name == fieldpath.Column(out.Name)
+		return o.Fields != nil && o.Name == graph.OutermostColumn(out.Name)
 	})
 }
 
@@ -67,7 +67,7 @@ func (m *contentBuilder) appendOutput(
 
 // impliesColumn returns graph.Source.ImpliesColumn. A flat name that has a dot must be written in quotes.
 func (m *contentBuilder) impliesColumn(s *sql.Source) bool {
-	column := fieldpath.Column(s.Column)
+	column := graph.OutermostColumn(s.Column)
 	if column == "" || column == s.Column || s.Table.Known {
 		return false
 	}

@@ -46,7 +46,7 @@ func (m *contentBuilder) reconcile() {
 				w.Lineage, w.Facts = &graph.Lineage{Complete: true}, graph.Facts{}
 			case len(l.Columns) > 0:
 				w.Lineage.Columns = slices.DeleteFunc(w.Lineage.Columns, func(c graph.ColumnLineage) bool {
-					column := fieldpath.Column(c.Column)
+					column := graph.OutermostColumn(c.Column)
 					return hasSources(r, c.Column) || column != c.Column && hasSources(r, column)
 				})
 				if len(l.Inputs) > 0 {

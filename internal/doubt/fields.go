@@ -88,7 +88,7 @@ func fieldOf(outer, path string) string {
 	if len(path) == len(outer) || !fieldpath.Within(path, outer) {
 		return ""
 	}
-	return strings.ToLower(fieldpath.Column(path[len(outer)+1:]))
+	return strings.ToLower(graph.OutermostColumn(path[len(outer)+1:]))
 }
 
 func (f *fieldFault) remedy() string {

@@ -19,12 +19,6 @@ const (
 // IsNested reports whether a path has several segments.
 func IsNested(path string) bool { return strings.Contains(path, ".") }
 
-// Column returns the first segment of a path.
-func Column(path string) string {
-	column, _, _ := strings.Cut(path, ".")
-	return column
-}
-
 // Within reports whether a path is outer, or one of its fields at any depth.
 func Within(path, outer string) bool {
 	n := len(outer)
