@@ -236,10 +236,11 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return inspectTypes(code, own, root.Column, s.To), nil
 	}
 	f := s.inspectNames(ctx, code, own)
-	if named := findFieldName(code, own, stored); !f.fails && named.fails {
+	named, err := s.findSelection(ctx, code, own, stored)
+	if !f.fails && named.fails {
 		f = named
 	}
-	return f, ctx.Err()
+	return f, cmp.Or(err, ctx.Err())
 }
 
 // inspectFlows is inspect for a task of which only the stored flows are known. namesAll is set if it has no way to copy all columns.

@@ -6,12 +6,9 @@ package affected
 import (
 	"context"
 	"slices"
-	"sync"
 
-	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/ingest/sql/syntax"
 	"headwater/internal/fieldpath"
 )
 
@@ -37,23 +34,6 @@ func splitOuterUses(uses []link, altered map[graph.ID][]alteration) (own, ofOute
 		}
 	}
 	return own, ofOuter
-}
-
-// findFieldName returns a failure if a script has a flow from an altered field, and selects it with a dot. To look up a
-// key that JSON or a map lacks is no error.
-func findFieldName(code *script.Script, altered []alteration, uses []link) finding {
-	selectors := sync.OnceValue(func() fieldpath.Selectors { return fieldpath.SelectorsIn(code.Text) })
-	for _, l := range uses {
-		a, ok := alteredField(l, altered)
-		if !ok {
-			continue
-		}
-		if start, end, ok := selectors().Find(a.column); ok {
-			where := excerpt(code, syntax.Span{Start: int32(start), End: int32(end)})
-			return fails(a, NamesColumn, "names %t#"+a.column+" in "+where, "")
-		}
-	}
-	return finding{}
 }
 
 // inspectFields returns what altered fields do to a task that does not fail. A copy of their column takes the

@@ -20,6 +20,13 @@ func TestChangesOfFields(t *testing.T) {
 		"create table cities as select buyer.city as city from copy",
 		"create table scores as select score(buyer) as n from copy",
 		"create table pages as select get_json_object(props, '$.page') as page from copy",
+		"create table packed as select named_struct('a', props) as s, map('a', props) as m from other",
+		"create table again as select s, m from packed",
+		"create table by_key as select s['a'] as x, m['a'] as y from again",
+		"create table by_dot as select s.a as x, m.a as y from again",
+		"create table typed (u struct<k:int>, m map<string,int>, j string)",
+		"create table subscripts as select u['k'] as x, m.k as y, get_json_object(j, '$.k') as z from typed",
+		"create table namesake as select t.u.k as x from typed t where get_json_object(j, '$.k') > 1",
 	} {
 		g.Define(script, script)
 	}
@@ -34,6 +41,11 @@ func TestChangesOfFields(t *testing.T) {
 		{"raw#member", Data, "cities copy direct mails scores"},
 		{"copy#buyer", Drop, "cities! mails! scores!"},
 		{"copy#props.page", Drop, "pages"},
+		{"packed#s.a", Drop, "again by_dot! by_key!"},
+		{"packed#m.a", Drop, "again by_dot by_key"},
+		{"typed#u.k", Drop, "namesake! subscripts!"},
+		{"typed#m.k", Drop, "subscripts"},
+		{"typed#j.k", Drop, "namesake subscripts"},
 		{"copy#props", Drop, "pages!"},
 	} {
 		name := jobtest.Table(c.root)

@@ -144,6 +144,9 @@ func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
 	for _, a := range c.altered {
 		store := a.step.node.ID
 		m := findMentions(before, lastPart(a.column))
+		if fieldpath.IsNested(a.column) { // see findSelection
+			m.any, m.bare = nil, nil
+		}
 		known, used := len(c.code.Schema(store)) > 0, c.uses(before, store, a.column)
 		switch {
 		case m.using != nil && used, m.modifier != nil && len(c.code.Inputs) == 1:

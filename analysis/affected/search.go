@@ -33,6 +33,8 @@ type search struct {
 	next        []mark // the frontier of the next level
 	verdicts    map[Flow]*verdict
 	failed      []*step // of the processes that break
+	// containers caches the results of containerOf.
+	containers map[graph.ID]container
 }
 
 // A state is what is known of a data store or a process.

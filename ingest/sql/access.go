@@ -71,10 +71,13 @@ func (r *resolver) walkAccess(x syntax.Expr, s *scope, role Kind, in selectClaus
 		r.checkDeadline()
 		switch step := step.(type) {
 		case *syntax.Field:
+			r.noteSelection(v, step.Name.Text, step, false)
 			v = r.member(v, step.Name.Text)
 		case *syntax.Index:
-			if _, isKey := constantKey(step.At); !isKey {
+			if key, isKey := constantKey(step.At); !isKey {
 				kind = Transformation
+			} else if subscriptsStructs[r.rules.name] {
+				r.noteSelection(v, key, step, true)
 			}
 			if step.At == nil || step.To != nil {
 				v = e.choose(v, step.At, step.To)
@@ -104,6 +107,10 @@ func (r *resolver) member(v nested, name string) nested {
 func (r *resolver) fieldByPosition(v nested, number string) nested {
 	if n, _ := strconv.Atoi(number); v.shape.isStruct() && n >= 1 && n <= len(v.shape.fields) {
 		return r.fieldAt(v, v.shape.fields[n-1].name)
+	}
+	v.deps = slices.Clone(r.copyable(v.deps))
+	for i := range v.deps {
+		v.deps[i].undivided = v.deps[i].undivided || v.deps[i].keepsFields()
 	}
 	return r.whole(v)
 }
@@ -216,6 +223,7 @@ func (r *resolver) fieldColumn(c int32, name string, at syntax.Node) int32 {
 		}
 	}
 	v := r.nestedIn(c)
+	r.noteSelection(v, name, at, false)
 	id := r.withValue(c, r.member(v, name))
 	col := &r.columns[id]
 	col.item = at

@@ -237,6 +237,9 @@ func (e evaluator) read(v nested, args []syntax.Expr, name string, n nesting) ne
 	case name == "TUPLEELEMENT" && isNumeric(args[0]):
 		return e.choose(e.fieldByPosition(v, args[0].Range().In(e.text)), args...)
 	case n == readsKey || n == readsTuple:
+		if key, ok := constantKey(args[0]); ok && len(args) == 1 && fieldFunctions[name] {
+			e.noteSelection(v, key, args[0], false)
+		}
 		return e.choose(e.subscript(v, args[0]), args[1:]...)
 	case name == "JSON_EXTRACT": // it can have several paths
 		return e.paths(v, args)

@@ -32,7 +32,11 @@ func (r *resolver) parsed(v nested, to *shape) nested {
 // values that they had.
 func (e evaluator) update(x *syntax.Call, replaces bool) nested {
 	old := e.oneOf(Transformation, e.value(x.Args[0]))
+	function := strings.ToUpper(x.Func)
 	b := e.newBuilder(jsonShape)
+	if function == "WITHFIELD" || strings.HasPrefix(function, "STRUCT") {
+		b.shape.kind = unknownShape // it has no keys, and the order of its fields is not known
+	}
 	set := map[string]bool{}
 	for i := 1; i < len(x.Args); i++ {
 		name := argumentName(x, i)

@@ -51,6 +51,7 @@ type resolver struct {
 
 	// removedPaths are the paths within tables that dep.without refers to, in lower case.
 	removedPaths []string
+	selections   []selection
 
 	deps    arena[dep]
 	ints    arena[int32]
