@@ -94,6 +94,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 		model.Problem = "the model is written in Python"
 	} else {
 		model.SQL, model.Lines = cmp.Or(n.CompiledCode, n.CompiledSQL), n.Lines
+		includeTemporaries(&model, m.Metadata.AdapterType)
 	}
 	if n.Language != "python" && n.ResourceType == "model" {
 		model.Template = n.RawCode
