@@ -6,9 +6,11 @@ package affected
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/sql"
 	"headwater/internal/fieldpath"
 )
 
@@ -34,6 +36,25 @@ func splitOuterUses(uses []link, altered map[graph.ID][]alteration) (own, ofOute
 		}
 	}
 	return own, ofOuter
+}
+
+func samePath(a, b sql.OutputField) bool { return strings.EqualFold(a.Path, b.Path) }
+
+// compareFields adds to a finding the constructed fields of an output that come from an altered column. One that the
+// output no longer has, as after struct(t.*) or struct_insert, takes the alteration over.
+func (c *catalog) compareFields(f *finding, a alteration, written graph.ID, was, now *sql.Output) {
+	for _, field := range was.Fields {
+		if !c.has(field.Sources, a.step.node.ID, a.column) {
+			continue
+		}
+		path := strings.TrimSuffix(was.Name+"."+field.Path, ".")
+		remains := func(other sql.OutputField) bool { return samePath(field, other) }
+		if field.Path == "" || slices.ContainsFunc(now.Fields, remains) {
+			f.changed = append(f.changed, written.Column(path))
+		} else {
+			f.passed = append(f.passed, outputColumn{written, path})
+		}
+	}
 }
 
 // inspectFields returns what altered fields do to a task that does not fail. A copy of their column takes the
