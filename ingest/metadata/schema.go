@@ -209,7 +209,7 @@ func (f *flattener) addFields(prefix string, t *jsonType) {
 	f.budget.Step(1 + t.size())
 	f.open = append(f.open, t)
 	for _, field := range t.fields() {
-		f.add(Column{Name: prefix + field.Name, Type: f.describe(field.Type), Description: cmp.Or(field.Doc, field.Type.Description)})
+		f.add(f.columnOf(prefix, field))
 		f.addFields(prefix+field.Name+".", field.Type)
 	}
 	for _, part := range t.parts() {
@@ -220,6 +220,23 @@ func (f *flattener) addFields(prefix string, t *jsonType) {
 	}
 	f.open = f.open[:len(f.open)-1]
 	f.budget.Leave(1)
+}
+
+// columnOf returns the column for a field. A $ref gives it the description of its definition, and also its type if that
+// is a primitive one.
+func (f *flattener) columnOf(prefix string, field *jsonType) Column {
+	t := field.Type
+	c := Column{Name: prefix + field.Name, Type: f.describe(t), Description: cmp.Or(field.Doc, t.Description)}
+	if t.Ref == "" {
+		return c
+	}
+	if defined := f.referred(t); defined != nil {
+		c.Description = cmp.Or(c.Description, defined.Description)
+		if defined.Type != nil && defined.Properties == nil && defined.Items == nil {
+			c.Type = f.describe(defined.Type)
+		}
+	}
+	return c
 }
 
 // size returns the steps that it takes to look at a type, but not into its parts.
