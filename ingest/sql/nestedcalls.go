@@ -91,7 +91,7 @@ var nestings = byFunction(map[nesting]string{
 	convertsJSON: `TO_JSON TO_JSONB TO_JSON_STRING TOJSONSTRING ROW_TO_JSON ARRAY_TO_JSON JSON JSONB JSON_FORMAT
 		JSON_PARSE JSON_SERIALIZE JSON_STRING PARSE_JSON TRY_PARSE_JSON TO_VARIANT TO_VARIANT_OBJECT TO_OBJECT
 		JSON_PRETTY JSONB_PRETTY`,
-	parsesBySchema: `FROM_JSON FROM_CSV`,
+	parsesBySchema: `FROM_JSON FROM_JSON_STRICT JSON_TRANSFORM JSON_TRANSFORM_STRICT FROM_CSV`,
 	packsArguments: `STRUCT STRUCT_PACK ROW TUPLE ARRAYS_ZIP ARRAYZIP LIST_ZIP ZIP`,
 	pairsToStruct:  `NAMED_STRUCT`,
 	pairsToJSON: `OBJECT_CONSTRUCT OBJECT_CONSTRUCT_KEEP_NULL OBJECT JSON_OBJECT JSON_BUILD_OBJECT
@@ -215,8 +215,13 @@ func (e evaluator) call(x *syntax.Call, name string, n nesting) nested {
 	case convertsJSON:
 		v = v.asJSON(&shape{kind: jsonShape})
 	case parsesBySchema:
-		if name == "FROM_CSV" {
+		if name == "FROM_CSV" || e.rules.name == "oracle" { // its JSON_TRANSFORM has a list of edits
 			v = e.whole(v)
+		}
+		if keys := literalKeys(first(rest)); keys != nil && e.rules.name == "duckdb" { // '{"a": "INT"}'
+			v = e.pickNamed(v, keys)
+			v.shape = nil // it is a struct, and the keys are not in its order
+			break
 		}
 		v = e.parsed(v, e.shapeOfSchema(first(rest)))
 	}
