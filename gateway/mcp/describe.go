@@ -44,6 +44,9 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 		c.result += fmt.Sprintf("has no known input, and is read by %s.", plural(len(d.Consumers), "job"))
 	case root.Type == "Process":
 		c.result += fmt.Sprintf("reads %s and writes %s.", plural(len(d.Reads), "data store"), number(len(d.Writes)))
+		if len(d.Reads)+len(d.Writes) == 0 {
+			c.result += " If it is a DAG or an application, its lineage is that of its tasks."
+		}
 	case root.Type == "DataStore":
 		c.result += "has " + plural(d.Columns.TotalCount, "known column") + ", "
 		fallthrough

@@ -67,7 +67,7 @@ func (l *Lead) limitToField(entry string, columns []graph.ColumnLineage) bool {
 			}
 		}
 		l.Field = &fieldFault{Path: to, Removed: from}
-		l.Reason = "it removes or replaces " + from + ", which the answer still follows through it"
+		l.Reason = "it removes or sets " + from + ", which the answer still follows through it"
 		return l.Reads != nil
 	}
 
