@@ -52,7 +52,7 @@ func (m *contentBuilder) noteRemoved(s *sql.Source, table *sql.Table, path strin
 	if s.Column == "*" || s.Table == table && strings.EqualFold(s.Column, path) {
 		return // the flow is coarse, or leads nowhere else
 	}
-	for _, field := range m.analysis.RemovedFields(s) {
+	for _, field := range s.RemovedFields() {
 		entry := s.Column + "." + field + mention.RemovedArrow + path
 		if s.KeepsFields {
 			entry += "." + field

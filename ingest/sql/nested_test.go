@@ -24,7 +24,7 @@ func fieldsText(a *Analysis) string {
 					if sources[i].KeepsFields {
 						sources[i].Column += "+"
 					}
-					for _, path := range a.RemovedFields(&f.Sources[i]) {
+					for _, path := range f.Sources[i].RemovedFields() {
 						sources[i].Column += " -" + path
 					}
 				}

@@ -16,16 +16,13 @@ const (
 
 // RemovedFields returns the fields of a source that do not reach its output, because the script removes or replaces
 // them. Their paths are in lower case, and relative to the source's column.
-func (a *Analysis) RemovedFields(s *Source) []string {
-	return a.r.removedWithin(baseColumn{path: s.Column}, s.without)
+func (s *Source) RemovedFields() []string {
+	return strings.FieldsFunc(s.Removed, func(r rune) bool { return r == '\n' })
 }
 
-// removedFrom is Analysis.RemovedFields for a dependency.
-func (r *resolver) removedFrom(d dep) []string {
-	return r.removedWithin(r.baseColumns[d.base], d.without)
-}
-
-func (r *resolver) removedWithin(b baseColumn, without uint32) (paths []string) {
+// removedFrom is Source.RemovedFields for a dependency.
+func (r *resolver) removedFrom(d dep) (paths []string) {
+	b, without := &r.baseColumns[d.base], d.without
 	for i := 0; without&^otherPaths>>i != 0; i++ {
 		if rest, ok := strings.CutPrefix(r.removedPaths[i], lower(b.fieldPrefix())); ok && without&(1<<i) != 0 {
 			paths = append(paths, rest)

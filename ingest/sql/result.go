@@ -276,8 +276,8 @@ type Source struct {
 	KeepsFields bool
 	// Undivided is set if only some fields of Column are used and it is not known which, as with a star over no type.
 	Undivided bool
-
-	without uint32 // see Analysis.RemovedFields
+	// Removed has the results of RemovedFields, one on each line. A slice would keep sources from being compared.
+	Removed string
 }
 
 // A Read is one scan of a table with the predicates that restrict its rows.

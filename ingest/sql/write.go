@@ -229,7 +229,7 @@ func (r *resolver) appendSources(to []Source, s depSet) []Source {
 		b := r.baseColumns[d.base]
 		to = append(to, Source{
 			Table: r.tables[b.table], Column: b.path, Kinds: all.kinds, Masked: all.masked, KeepsFields: !all.opaque,
-			Undivided: all.undivided || all.without&otherPaths != 0, without: all.without,
+			Undivided: all.undivided || all.without&otherPaths != 0, Removed: strings.Join(r.removedFrom(all), "\n"),
 		})
 	}
 	return to
