@@ -40,19 +40,25 @@ func splitOuterUses(uses []link, altered map[graph.ID][]alteration) (own, ofOute
 
 func samePath(a, b sql.OutputField) bool { return strings.EqualFold(a.Path, b.Path) }
 
+func samePaths(a, b []sql.OutputField) bool { return slices.EqualFunc(a, b, samePath) }
+
 // compareFields adds to a finding the constructed fields of an output that come from an altered column. One that the
-// output no longer has, as after struct(t.*) or struct_insert, takes the alteration over.
-func (c *catalog) compareFields(f *finding, a alteration, written graph.ID, was, now *sql.Output) {
+// output no longer has, as after struct(t.*) or struct_insert, takes the alteration over if the write creates its
+// table. In an existing table the other fields may move.
+func (c *catalog) compareFields(f *finding, a alteration, written graph.ID, was, now *sql.Output, creates bool) {
 	for _, field := range was.Fields {
 		if !c.has(field.Sources, a.step.node.ID, a.column) {
 			continue
 		}
 		path := strings.TrimSuffix(was.Name+"."+field.Path, ".")
 		remains := func(other sql.OutputField) bool { return samePath(field, other) }
-		if field.Path == "" || slices.ContainsFunc(now.Fields, remains) {
+		switch {
+		case field.Path == "" || slices.ContainsFunc(now.Fields, remains):
 			f.changed = append(f.changed, written.Column(path))
-		} else {
+		case creates:
 			f.passed = append(f.passed, outputColumn{written, path})
+		default:
+			f.changed = append(f.changed, written.Column(was.Name))
 		}
 	}
 }

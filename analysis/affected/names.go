@@ -252,10 +252,10 @@ func (s *search) compareWrite(f *finding, c *catalog, written graph.ID, was, now
 			case kept < 0 && script.Creates(was) && !fixed:
 				touch()
 				f.passed = append(f.passed, outputColumn{written, name})
-			case kept >= 0 && out.Fields != nil && !slices.EqualFunc(out.Fields, now.Outputs[kept].Fields, samePath),
-				kept >= 0 && out.Fields != nil && lost(out.Sources, now.Outputs[kept].Sources):
+			case kept >= 0 && out.Fields != nil &&
+				(lost(out.Sources, now.Outputs[kept].Sources) || !samePaths(out.Fields, now.Outputs[kept].Fields)):
 				touch()
-				c.compareFields(f, a, written, &out, &now.Outputs[kept])
+				c.compareFields(f, a, written, &out, &now.Outputs[kept], script.Creates(was))
 			case kept < 0 && !fixed, kept >= 0 && lost(out.Sources, now.Outputs[kept].Sources):
 				touch()
 				f.changed = append(f.changed, written.Column(name))
