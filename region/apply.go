@@ -63,6 +63,8 @@ func (n *Node) apply(ctx context.Context) error {
 	defer func() { _ = n.derivations.release() }() // it was only read from
 	w := n.resume()
 	for {
+		// This comes first, since entries may still arrive while the last batch is being written.
+		stopping := ctx.Err() != nil
 		from := w.mark.Position + 1
 		_, last := n.log.Bounds()
 		if last < from {
@@ -75,7 +77,7 @@ func (n *Node) apply(ctx context.Context) error {
 				continue
 			}
 			w.state = nil // the next entry may come much later and is planned over a new state
-			if ctx.Err() != nil {
+			if stopping {
 				return nil
 			}
 		}
