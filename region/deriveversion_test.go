@@ -14,7 +14,7 @@ import (
 	"headwater/graph/view"
 )
 
-// A rewritingDeriver stands for another analyzer: it rewrites SQL before it derives from it.
+// A rewritingDeriver simulates another analyzer: it rewrites SQL before it derives from it.
 type rewritingDeriver struct {
 	Deriver
 	rewrite func(string) string
