@@ -75,6 +75,7 @@ func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
 	if unruled.twins != nil {
 		k.Parts = append(slices.Clip(k.Parts), unruled.twins)
 	}
+	g.accepted.AddTo(k, state)
 	return k
 }
 

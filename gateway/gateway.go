@@ -44,6 +44,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/gateway/federation"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 	"headwater/member"
 )
 
@@ -103,6 +104,7 @@ type Gateway struct {
 	// namespaceChanges counts those of all followers, so that lastUnruled can be reused.
 	namespaceChanges atomic.Uint64
 	lastUnruled      atomic.Pointer[unruledNamespaces]
+	accepted         doubt.AcceptedByEditors
 
 	// applying is held while a version of the catalog is applied.
 	applying sync.Mutex

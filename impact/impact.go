@@ -186,6 +186,8 @@ type Report struct {
 	Problems []Problem `json:"problems,omitempty"`
 	// Gaps say what else the report lacks, such as what the server could not answer.
 	Gaps []string `json:"gaps,omitempty"`
+	// KnownDoubts would be among Gaps, but have been accepted or are in a baseline.
+	KnownDoubts []string `json:"knownDoubts,omitempty"`
 	// Files and Tables are the numbers of files that were analyzed and of tables that they define, at the new revision.
 	Files  int `json:"files"`
 	Tables int `json:"tables"`

@@ -317,6 +317,9 @@ func (m *markdown) problems(r *Report) {
 	if shown > 10 {
 		m.add(fmt.Sprintf("- and %d more\n", shown-10))
 	}
+	for _, d := range r.KnownDoubts {
+		m.add("- Known doubt: " + text(d) + "\n")
+	}
 	for _, g := range r.Gaps {
 		m.add("- :warning: Incomplete: " + text(g) + "\n")
 	}

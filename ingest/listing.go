@@ -1,6 +1,10 @@
 package ingest
 
-import "fmt"
+import (
+	"fmt"
+
+	"headwater/internal/accept"
+)
 
 // A Listing is all that a source has at one time, such as a folder of scripts or the catalog of a database. What an earlier
 // listing of the source had and this one lacks has vanished, unless this one is partial.
@@ -22,6 +26,8 @@ type Listing struct {
 	Counts Counts
 	// SearchPaths complete the short names in the logs of a database.
 	SearchPaths []SearchPath
+	// Accepted has the doubts that the settings of a folder accept.
+	Accepted []accept.Entry
 }
 
 // A SearchPath is one that PostgreSQL gives to new sessions in place of its default.

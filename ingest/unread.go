@@ -8,6 +8,8 @@ type Unread struct {
 	Where  string `json:"where"`
 	Line   int    `json:"line,omitzero"`
 	Reason string `json:"reason"`
+	// Checksum identifies the text of the part, if that is known. A doubt stays accepted until it changes.
+	Checksum string `json:"checksum,omitempty"`
 	// Extent is empty if it is not known what the part does.
 	Extent   Extent      `json:"extent,omitzero"`
 	Mentions mention.Set `json:"mentions"`

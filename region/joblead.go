@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +13,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/redact"
+	"headwater/internal/accept"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
 )
@@ -31,6 +34,7 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 			return lead, err
 		}
 		c := cmp.Or(current.Content, &graph.Content{})
+		lead.Namespace = stored.Record.Subject.Namespace
 		lead.Reason = cmp.Or(lead.Reason, reasonToDoubt(&c.Facts))
 		if c.SQL != "" {
 			scripts = append(scripts, c)
@@ -47,6 +51,9 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 	if unknown := n.waiting.tablesOf(id); lead.Reason == "" && unknown != nil &&
 		slices.ContainsFunc(scripts, reliesOnSQL) {
 		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
+	}
+	if lead.Reason != "" || unresolvedColumns != "" {
+		lead.Checksum = checksumOfJob(&lead, scripts)
 	}
 	if lead.Reason == "" && unresolvedColumns != "" {
 		lead.LimitToColumns(mention.SplitUnresolved(unresolvedColumns))
@@ -129,4 +136,20 @@ func (n *Node) deriveAttempt(
 // drop, has named all tables, and the other names in its SQL are views, temporary or gone.
 func reliesOnSQL(c *graph.Content) bool {
 	return len(c.Reads) == 0 && !slices.ContainsFunc(c.Writes, func(d graph.Dataset) bool { return d.Lifecycle != "" })
+}
+
+// runValues matches what usually differs between the runs of a script, or between checkouts.
+var runValues = regexp.MustCompile(`\b\d+\b|\s+`)
+
+// checksumOfJob identifies what a job does, by its SQL or else by its problem and the number of its tables.
+func checksumOfJob(lead *doubt.Lead, scripts []*graph.Content) string {
+	var parts []string
+	for _, c := range scripts {
+		parts = append(parts, runValues.ReplaceAllString(c.SQL, " "))
+	}
+	if parts == nil {
+		return accept.Hash(lead.Reason, fmt.Sprint(len(lead.Reads), len(lead.Writes)))
+	}
+	slices.Sort(parts)
+	return accept.Hash(slices.Compact(parts)...)
 }

@@ -203,6 +203,13 @@ paths:
                     properties: {where: {type: string}, message: {$ref: "#/components/schemas/Message"}}
                 description: {type: string, description: "What the source says about itself, in Markdown."}
                 problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
+                accepted:
+                  type: array
+                  description: The doubts that the source's `.headwater.yml` accepts.
+                  items:
+                    type: object
+                    required: [doubt, reason]
+                    properties: {doubt: {type: string}, checksum: {type: string}, reason: {type: string}}
                 unread:
                   type: array
                   description: The hashes of the names in what was not understood, as `headwater scan` sends them. Answers about these have a doubt.

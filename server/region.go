@@ -35,6 +35,7 @@ import (
 	"headwater/ingest/source"
 	"headwater/ingest/temporary"
 	"headwater/ingest/trace"
+	"headwater/internal/doubt"
 	"headwater/member"
 	"headwater/region"
 	"headwater/region/log"
@@ -60,12 +61,14 @@ type Region struct {
 	history *health.Store
 	reports *reports.Service
 	indexes indexes
-	// tags is nil for one of several regions.
-	tags    *tagging.Tracker
-	cache   *cache.Cache
-	intake  *source.HTTP
-	storing atomic.Int64 // the scans that are being stored
-	Traces  *trace.Receiver
+	// catalog and tags are nil for one of several regions.
+	catalog  api.Catalog
+	accepted doubt.AcceptedByEditors
+	tags     *tagging.Tracker
+	cache    *cache.Cache
+	intake   *source.HTTP
+	storing  atomic.Int64 // the scans that are being stored
+	Traces   *trace.Receiver
 	// standbys is nil if the region is served alone.
 	standbys *standby.Source
 	peers    term.Client

@@ -32,6 +32,7 @@ func (s *Region) routes() (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.catalog = catalog
 	s.openIndexes()
 	s.openTags(catalog)
 	notifier, err := s.openNotifier(catalog)

@@ -136,6 +136,10 @@ func (s *Region) sourceStatuses() []ingest.SourceStatus { return s.sources.Statu
 // doubts returns what the region knows to lack.
 func (s *Region) doubts(ctx context.Context) *doubt.Knowledge {
 	k := doubt.Join(s.sources.Doubts(time.Now()), s.Node.Doubts(ctx))
+	if s.catalog != nil {
+		state, _ := s.catalog.Now()
+		s.accepted.AddTo(k, state)
+	}
 	if s.storing.Load() > 0 {
 		k.Always = append(k.Always, doubt.HalfStored())
 	}

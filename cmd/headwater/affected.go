@@ -75,7 +75,7 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 		limit := f.Int("limit", 1000, "maximum number of `nodes`, nearest first")
 		at := timeFlag(f, "at", "answer for the graph as it was at this `time`")
 		region := f.String("region", "", "`region` of the node, if several have one with this name")
-		asJSON, failOnDoubt := f.Bool("json", false, "print JSON"), failOnDoubtFlag(f)
+		asJSON, check := f.Bool("json", false, "print JSON"), doubtCheckFlags(f)
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, asOf: *at})
 			if err != nil {
@@ -86,17 +86,15 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			}
 			of := columnArgument(args[0], args[1], *region)
 			change, to := "DATA", ""
-			given := map[string]bool{}
-			f.Visit(func(set *flag.Flag) { given[set.Name] = true })
 			switch {
 			case *drop && *rename+*retype != "" || *rename != "" && *retype != "",
-				!*drop && *rename+*retype == "" && given["rename"] && given["retype"]:
+				!*drop && *rename+*retype == "" && isSet(f, "rename") && isSet(f, "retype"):
 				return errors.New("use only one of --drop, --rename and --retype")
 			case *drop:
 				change = "DROP"
-			case given["retype"] && *rename == "":
+			case isSet(f, "retype") && *rename == "":
 				change, to = "RETYPE", *retype
-			case given["rename"]:
+			case isSet(f, "rename"):
 				change = "RENAME"
 				if of.Column != "" {
 					to = *rename
@@ -104,10 +102,10 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 			}
 			a := connect().asker(out, *asJSON)
 			r, err := apiclient.Impact(ctx, a, of, change, to, followed(*direct), scope, *at, *limit)
-			if err = a.show(err, &affectedReport{r.Answer, change == "RETYPE"}); err == nil && *failOnDoubt && !r.Answer.Certain {
-				return errDoubts
+			if err = a.show(err, &affectedReport{r.Answer, change == "RETYPE"}); err != nil {
+				return err
 			}
-			return err
+			return check.result(r.Answer.Certain, r.Answer.Doubts)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -20,6 +21,8 @@ import (
 type diagnosis struct {
 	Regions     []apiclient.SourceStatesRegionsRegion `json:"regions"`
 	Connections *reportAnswer                         `json:"connections"`
+	// Causes are those of the open doubts.
+	Causes []apiclient.RankedCause `json:"causes,omitempty"`
 	// Gateways, SignIn and Handovers have warnings, which do not change the exit code.
 	Gateways  []string   `json:"gateways,omitempty"`
 	SignIn    []string   `json:"signIn,omitempty"`
@@ -54,6 +57,11 @@ func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			}
 			if d.SignIn, err = signInWarnings(ctx, c); err != nil {
 				fmt.Fprintln(log, "sign-in was not checked:", err)
+			}
+			if causes, err := readCauses(ctx, c); err == nil {
+				d.Causes = openCauses(causes.Causes)
+			} else if !errors.Is(err, errNoCauses) {
+				fmt.Fprintln(log, "the causes of doubts were not checked:", err)
 			}
 			d.Handovers, err = allHandovers(ctx, api, "")
 			printHandovers(log, nil, err)
@@ -173,8 +181,19 @@ func (d diagnosis) print(out io.Writer) error {
 	printWarnings(out, "Gateways", d.Gateways)
 	printWarnings(out, "Sign-in", d.SignIn)
 	printHandovers(out, d.Handovers, nil)
+	caveats := *d.Connections
+	if len(d.Causes) > 0 {
+		w := &lineWriter{w: out}
+		w.lines("\nCauses of doubts, starting with the one that affects the most tables")
+		if printCauses(w, d.Causes[:min(len(d.Causes), causesShown)]); len(d.Causes) > causesShown {
+			w.line("To see all causes, run: headwater doubts --max %d", len(d.Causes))
+		}
+		caveats.Doubts = slices.DeleteFunc(slices.Clone(caveats.Doubts), func(d apiclient.Doubt) bool {
+			return d.Cause.Kind != "INCOMPLETE_ANSWER"
+		})
+	}
 	fmt.Fprintln(out)
-	d.Connections.printCaveats(out)
+	caveats.printCaveats(out)
 	if n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn) + len(d.Handovers); n > 0 {
 		fmt.Fprintln(out, plural(n, "thing"), "to mend")
 	} else if d.Connections.Complete && len(d.Connections.Doubts) > 0 {

@@ -13,8 +13,11 @@ import (
 // errDoubts is returned with --fail-on-doubt for an answer that is not certain.
 var errDoubts = errors.New("the answer is not certain")
 
+// errOpenDoubts is the same for the list of all doubts.
+var errOpenDoubts = errors.New("the check failed because of the doubts listed above")
+
 func failOnDoubtFlag(f *flag.FlagSet) *bool {
-	return f.Bool("fail-on-doubt", false, "exit with 5 if the answer may be short or wrong, such as when a file that was not understood mentions the table")
+	return f.Bool("fail-on-doubt", false, "exit with 5 if the answer has a doubt that has not been accepted")
 }
 
 // examinedLine follows an empty answer.
@@ -27,19 +30,35 @@ const printedOfKind = 10
 // does unless the answer is complete.
 func doubtLines(complete bool, doubts []apiclient.Doubt) (lines []string) {
 	doubts = slices.DeleteFunc(slices.Clone(doubts), func(d apiclient.Doubt) bool { return d.IsIncomplete() && !complete })
-	doubts = slices.CompactFunc(doubts, func(a, b apiclient.Doubt) bool { return a.Message == b.Message }) // two jobs of one file
+	doubts, accepted := apiclient.MergeDoubts(doubts)
 	for len(doubts) > 0 {
 		n := 1
 		for n < len(doubts) && doubts[n].Kind == doubts[0].Kind {
 			n++
 		}
-		for _, d := range doubts[:min(n, printedOfKind)] {
-			lines = append(lines, "doubt: "+d.Message)
-		}
+		lines = append(lines, linesByRemedy(doubts[:min(n, printedOfKind)])...)
 		if n > printedOfKind {
-			lines = append(lines, fmt.Sprintf("doubt: and %d more of this kind (--json)", n-printedOfKind))
+			lines = slices.Insert(lines, len(lines)-1, fmt.Sprintf("doubt: and %d more of this kind (--json)", n-printedOfKind))
 		}
-		lines, doubts = append(lines, "       "+doubts[0].Remedy), doubts[n:]
+		doubts = doubts[n:]
+	}
+	if accepted > 0 {
+		lines = append(lines, "accepted: "+plural(accepted, "doubt")+" (--json has the reasons)")
+	}
+	return lines
+}
+
+// linesByRemedy returns the messages of some doubts. Those with the same remedy are together, and followed by it.
+func linesByRemedy(doubts []apiclient.Doubt) (lines []string) {
+	for rest := slices.Clone(doubts); len(rest) > 0; {
+		remedy := rest[0].Remedy
+		rest = slices.DeleteFunc(rest, func(d apiclient.Doubt) bool {
+			if d.Remedy == remedy {
+				lines = append(lines, "doubt: "+d.Message)
+			}
+			return d.Remedy == remedy
+		})
+		lines = append(lines, "       "+remedy)
 	}
 	return lines
 }

@@ -31,6 +31,7 @@ var examples = map[string][]string{
 	"retire":      {"--last-run-before 90d", "--namespace airflow --activity one-off --apply"},
 	"declare":     {"corrections.csv"},
 	"job":         {"show dwd_settlements"},
+	"doubts":      {"", "show"},
 	"quality":     {"flags"},
 	"delete":      {"hive://metastore:9083 tmp.orders_copy"},
 	"temporary":   {"check 'tmp.*'"},

@@ -53,6 +53,14 @@ var flagScopes = map[string][]flagScope{
 		{"at first limit", "the list of deadlines", func(l commandLine) bool { return !l.changesDeadline() }},
 		{"region", "set and --through", func(l commandLine) bool { return l.isVerb("set") || l.has("through") }},
 	},
+	"doubts": {
+		{"why", "accept", func(l commandLine) bool { return l.is("accept") }},
+		{"dialect namespace var", "--scan", func(l commandLine) bool { return l.has("scan") }},
+		{"token token-file user", "a server", func(l commandLine) bool { return !l.has("scan") }},
+		{"max", "the list as text", func(l commandLine) bool {
+			return !l.is("show", "accept", "reopen") && !l.has("json", "write-baseline")
+		}},
+	},
 	"quality": {
 		{"why", "wrong, missing, accept and reject", func(l commandLine) bool { return l.is("wrong", "missing", "accept", "reject") }},
 		{"all", "flags", func(l commandLine) bool { return l.is("flags") }},

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -22,7 +23,7 @@ import (
 type impactOptions struct {
 	base, head, format, failOn, link, dialect, schema, compiled, namespace string
 	variables                                                              map[string]string
-	failOnDoubt                                                            *bool
+	doubts                                                                 *doubtCheck
 }
 
 // errChanges is returned if there are changes that --fail-on names.
@@ -36,7 +37,7 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		f.StringVar(&o.format, "format", "text", "`format` of the report: text, json, markdown or sarif")
 		asJSON := f.Bool("json", false, "print JSON")
 		f.StringVar(&o.failOn, "fail-on", "never", "exit with code 4 if there are `changes` of this kind: breaking, any or never")
-		o.failOnDoubt = failOnDoubtFlag(f)
+		o.doubts = doubtCheckFlags(f)
 		f.StringVar(&o.link, "link", "", "with --format markdown: `URL` of the repository's files at the new revision, for links")
 		f.StringVar(&o.dialect, "dialect", "auto", "SQL `dialect`, guessed by default: "+strings.Join(dialectNames(), ", "))
 		f.StringVar(&o.schema, "schema", "", "`file` with schemas of tables that the repository does not define: CREATE TABLE statements (.sql), or {\"db.table\": [\"column\", …]} (.json)")
@@ -87,6 +88,7 @@ func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*
 		return nil, err
 	}
 	options := repository.Options{Env: os.LookupEnv, SQL: sql.Options{Dialect: o.dialect}, Variables: o.variables}
+	options.Baseline = slices.Collect(maps.Keys(o.doubts.baseline))
 	var only []string // the paths below the root of the repository
 	for _, p := range paths {
 		abs, err := filepath.Abs(p)
@@ -131,6 +133,7 @@ func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*
 		return r, nil
 	}
 	g := serverGraph{client: c, namespace: o.namespace, stored: after.Stored, complete: options.Compiled != nil}
+	g.baseline = o.doubts.baseline
 	if err := g.addOutside(ctx, r); err != nil {
 		return nil, fmt.Errorf("ask %s what is downstream: %w", c.server, err)
 	}
@@ -173,7 +176,7 @@ func (o *impactOptions) write(out io.Writer, r *impact.Report) error {
 	if err == nil && refused {
 		return errChanges
 	}
-	if err == nil && *o.failOnDoubt && r.NotUnderstood()+len(r.Gaps) > 0 {
+	if err == nil && o.doubts.isOn() && r.NotUnderstood()+len(r.Gaps) > 0 {
 		return errDoubts
 	}
 	return err

@@ -22,6 +22,7 @@ const (
 
 // A serverGraph asks a server what is downstream of changes, outside of the repository.
 type serverGraph struct {
+	baseline baseline
 	client
 	namespace string
 	// stored are the names that tables have in the database. They are complete if they come from artifacts of dbt.
@@ -110,8 +111,13 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		}
 		for i, q := range batch {
 			answers[q] = list[i]
+			for _, d := range list[i].Doubts {
+				if !g.baseline.isNew(d) && !slices.Contains(r.KnownDoubts, d.Message) {
+					r.KnownDoubts = append(r.KnownDoubts, d.Message)
+				}
+			}
 			for _, gap := range list[i].gaps(q) {
-				if !slices.Contains(r.Gaps, gap) {
+				if !slices.Contains(r.Gaps, gap) && !slices.Contains(r.KnownDoubts, gap) {
 					r.Gaps = append(r.Gaps, gap)
 				}
 			}

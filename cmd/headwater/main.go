@@ -66,6 +66,7 @@ func jobs(out, log io.Writer) []job {
 	curate := []command{
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
 		{"declare", "FILE.csv", "declare or remove flows, owners, descriptions and tags", declareCommand(plain)},
+		{"doubts", "[VERB [NAME ...]]", "list why answers may be incomplete, accept known doubts, and check for new ones", doubtsCommand(plain, log)},
 		{"retract", "", "undo what a source, a token or a job namespace has reported", retractCommand(plain)},
 		{"retire", "", "list dormant and one-off jobs, and retire them", retireCommand(plain)},
 		{"job", "VERB [NAMESPACE] NAME [NAMESPACE NAME]", "show the sources that report a job; join two processes, or keep them apart", jobCommand(plain)},
@@ -208,7 +209,7 @@ func (c command) run(ctx context.Context, args []string, out, log io.Writer) int
 		code = 3
 	case errors.Is(err, errChanges), errors.Is(err, errFindings):
 		code = 4
-	case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts):
+	case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts), errors.Is(err, errOpenDoubts):
 		code = 5
 	}
 	fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)

@@ -73,7 +73,7 @@ func (c client) ask(ctx context.Context, q toolCall, form answerForm) error {
 	default:
 		err = printAnswer(form.out, answer)
 	}
-	if err == nil && form.failOnDoubt && !answer.Certain {
+	if err == nil && form.failOnDoubt && len(answer.Doubts) > 0 {
 		return errDoubts
 	}
 	return err

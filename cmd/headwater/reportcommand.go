@@ -50,7 +50,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 		first := f.Int("first", 0, fmt.Sprintf("maximum number of `rows` (default: %d as text, otherwise all)", textRows))
 		maxAge := f.Duration("max-age", 0, "wait for a result that is no older than this `duration` (default: take the last)")
 		check := f.Bool("check", false, "exit with 4 if the selected rows have findings, otherwise with 5 if the report is incomplete")
-		failOnDoubt := failOnDoubtFlag(f)
+		doubts := doubtCheckFlags(f)
 		asJSON, asCSV := f.Bool("json", false, "print JSON"), f.Bool("csv", false, "print CSV")
 		return func(ctx context.Context, args []string) error {
 			switch {
@@ -62,7 +62,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return wrongFlags("--max and --max-age can't be negative")
 			case len(args) == 0 && (*check || *asCSV):
 				return wrongFlags("--check and --csv need the name of a report")
-			case len(args) == 0 && *failOnDoubt:
+			case len(args) == 0 && doubts.isOn():
 				return wrongFlags("--fail-on-doubt needs the name of a report")
 			case len(args) == 0:
 				a := connect().asker(out, *asJSON)
@@ -88,7 +88,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return page, err
 			}
 			// A check must not pass on a result from before the change that it is run for.
-			limitAge := *check || *failOnDoubt
+			limitAge := *check || doubts.isOn()
 			f.Visit(func(given *flag.Flag) { limitAge = limitAge || given.Name == "max-age" })
 			var since time.Time
 			if limitAge {
@@ -115,10 +115,8 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				return errFindings
 			case *check && !r.Complete:
 				return errIncomplete
-			case *failOnDoubt && !r.Certain:
-				return errDoubts
 			}
-			return nil
+			return doubts.result(r.Certain, r.Doubts)
 		}
 	}
 }

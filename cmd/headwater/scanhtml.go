@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -9,26 +10,32 @@ import (
 	"headwater/internal/site"
 )
 
-// writeHTML writes the scans as static files. These have the answers of a server that runs meanwhile, on loopback.
-func (o *scanOptions) writeHTML(ctx context.Context, scans []scanned) error {
+// withServer calls a function while a server on loopback has the scans.
+func (o *scanOptions) withServer(ctx context.Context, scans []scanned, use func(context.Context, client) error) error {
 	o.listen = "127.0.0.1:0"
 	serving, stop := context.WithCancel(ctx)
 	defer stop()
-	nodes := 0
-	err := o.serve(serving, scans, func(ctx context.Context, url string) (err error) {
-		progress := func(done, total int) { o.progress.count("writing pages", done, total) }
-		nodes, err = site.Write(ctx, o.html, site.Options{Send: client{server: url}.postGraphQL, Time: time.Now(), Progress: progress})
-		o.progress.clear()
+	err := o.serve(serving, scans, func(ctx context.Context, url string) error {
+		err := use(ctx, client{server: url})
 		if err == nil {
 			stop()
 		}
 		return err
 	})
-	switch {
-	case err != nil:
+	return cmp.Or(err, ctx.Err())
+}
+
+// writeHTML writes the scans as static files, which have the answers of a server.
+func (o *scanOptions) writeHTML(ctx context.Context, scans []scanned) error {
+	nodes := 0
+	err := o.withServer(ctx, scans, func(ctx context.Context, c client) (err error) {
+		defer o.progress.clear()
+		progress := func(done, total int) { o.progress.count("writing pages", done, total) }
+		nodes, err = site.Write(ctx, o.html, site.Options{Send: c.postGraphQL, Time: time.Now(), Progress: progress})
+		return err
+	})
+	if err != nil {
 		return fmt.Errorf("--html: %w", err)
-	case ctx.Err() != nil:
-		return ctx.Err()
 	}
 	_, err = fmt.Fprintf(o.out, "\nOpen %s in a browser: it has %s, and needs no server.\n",
 		filepath.Join(o.html, "index.html"), plural(nodes, "page"))

@@ -50,6 +50,12 @@ var verbsOf = map[string][]verb{
 		{"set TAG", "add or replace the policy of a defined tag; without --group and --identity only admins see it"},
 		{"remove TAG", "let all readers see the tag again"},
 	},
+	"doubts": {
+		{"list", "list the causes of open doubts, starting with the one that affects the most tables (the default)"},
+		{"show [NAME ...]", "show every file with these doubts, or all doubts, including the accepted ones"},
+		{"accept NAME ...", "accept doubts until their files change; needs --why"},
+		{"reopen NAME ...", "undo accept"},
+	},
 	"quality": {
 		{"wrong NAMESPACE FROM[#COLUMN] NAMESPACE TO[#COLUMN]", "flag a flow as wrong"},
 		{"missing [NAMESPACE FROM[#COLUMN]] NAMESPACE TO[#COLUMN]", "flag one as missing; without its source, describe it with --why"},

@@ -85,6 +85,8 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 
 	RecordRetraction{}.kind(): decode[RecordRetraction],
 	RecordRetirement{}.kind(): decode[RecordRetirement],
+	AcceptDoubts{}.kind():     decode[AcceptDoubts],
+	ReopenDoubts{}.kind():     decode[ReopenDoubts],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -35,6 +35,10 @@ func TestTagsAndQuality(t *testing.T) {
 		{ResolveFlag{ID: 4, Accepted: true}, ""},
 		{ResolveFlag{ID: 4}, "has been resolved by ann"},
 		{AddFlag{Flag{Missing: true, To: end("b"), Why: "by hand"}}, ""},
+		{AcceptDoubts{[]AcceptedDoubt{{ID: "a.sql"}}, "known"}, "not the ID"},
+		{AcceptDoubts{[]AcceptedDoubt{{ID: "d-00000000000a"}, {ID: "d-00000000000b"}}, "known"}, ""},
+		{ReopenDoubts{[]string{"d-00000000000a"}}, ""},
+		{ReopenDoubts{[]string{"d-00000000000a"}}, "no editor has accepted"},
 		{TrackQuality{true}, ""},
 		{RecordQuality{QualityRecord{"2026-03-01", map[string]float64{"all all": 0.5}}}, ""},
 		{RecordQuality{QualityRecord{"2026-03-01", map[string]float64{"all all": 0.9}}}, ""},
@@ -55,7 +59,7 @@ func TestTagsAndQuality(t *testing.T) {
 	}
 	content := func(s *State) []any {
 		return []any{s.SecurityLevels(), slices.Collect(s.TagDefinitions()), slices.Collect(s.TagRules()), slices.Collect(s.Flags()),
-			s.TracksQuality(), slices.Collect(s.QualityRecords())}
+			s.TracksQuality(), slices.Collect(s.QualityRecords()), s.AcceptedDoubts()}
 	}
 	if !reflect.DeepEqual(content(restored), content(s)) {
 		t.Errorf("got %v, want %v", content(restored), content(s))

@@ -24,7 +24,7 @@ func levelOf(c Change) int {
 		return 2
 	}
 	switch c.(type) {
-	case RecordRetraction, RecordRetirement:
+	case RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:
 		return 4
 	case GrantTerm:
 		return 3

@@ -137,7 +137,7 @@ func checkLocal(c Change) error {
 		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
 		return nil
 	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
-		AddFlag, ResolveFlag, TrackQuality, RecordQuality, RecordRetraction, RecordRetirement:
+		AddFlag, ResolveFlag, TrackQuality, RecordQuality, RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:
 		return nil
 	case SetAlias, RemoveAlias:
 		return refused("this server runs alone, and takes aliases from the key `aliases` of its configuration file")

@@ -65,6 +65,7 @@ func (s *State) Snapshot(w io.Writer) error {
 	writeRows(out, "tag", s.tagDefinitions)
 	writeRows(out, "tagRule", s.tagRules)
 	writeRows(out, "flag", s.flags)
+	writeRows(out, "accepted", s.accepted)
 	writeRows(out, "tracking", s.tracking)
 	writeRows(out, "quality", s.qualityRecords)
 	writeRows(out, "ledger", s.ledger.entries)
@@ -222,6 +223,8 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.tagRules, func(r TagRule) string { return r.Name })
 	case "flag":
 		return readRow(l.Value, &s.flags, func(f Flag) string { return flagKey(f.ID) })
+	case "accepted":
+		return readRow(l.Value, &s.accepted, acceptedKey)
 	case "tracking":
 		return readRow(l.Value, &s.tracking, func(bool) string { return trackingKey })
 	case "quality":

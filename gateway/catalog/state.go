@@ -25,6 +25,7 @@ import (
 	"unicode/utf8"
 
 	"headwater/ingest/naming"
+	"headwater/internal/accept"
 )
 
 // A State is the catalog at one version. It is immutable, so any number of
@@ -89,6 +90,7 @@ type State struct {
 	placeholderKey string
 
 	flags          list[Flag]
+	accepted       list[accept.Entry]
 	tracking       list[bool] // has a row while quality is recorded
 	qualityRecords list[QualityRecord]
 

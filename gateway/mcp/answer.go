@@ -36,6 +36,8 @@ type answer struct {
 	gaps []string
 	// doubts say why it may be short or wrong although all that is stored was read.
 	doubts []string
+	// hasAccepted is set if it has further doubts, which the team has accepted.
+	hasAccepted bool
 	// items are sorted, the nearest or most important first.
 	items []item
 	// unlisted counts by section what comes after the items.
@@ -104,6 +106,8 @@ func (a *answer) String() string {
 	state := "complete"
 	if reasons := slices.Concat(a.gaps, a.doubts); len(reasons) > 0 {
 		state = "INCOMPLETE: " + clip(strings.Join(reasons, "; "), a.budget/10)
+	} else if a.hasAccepted {
+		state = "complete, except for doubts that the team has accepted"
 	}
 	result := clip(oneLine(a.result), a.budget/5)
 	state = "As of " + formatTime(a.time) + "; " + state

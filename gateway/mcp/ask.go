@@ -13,7 +13,7 @@ type Answer struct {
 	// Result is the answer in a sentence, and Time the time that it describes.
 	Result string    `json:"result"`
 	Time   time.Time `json:"time"`
-	// Certain is set if there are no Doubts: reasons why the answer may be short or wrong.
+	// Certain is set if there are no reasons why the answer may be incomplete or wrong. Doubts has those that are open.
 	Certain bool     `json:"certain"`
 	Doubts  []string `json:"doubts"`
 	// Notes are what else a reader must know about it.
@@ -51,7 +51,10 @@ func Ask(ctx context.Context, q Querier, name string, arguments map[string]any, 
 		Result: oneLine(c.result), Time: c.time.UTC().Truncate(time.Second), Notes: append([]string{}, c.notes...),
 		Doubts: append([]string{}, slices.Concat(c.gaps, c.doubts)...), Sections: []Section{},
 	}
-	a.Certain = len(a.Doubts) == 0
+	a.Certain = len(a.Doubts) == 0 && !c.hasAccepted
+	if c.hasAccepted {
+		a.Notes = append(a.Notes, "The answer has accepted doubts; headwater doubts show lists them.")
+	}
 	for _, it := range c.items {
 		if s := a.section(it.section); len(s.Items) < limit {
 			s.Items = append(s.Items, it.text)

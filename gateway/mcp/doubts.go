@@ -10,6 +10,8 @@ import (
 // doubt adds the doubts of a part of the answer, but for those of some kinds, which its text has in another way. Gaps and cuts are left to
 // cover.
 func (c *call) doubt(doubts []apiclient.Doubt, except ...string) {
+	doubts, accepted := apiclient.MergeDoubts(doubts)
+	c.hasAccepted = c.hasAccepted || accepted > 0
 	for _, d := range doubts {
 		if text := oneLine(d.Message); !d.IsIncomplete() && !slices.Contains(except, d.Kind) && !slices.Contains(c.doubts, text) {
 			c.doubts = append(c.doubts, text)

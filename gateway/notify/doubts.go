@@ -32,7 +32,9 @@ func (e *detection) addDoubts(ctx context.Context) error {
 			}
 			answers[q] = nil
 			for _, d := range doubt.Sorted(found) {
-				answers[q] = append(answers[q], d.Message)
+				if d.Origin.Accepted == nil {
+					answers[q] = append(answers[q], d.Message)
+				}
 			}
 		}
 		f.Doubts = answers[q]

@@ -12,6 +12,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/dbt"
 	"headwater/ingest/scan"
+	"headwater/internal/accept"
+	"headwater/internal/doubt"
 	"headwater/internal/mention"
 )
 
@@ -28,6 +30,7 @@ func (r *Revision) AddDoubts(ctx context.Context, report *impact.Report, o Optio
 	if err != nil {
 		return err
 	}
+	accepted, _ := accept.Read(r.texts[scan.SettingsFile]) // the scan has checked the file
 	var doubts []string
 	for _, u := range unread {
 		names, line := mayRead(&u.Mentions, parts)
@@ -38,8 +41,16 @@ func (r *Revision) AddDoubts(ctx context.Context, report *impact.Report, o Optio
 			names = append(names[:3], "…")
 		}
 		listed[u.Where] = true
-		doubts = append(doubts, fmt.Sprintf("also look at %s:%d, which may read %s: %s", u.Where, line, strings.Join(names, ", "), u.Reason))
+		message := fmt.Sprintf("also look at %s:%d, which may read %s: %s", u.Where, line, strings.Join(names, ", "), u.Reason)
+		id, checksum := doubt.IDOfFile(u.Where), accept.Checksum([]byte(r.texts[u.Where]))
+		isAccepted := func(e accept.Entry) bool { return e.Doubt == id && e.Checksum == checksum }
+		if slices.Contains(o.Baseline, id) || slices.ContainsFunc(accepted, isAccepted) {
+			report.KnownDoubts = append(report.KnownDoubts, message)
+		} else {
+			doubts = append(doubts, message)
+		}
 	}
+	slices.Sort(report.KnownDoubts)
 	slices.Sort(doubts)
 	if more := len(doubts) - maxDoubts; more > 0 {
 		doubts = append(doubts[:maxDoubts], fmt.Sprintf("%d more files that were not understood may read what has changed", more))

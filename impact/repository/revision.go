@@ -24,6 +24,8 @@ type Options struct {
 	SQL      sql.Options
 	// Variables are values for those in scripts and templates.
 	Variables map[string]string
+	// Baseline has the stable IDs of doubts that a report lists as known.
+	Baseline []string
 }
 
 // A Revision is the SQL of a repository at one time.

@@ -169,6 +169,10 @@ func leadsOf(sources map[string]*state) (leads []doubt.Lead) {
 			if own := jobs[lead.File.Path]; lead.Kind == doubt.PartlyUnderstood && len(own) == 1 {
 				lead.Job = own[0].ID()
 			}
+			lead.Namespace, lead.Checksum = name, checksumOf(&s.Unread[i])
+			if own := jobs[lead.File.Path]; len(own) > 0 {
+				lead.Namespace = slices.MinFunc(own, graph.Name.Compare).Namespace
+			}
 			leads = append(leads, s.confine(lead))
 		}
 	}
@@ -226,6 +230,9 @@ func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	k := &doubt.Knowledge{Parts: []*doubt.Part{t.leads}}
+	if len(t.accepted.Accepted) > 0 {
+		k.Parts = append(k.Parts, t.accepted)
+	}
 	for name, kind := range t.pulled {
 		if t.sources[name] == nil {
 			source := newDoubtedSource(name, kind, "has not been read yet")

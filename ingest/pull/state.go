@@ -15,6 +15,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/accept"
 )
 
 // A key identifies a report, as graph.Key does, by a name with which it can be deleted.
@@ -41,6 +42,8 @@ type state struct {
 	Servers map[string]bool `json:",omitempty"`
 	// Hidden has since when some schemas of a catalog are missing. It is not modified either.
 	Hidden map[string]time.Time `json:",omitempty"`
+	// Accepted has the doubts that the settings of a folder accept.
+	Accepted []accept.Entry `json:",omitempty"`
 	// SearchPaths are those of a catalog. They are replaced as a whole.
 	SearchPaths []ingest.SearchPath `json:",omitempty"`
 }

@@ -5,7 +5,6 @@ package pull
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"runtime"
@@ -61,9 +60,9 @@ type Tracker struct {
 	sources map[string]*state // a state is replaced, never modified
 	pulled  map[string]string // the kinds of the sources in the configuration, by name
 	// every has how often those are pulled. leads has what was not understood in all sources.
-	every   map[string]time.Duration
-	leads   *doubt.Part
-	scanned scannedIndex
+	every           map[string]time.Duration
+	leads, accepted *doubt.Part
+	scanned         scannedIndex
 }
 
 // NewTracker returns a tracker with the state in o.Store.
@@ -73,7 +72,7 @@ func NewTracker(o Options) (*Tracker, error) {
 		return nil, fmt.Errorf("read the state of sources: %w", err)
 	}
 	t := &Tracker{options: o, turn: make(chan struct{}, 1), sources: sources, pulled: map[string]string{}, every: map[string]time.Duration{}}
-	t.leads = t.leads.Replace(leadsOf(sources))
+	t.leads, t.accepted = t.leads.Replace(leadsOf(sources)), t.accepted.ReplaceAccepted(acceptedIn(sources))
 	return t, nil
 }
 
@@ -161,6 +160,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	events = withoutReplaced(events)
 	next.notePlatforms(u.Kind, events)
 	next.noteSearchPaths(&u)
+	next.noteAccepted(&u)
 	var vanished []key
 	switch {
 	case u.Err != nil:
@@ -353,51 +353,4 @@ func (t *Tracker) append(ctx context.Context, events [][]graph.Delta) (ingest.Re
 		receipt, err = appendBatch(ctx, batch)
 	}
 	return receipt, err
-}
-
-// state returns the state of a source, which is empty if the source is new.
-func (t *Tracker) state(name string) *state {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return cmp.Or(t.sources[name], &state{})
-}
-
-// save replaces the state of a source, or removes it if s is nil. The caller has the turn.
-func (t *Tracker) save(name string, s *state) error {
-	t.mu.Lock()
-	old, all := t.sources[name], maps.Clone(t.sources)
-	t.mu.Unlock()
-	if all[name] = s; s == nil {
-		delete(all, name)
-	}
-	if err := storeState(t.options.Store, name, old, all); err != nil {
-		return errors.Join(graph.ErrUnavailable, fmt.Errorf("store the state of the source %q: %w", name, err))
-	}
-	leads := t.leads // only who has the turn changes it
-	if old != nil && len(old.Unread) > 0 || s != nil && len(s.Unread) > 0 {
-		leads = leads.Replace(leadsOf(all))
-	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.sources, t.leads = all, leads
-	t.scanned.invalidate(s)
-	return nil
-}
-
-// Statuses returns the state of all sources, by name.
-func (t *Tracker) Statuses() (list []ingest.SourceStatus) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for name, s := range t.sources {
-		status := s.Status
-		status.Name, status.Pulled, status.Items = name, t.pulled[name] != "", len(s.Reports)
-		list = append(list, status)
-	}
-	for name, kind := range t.pulled {
-		if t.sources[name] == nil {
-			list = append(list, ingest.SourceStatus{Name: name, Kind: kind, Pulled: true})
-		}
-	}
-	slices.SortFunc(list, func(a, b ingest.SourceStatus) int { return strings.Compare(a.Name, b.Name) })
-	return list
 }

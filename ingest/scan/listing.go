@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
+	"headwater/internal/accept"
 )
 
 // list makes the items of the listing, and counts them. Tables come first, so that jobs find their columns.
@@ -55,6 +56,7 @@ func (s *scanner) list(projects []*project) {
 	s.countFiles(projects)
 	s.countLineage()
 	s.advise(projects)
+	s.listAccepted()
 	for i := range l.Problems {
 		l.Problems[i].Reason = redact.Text(l.Problems[i].Reason)
 	}
@@ -182,4 +184,17 @@ func (c *script) appendGenerated(outputs []task.Dataset) []task.Dataset {
 		outputs = append(outputs, out)
 	}
 	return outputs
+}
+
+// listAccepted adds the accepted doubts to the listing, and the checksums that decide whether they still count.
+func (s *scanner) listAccepted() {
+	l := &s.listing
+	l.Accepted = s.settings.Accept
+	s.each("", len(l.Unread), func(i int) {
+		if u := &l.Unread[i]; u.Extent != ingest.UnreadNames {
+			if content, err := s.all.Read(u.Where); err == nil {
+				u.Checksum = accept.Checksum(content)
+			}
+		}
+	})
 }

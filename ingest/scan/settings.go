@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task/parser"
+	"headwater/internal/accept"
 	"headwater/internal/budget"
 	"headwater/internal/usertext"
 )
@@ -54,8 +55,9 @@ func checkDialect(name string) error {
 type settings struct {
 	Name string `yaml:"name"`
 	// URL precedes the paths of files in links.
-	URL     string   `yaml:"url"`
-	Exclude []string `yaml:"exclude"`
+	URL     string         `yaml:"url"`
+	Exclude []string       `yaml:"exclude"`
+	Accept  []accept.Entry `yaml:"accept"`
 	// Queries are patterns for the paths of bare queries, with the names of their tables.
 	Queries List `yaml:"queries"`
 	// Encoding is that of the files that are not in Unicode and declare none.
@@ -115,7 +117,7 @@ func parseSettings(text string) (*settings, error) {
 	if err := budget.Patterns.Check(len(strings.Join(patterns, " "))); err != nil {
 		return nil, fmt.Errorf("%s %w", SettingsFile, err)
 	}
-	err = cmp.Or(err, checkDialect(s.Dialect), usertext.CheckEncoding(s.Encoding))
+	err = cmp.Or(err, checkDialect(s.Dialect), usertext.CheckEncoding(s.Encoding), accept.Check(s.Accept))
 	for i, p := range s.Paths {
 		if err = cmp.Or(err, checkDialect(p.Dialect), usertext.CheckEncoding(p.Encoding)); err == nil && p.Match == "" {
 			err = fmt.Errorf("element %d of paths has no match", i+1)

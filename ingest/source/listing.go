@@ -14,6 +14,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/internal/accept"
 	"headwater/internal/budget"
 )
 
@@ -31,6 +32,7 @@ type listingRequest struct {
 	Partial  bool             `json:"partial,omitzero"`
 
 	SearchPaths []ingest.SearchPath `json:"searchPaths,omitempty"`
+	Accepted    []accept.Entry      `json:"accepted,omitempty"`
 }
 
 type listedItem struct {
@@ -118,7 +120,7 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 // encodeListing returns the body of a request, compressed with gzip.
 func encodeListing(kind string, listing *ingest.Listing) ([]byte, error) {
 	q := listingRequest{Kind: kind, Items: make([]listedItem, len(listing.Items)), Problems: listing.Problems, Unread: listing.Unread, Partial: listing.Partial}
-	q.SearchPaths = listing.SearchPaths
+	q.SearchPaths, q.Accepted = listing.SearchPaths, listing.Accepted
 	for i, item := range listing.Items {
 		q.Items[i] = listedItem{item.Where, item.Body}
 	}
@@ -147,6 +149,9 @@ func decodeListing(body []byte) (kind string, l ingest.Listing, _ error) {
 	for _, item := range q.Items {
 		l.Items = append(l.Items, ingest.Item{Where: item.Where, Body: item.Message})
 	}
-	l.Description = q.Description
+	if err := accept.Check(q.Accepted); err != nil {
+		return "", l, &graph.BadInputError{What: err.Error()}
+	}
+	l.Description, l.Accepted = q.Description, q.Accepted
 	return q.Kind, l, nil
 }

@@ -87,12 +87,13 @@ func (c *Client) MakeRequest(ctx context.Context, request *graphql.Request, resp
 // sentences matches the fields of an answer in which the server explains problems and deadlines, with times in the zones of schedules.
 var sentences = regexp.MustCompile(`"(?:evidence|reason)":"(?:[^"\\]|\\.)*"|"due":\{[^{}]*\}`)
 
-// doubtFields matches the fields of an operation that servers of older releases do not know.
-var doubtFields = regexp.MustCompile(`certain\s+doubts\s*\{[^{}]*\{[^{}]*\}\s*\}`)
-
 // send sends a query, and sets c.Data. A server that knows no doubts is asked again without them, so its answers are not certain.
 // Likewise, everything is active at a server that knows no activity.
 func (c *Client) send(ctx context.Context, query string, variables map[string]json.RawMessage) error {
+	return c.sendOrOlder(ctx, withCauses(query), variables)
+}
+
+func (c *Client) sendOrOlder(ctx context.Context, query string, variables map[string]json.RawMessage) error {
 	err := c.sendOnce(ctx, query, variables)
 	e, ok := errors.AsType[*Error](err)
 	lacks := func(field string) bool {
@@ -101,6 +102,9 @@ func (c *Client) send(ctx context.Context, query string, variables map[string]js
 		})
 	}
 	older := query
+	if lacks("stableId") || lacks("certain") {
+		older = strings.ReplaceAll(older, causeFields, "")
+	}
 	if lacks("certain") {
 		older = doubtFields.ReplaceAllString(older, "complete")
 	}
@@ -110,7 +114,7 @@ func (c *Client) send(ctx context.Context, query string, variables map[string]js
 	if older == query {
 		return err
 	}
-	return c.send(ctx, older, variables)
+	return c.sendOrOlder(ctx, older, variables)
 }
 
 func (c *Client) sendOnce(ctx context.Context, query string, variables map[string]json.RawMessage) error {

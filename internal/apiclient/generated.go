@@ -11,6 +11,15 @@ import (
 	"github.com/Khan/genqlient/graphql"
 )
 
+// AcceptDoubtsResponse is returned by AcceptDoubts on success.
+type AcceptDoubtsResponse struct {
+	// Accepts doubts until their files change. They stay in answers, with `acceptance` set.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns AcceptDoubtsResponse.Answer, and is useful for accessing the field via an interface.
+func (v *AcceptDoubtsResponse) GetAnswer() Change { return v.Answer }
+
 // AcceptRegionResponse is returned by AcceptRegion on success.
 type AcceptRegionResponse struct {
 	// Accepts that a region has other data than before. A region that starts on other data, such as an empty folder because a
@@ -362,6 +371,43 @@ type BackfillResponse struct {
 
 // GetAnswer returns BackfillResponse.Answer, and is useful for accessing the field via an interface.
 func (v *BackfillResponse) GetAnswer() BackfillAnswer { return v.Answer }
+
+// CauseList includes the requested fields of the GraphQL type DoubtCauses.
+// The GraphQL type's documentation follows.
+//
+// The causes of doubts in the whole graph.
+type CauseList struct {
+	// The causes, starting with the one that affects the most data stores.
+	Causes []RankedCause `json:"causes"`
+	// The number of causes, including those beyond `first`.
+	TotalCount int `json:"totalCount"`
+	// Whether the whole graph was examined.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+	// Whether `doubts` is empty.
+	Certain bool `json:"certain"`
+	// Why causes may be missing from this list.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetCauses returns CauseList.Causes, and is useful for accessing the field via an interface.
+func (v *CauseList) GetCauses() []RankedCause { return v.Causes }
+
+// GetTotalCount returns CauseList.TotalCount, and is useful for accessing the field via an interface.
+func (v *CauseList) GetTotalCount() int { return v.TotalCount }
+
+// GetComplete returns CauseList.Complete, and is useful for accessing the field via an interface.
+func (v *CauseList) GetComplete() bool { return v.Complete }
+
+// GetGaps returns CauseList.Gaps, and is useful for accessing the field via an interface.
+func (v *CauseList) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns CauseList.Certain, and is useful for accessing the field via an interface.
+func (v *CauseList) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns CauseList.Doubts, and is useful for accessing the field via an interface.
+func (v *CauseList) GetDoubts() []Doubt { return v.Doubts }
 
 // CausesAnswer includes the requested fields of the GraphQL type RootCause.
 // The GraphQL type's documentation follows.
@@ -1637,6 +1683,29 @@ type DismissKeptChangesResponse struct {
 
 // GetAnswer returns DismissKeptChangesResponse.Answer, and is useful for accessing the field via an interface.
 func (v *DismissKeptChangesResponse) GetAnswer() Change { return v.Answer }
+
+// DoubtCausesResponse is returned by DoubtCauses on success.
+type DoubtCausesResponse struct {
+	// Lists the causes of doubts in the whole graph, so that you can fix those with the largest effect first.
+	Answer CauseList `json:"answer"`
+}
+
+// GetAnswer returns DoubtCausesResponse.Answer, and is useful for accessing the field via an interface.
+func (v *DoubtCausesResponse) GetAnswer() CauseList { return v.Answer }
+
+// A doubt to accept.
+type DoubtInput struct {
+	// The `stableId` of the doubt.
+	StableId string `json:"stableId"`
+	// The `checksum` that you reviewed. The mutation fails if the file has changed since. Default: the current checksum.
+	Checksum string `json:"checksum"`
+}
+
+// GetStableId returns DoubtInput.StableId, and is useful for accessing the field via an interface.
+func (v *DoubtInput) GetStableId() string { return v.StableId }
+
+// GetChecksum returns DoubtInput.Checksum, and is useful for accessing the field via an interface.
+func (v *DoubtInput) GetChecksum() string { return v.Checksum }
 
 // DownstreamAnswer includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
@@ -4550,6 +4619,15 @@ type RemoveTagRuleResponse struct {
 
 // GetAnswer returns RemoveTagRuleResponse.Answer, and is useful for accessing the field via an interface.
 func (v *RemoveTagRuleResponse) GetAnswer() Change { return v.Answer }
+
+// ReopenDoubtsResponse is returned by ReopenDoubts on success.
+type ReopenDoubtsResponse struct {
+	// Undoes `acceptDoubts`.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns ReopenDoubtsResponse.Answer, and is useful for accessing the field via an interface.
+func (v *ReopenDoubtsResponse) GetAnswer() Change { return v.Answer }
 
 // ReportInfo includes the requested fields of the GraphQL type ReportInfo.
 // The GraphQL type's documentation follows.
@@ -7659,6 +7737,18 @@ type WritersSQLResponse struct {
 // GetWriters returns WritersSQLResponse.Writers, and is useful for accessing the field via an interface.
 func (v *WritersSQLResponse) GetWriters() Node { return v.Writers }
 
+// __AcceptDoubtsInput is used internally by genqlient
+type __AcceptDoubtsInput struct {
+	Doubts []DoubtInput `json:"doubts"`
+	Reason string       `json:"reason"`
+}
+
+// GetDoubts returns __AcceptDoubtsInput.Doubts, and is useful for accessing the field via an interface.
+func (v *__AcceptDoubtsInput) GetDoubts() []DoubtInput { return v.Doubts }
+
+// GetReason returns __AcceptDoubtsInput.Reason, and is useful for accessing the field via an interface.
+func (v *__AcceptDoubtsInput) GetReason() string { return v.Reason }
+
 // __AcceptRegionInput is used internally by genqlient
 type __AcceptRegionInput struct {
 	Name string `json:"name"`
@@ -7986,6 +8076,14 @@ type __DescribeInput struct {
 
 // GetOf returns __DescribeInput.Of, and is useful for accessing the field via an interface.
 func (v *__DescribeInput) GetOf() NodeRef { return v.Of }
+
+// __DoubtCausesInput is used internally by genqlient
+type __DoubtCausesInput struct {
+	First int `json:"first"`
+}
+
+// GetFirst returns __DoubtCausesInput.First, and is useful for accessing the field via an interface.
+func (v *__DoubtCausesInput) GetFirst() int { return v.First }
 
 // __DownstreamInput is used internally by genqlient
 type __DownstreamInput struct {
@@ -8558,6 +8656,14 @@ type __RemoveTagRuleInput struct {
 
 // GetName returns __RemoveTagRuleInput.Name, and is useful for accessing the field via an interface.
 func (v *__RemoveTagRuleInput) GetName() string { return v.Name }
+
+// __ReopenDoubtsInput is used internally by genqlient
+type __ReopenDoubtsInput struct {
+	Ids []string `json:"ids"`
+}
+
+// GetIds returns __ReopenDoubtsInput.Ids, and is useful for accessing the field via an interface.
+func (v *__ReopenDoubtsInput) GetIds() []string { return v.Ids }
 
 // __ReportInput is used internally by genqlient
 type __ReportInput struct {
@@ -9464,6 +9570,43 @@ type resolveResponse struct {
 
 // GetLineage returns resolveResponse.Lineage, and is useful for accessing the field via an interface.
 func (v *resolveResponse) GetLineage() resolveLineage { return v.Lineage }
+
+// The mutation executed by AcceptDoubts.
+const AcceptDoubts_Operation = `
+mutation AcceptDoubts ($doubts: [DoubtInput!]!, $reason: String!) {
+	answer: acceptDoubts(doubts: $doubts, reason: $reason) {
+		version
+		changed
+	}
+}
+`
+
+func AcceptDoubts(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	doubts []DoubtInput,
+	reason string,
+) (data_ *AcceptDoubtsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "AcceptDoubts",
+		Query:  AcceptDoubts_Operation,
+		Variables: &__AcceptDoubtsInput{
+			Doubts: doubts,
+			Reason: reason,
+		},
+	}
+
+	data_ = &AcceptDoubtsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
 
 // The mutation executed by AcceptRegion.
 const AcceptRegion_Operation = `
@@ -10853,6 +10996,85 @@ func DismissKeptChanges(
 	}
 
 	data_ = &DismissKeptChangesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by DoubtCauses.
+const DoubtCauses_Operation = `
+query DoubtCauses ($first: Int!) {
+	answer: doubtCauses(first: $first) {
+		causes {
+			cause {
+				id
+				kind
+				summary
+				remedy
+			}
+			rank
+			affectedCount
+			openCount
+			places {
+				stableId
+				checksum
+				label
+				reason
+				file {
+					source
+					path
+					line
+				}
+				tables
+				acceptance {
+					reason
+					by
+					source
+				}
+				acceptanceExpired
+			}
+		}
+		totalCount
+		complete
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+`
+
+func DoubtCauses(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	first int,
+) (data_ *DoubtCausesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "DoubtCauses",
+		Query:  DoubtCauses_Operation,
+		Variables: &__DoubtCausesInput{
+			First: first,
+		},
+	}
+
+	data_ = &DoubtCausesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -13726,6 +13948,41 @@ func RemoveTagRule(
 	}
 
 	data_ = &RemoveTagRuleResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by ReopenDoubts.
+const ReopenDoubts_Operation = `
+mutation ReopenDoubts ($ids: [String!]!) {
+	answer: reopenDoubts(stableIds: $ids) {
+		version
+		changed
+	}
+}
+`
+
+func ReopenDoubts(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	ids []string,
+) (data_ *ReopenDoubtsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "ReopenDoubts",
+		Query:  ReopenDoubts_Operation,
+		Variables: &__ReopenDoubtsInput{
+			Ids: ids,
+		},
+	}
+
+	data_ = &ReopenDoubtsResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -19,6 +19,7 @@ bindings:
   Finding: {type: headwater/internal/apiclient.Finding}
   Gap: {type: headwater/internal/apiclient.Gap}
   GraphChange: {type: headwater/internal/undo.Change}
+  RankedDoubtCause: {type: headwater/internal/apiclient.RankedCause}
   ReportedName: {type: headwater/internal/apiclient.ReportedName}
   Tag: {type: headwater/internal/apiclient.Tag}
   Truncation: {type: headwater/internal/apiclient.Truncation}

@@ -89,24 +89,6 @@ func (n ReportedName) String() string { return n.Namespace + " " + n.Name }
 // A Gap is a region that is missing from an answer.
 type Gap struct{ Region, Reason string }
 
-// A Doubt is a reason why an answer may be short or wrong.
-type Doubt struct {
-	Kind    string      `json:"kind"`
-	Message string      `json:"message"`
-	Remedy  string      `json:"remedy"`
-	Files   []DoubtFile `json:"files"`
-}
-
-// A DoubtFile is a place that a doubt is about.
-type DoubtFile struct {
-	Source string `json:"source,omitempty"`
-	Path   string `json:"path"`
-	Line   int    `json:"line,omitempty"`
-}
-
-// IsIncomplete reports whether the doubt is a gap or a cut, which an answer also has in other fields.
-func (d Doubt) IsIncomplete() bool { return d.Kind == "GAP" || d.Kind == "CUT" }
-
 // A Truncation says why an answer was cut. It is zero if the answer was not.
 type Truncation struct{ Reason, After string }
 

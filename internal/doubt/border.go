@@ -7,6 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/mention"
+	"headwater/internal/phrase"
 	"headwater/internal/remote"
 )
 
@@ -53,7 +54,8 @@ func (f *finder) describeBorders(hits []twinHit) (doubts []Doubt) {
 		if hits[0].use == mention.Writes {
 			owner = hits[0].across[1].Region
 		}
-		d.Remedy = borderRemedy(namespace, owner)
+		d.Remedy, d.about = borderRemedy(namespace, owner), hits[0].store
+		d.Origin, d.Cause = f.withAcceptance(originOfBorder(namespace), ""), causeOfBorder(namespace)
 		doubts = append(doubts, d)
 	}
 	return doubts
@@ -67,14 +69,24 @@ func (f *finder) describeAllBorders() (doubts []Doubt) {
 		}
 		d := New(Twin, nil, "regions %s each report %s, and no rule says whether they mean the same data stores",
 			enumerate(slices.Clone(regions)), namespace)
-		d.Remedy = "Name the region that owns it, which headwater doctor proposes, or use --apart in its place: " +
-			"headwater admin namespace set " + shellWords(namespace) + " REGION"
+		d.Origin, d.Cause = f.withAcceptance(originOfBorder(namespace), ""), causeOfBorder(namespace)
+		d.setRemedy(d.Cause.Remedy)
 		if f.withheld {
-			d = f.withhold(Twin, nil)
+			d = f.withhold(Twin, nil, d.Origin)
 		}
 		doubts = append(doubts, d)
 	}
 	return doubts
+}
+
+func originOfBorder(namespace string) Origin {
+	return Origin{ID: newID("namespace", namespace), Label: namespace, Reason: "no rule says which region owns it"}
+}
+
+func causeOfBorder(namespace string) Cause {
+	return newCause(causeKinds[Twin], phrase.Text("several regions report tables in "+namespace),
+		phrase.Text("Name the region that owns it, which headwater doctor proposes, or use --apart in its place: "+
+			"headwater admin namespace set "+shellWords(namespace)+" REGION"))
 }
 
 func borderRemedy(namespace, owner string) string {

@@ -28,8 +28,17 @@ func (f *finder) describeHits(ctx context.Context) (doubts []Doubt, err error) {
 		return nil, err
 	}
 	for _, h := range f.order {
-		// A job that has another name has its lineage from another source.
-		if job := jobs[h.lead.Job]; !h.lead.OnlyFailed || job != nil && !hasOtherName(job) {
+		switch job := jobs[h.lead.Job]; {
+		case h.lead.OnlyFailed && (job == nil || hasOtherName(job)): // the latter has its lineage from another source
+		case f.separately:
+			for i, id := range h.nodes {
+				one := *h
+				one.nodes, one.names = h.nodes[i:i+1], h.names[i:i+1]
+				d := f.describe(&one, job)
+				d.about = id
+				doubts = append(doubts, d)
+			}
+		default:
 			doubts = append(doubts, f.describe(h, job))
 		}
 	}
@@ -71,8 +80,9 @@ var withheldMessages = map[Kind]phrase.Phrase{
 		"a data store on the way probably has a second name, with further flows"),
 }
 
-func (f *finder) withhold(kind Kind, nodes []graph.ID) Doubt {
+func (f *finder) withhold(kind Kind, nodes []graph.ID, origin Origin) Doubt {
 	d := Of(kind, nodes, withheldMessages[kind])
+	d.Origin = origin.withheld()
 	d.setRemedy(phrase.New("ASK_SOMEONE",
 		"Ask someone who may see all nodes: the names of files and jobs are withheld from you."))
 	return d
@@ -88,7 +98,7 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	}
 	nodes := graph.SortedSet(h.nodes)
 	if f.withheld {
-		return f.withhold(l.Kind, nodes)
+		return f.withhold(l.Kind, nodes, f.originOf(l))
 	}
 
 	// The lines of a job's own lead are those of its SQL, which may be a part of the file.
@@ -131,18 +141,9 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 			"{0} may {1} {2}, and was only partly understood: {3}", subject, verbOf(h.use), names, reason)
 	}
 	d := Of(l.Kind, nodes, message)
-	if l.Field != nil {
-		d.Remedy = l.Field.remedy()
-	} else if l.Unresolved {
-		d.setRemedy(phrase.New("ADD_SCHEMAS",
-			"Add the schemas of the tables that it reads, from DDL or their database, or write the table "+
-				"before each column."))
-	}
-	if l.OnlyFailed {
-		d.setRemedy(phrase.New("CHECK_ERROR",
-			"Look at the error of the job. Its lineage counts once a run completes; headwater delete "+
-				"removes a job that will not run again."))
-	}
+	d.Origin, d.Cause = f.originOf(l), l.rootCause(reason)
+	d.Origin.Label, d.Origin.Reason = subject.String(), reason
+	d.setRemedy(d.Cause.Remedy)
 	if !h.isSure {
 		d.remoteness++
 	}
@@ -199,7 +200,7 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 			return true // they have been declared to be two members of a table
 		}
 		covered := f.byStore[nodes[t.twin].ID].use
-		return covered&t.use == t.use && !f.Everything
+		return covered&t.use == t.use && !f.Everything && !f.separately
 	})
 	users, err := f.usersOfTwins(ctx, nodes)
 	if err != nil {
@@ -212,16 +213,27 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 	var across []twinHit
 	for i, t := range f.twins {
 		store, twin := nodes[t.store], nodes[t.twin]
-		switch {
+		origin := originOfBorder(t.across[1].Namespace)
+		if t.lead != nil {
+			origin = originOfTwins(store, twin, t.lead.Reason)
+		}
+		switch origin = f.withAcceptance(origin, ""); {
 		case len(users[i]) == 0 && !f.Everything:
 		case f.withheld && f.Everything:
-			doubts = append(doubts, f.withhold(Twin, nil))
+			doubts = append(doubts, f.withhold(Twin, nil, origin))
 		case f.withheld:
-			doubts = append(doubts, f.withhold(Twin, []graph.ID{store.ID}))
+			doubts = append(doubts, f.withhold(Twin, []graph.ID{store.ID}, origin))
+		case t.lead == nil && f.separately:
+			doubts = append(doubts, f.describeBorders([]twinHit{t})...)
 		case t.lead == nil:
 			across = append(across, t)
 		default:
-			doubts = append(doubts, describeTwin(store, twin, t.lead.Reason, users[i], jobs))
+			d := describeTwin(store, twin, t.lead.Reason, users[i], jobs)
+			d.Origin, d.about = origin, store.ID
+			d.Cause = newCause(causeKinds[Twin], phrase.New("DUPLICATES",
+				"some tables seem to be recorded under two names: {0}", t.lead.Reason), phrase.New("MERGE_DUPLICATES",
+				"If they are the same table, merge them. headwater admin duplicates shows how."))
+			doubts = append(doubts, d)
 		}
 	}
 	if f.Everything {
@@ -263,7 +275,7 @@ func describeTwin(store, twin *view.Node, reason string, users []graph.ID, jobs 
 	x, y := PlatformOf(a.Namespace), PlatformOf(b.Namespace)
 	if a.Namespace == b.Namespace || x != y && x != anyDatabase && y != anyDatabase { // no rule for a server joins these
 		d.setRemedy(phrase.New("JOIN_WITH",
-			"If they are one table, join them: headwater admin alias set {0}",
+			"If they are the same table, merge them: headwater admin alias set {0}",
 			shellWords(a.Region, a.Namespace, a.Name, b.Region, b.Namespace, b.Name)))
 	}
 	var names []string
@@ -320,14 +332,20 @@ func (f *finder) describeSources() (doubts []Doubt) {
 		if use == 0 && !f.Everything && !(f.Logs && s.Log) {
 			continue
 		}
-		d := New(FailingSource, nil, "the source %s %s", s.Name, s.Problem)
-		if s.IsNew {
-			d.setRemedy(waitRemedy)
-		}
-		if s.Error != "" && !f.withheld {
-			d.Message += ": " + s.Error
-		}
-		doubts = append(doubts, d)
+		doubts = append(doubts, s.describe(f.withheld))
 	}
 	return doubts
+}
+
+func (s *Source) describe(withheld bool) Doubt {
+	d := New(FailingSource, nil, "the source %s %s", s.Name, s.Problem)
+	if s.IsNew {
+		d.setRemedy(waitRemedy)
+	}
+	d.Cause = newCause(causeKinds[FailingSource], d.MessagePhrase, d.RemedyPhrase)
+	d.Origin = Origin{ID: newID("source", s.Name), Label: s.Name, Reason: s.Problem}
+	if s.Error != "" && !withheld {
+		d.Message, d.Origin.Reason = d.Message+": "+s.Error, s.Error
+	}
+	return d
 }

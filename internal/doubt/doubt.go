@@ -4,12 +4,13 @@
 // probably there twice. A [Knowledge] has those of all regions in memory, with the sources that fail. [Knowledge.Find] turns the
 // leads that concern the nodes of an answer into doubts. So a doubt is narrow: a file counts only where its names occur, and only
 // in the direction in which it may add a flow.
+//
+// A doubt has an [Origin], by which teams accept it, and a [Cause], by which answers group it. [Knowledge.Survey]
+// lists the causes in the whole graph.
 package doubt
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 
 	"headwater/graph"
@@ -50,7 +51,13 @@ type Doubt struct {
 	// Nodes are the first of those that it concerns, and Files where to look.
 	Nodes []graph.ID
 	Files []File
+	// Origin and Cause are only sure to be set in the result of Sorted. Rank is the position of the cause there, from 1.
+	Origin Origin
+	Cause  Cause
+	Rank   int
 
+	// about is the data store of the scope that it concerns, if these were asked about separately.
+	about graph.ID
 	// remoteness orders the doubts of a kind: 0 for a file that surely names what was asked about, and up to 3.
 	remoteness int
 }
@@ -76,16 +83,15 @@ var remedies = map[Kind]phrase.Phrase{
 	Gap: phrase.New("AWAIT_REGION", "Ask again when the region responds."),
 	Cut: phrase.New("RAISE_LIMIT", "Raise the limit, or ask about less."),
 	PartlyUnderstood: phrase.New("MEND_JOB",
-		"Look at the job. Mend what was not understood, or declare the missing flows with headwater declare."),
+		"Fix the problem in the job, or add the missing lineage with headwater declare and accept the doubt."),
 	Unread: phrase.New("CHECK_FILE",
-		"Look at the file. If it moves data, have its job report lineage or declare the flows with "+
-			"headwater declare; then exclude the file in .headwater.yml."),
-	Twin: phrase.New("JOIN_TWINS", "If they are one table, join them: headwater doctor prints the lines."),
-	GuessedName: phrase.New("STATE_VALUE",
-		"State the value in .headwater.yml, or with the flags of headwater scan."),
+		"Check the file. If it moves data, add that lineage with headwater declare. "+
+			"Then accept the doubt with headwater doubts accept."),
+	Twin:        phrase.New("JOIN_TWINS", "If they are the same table, merge them. headwater doctor shows how."),
+	GuessedName: phrase.New("STATE_VALUE", "Set the real value in .headwater.yml, or pass it to headwater scan."),
 	Lapsed: phrase.New("AWAIT_RUNS",
 		"Look at the job, or wait for its next runs. Scanning its definition settles such questions."),
-	FailingSource: phrase.New("MEND_SOURCE", "Mend the source or scan it again; headwater doctor shows its state."),
+	FailingSource: phrase.New("MEND_SOURCE", "Fix the source or scan it again; headwater doctor shows its state."),
 	NoRuns:        phrase.New("SEND_RUNS", "Have the scheduler send OpenLineage events, or load dbt's run results."),
 	NoLog:         phrase.New("CONNECT_LOG", "Connect the query log of the database."),
 	NoTags: phrase.New("TAG_COLUMNS",
@@ -115,23 +121,5 @@ func OfGap(g view.Gap) Doubt {
 	return Of(Gap, nil, phrase.New("REGION_MISSING", "region {0} is missing: {1}", g.Region, g.Reason))
 }
 
-// Sorted returns doubts in the order of Kinds, the nearest first and each once. Those beyond MaxOfKind are replaced by one that counts them.
-func Sorted(doubts []Doubt) (sorted []Doubt) {
-	compare := func(a, b Doubt) int {
-		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), a.remoteness-b.remoteness, cmp.Compare(a.Message, b.Message),
-			slices.CompareFunc(a.Nodes, b.Nodes, graph.ID.Compare))
-	}
-	doubts = slices.CompactFunc(slices.SortedFunc(slices.Values(doubts), compare), func(a, b Doubt) bool { return compare(a, b) == 0 })
-	for len(doubts) > 0 {
-		n := 1
-		for n < len(doubts) && doubts[n].Kind == doubts[0].Kind {
-			n++
-		}
-		if sorted = append(sorted, doubts[:min(n, MaxOfKind)]...); n > MaxOfKind {
-			sorted = append(sorted, Of(doubts[0].Kind, nil, phrase.New("MORE_DOUBTS",
-				"{0} more doubts of this kind are not listed", n-MaxOfKind)))
-		}
-		doubts = doubts[n:]
-	}
-	return sorted
-}
+// IsTransient reports whether a doubt may pass without a change of the graph or of the leads.
+func (d Doubt) IsTransient() bool { return d.Kind == Gap || d.Kind == Cut || d.Kind == Pending }

@@ -30,6 +30,9 @@ type Scope struct {
 	Logs bool
 	// Lapses is set if it also concerns the jobs that have lately stopped reading the root.
 	Lapses bool
+
+	// separately is set if each data store is a question of its own, and gets doubts of its own.
+	separately bool
 }
 
 // maxStores is the number of data stores beyond which a scope counts as the whole graph.

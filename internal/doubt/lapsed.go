@@ -47,7 +47,7 @@ func (f *finder) describeLapses(ctx context.Context) (doubts []Doubt, _ error) {
 		switch job := jobs[l.Job]; {
 		case job == nil || slices.Contains(readers[root], job.ID):
 		case f.withheld:
-			doubts = append(doubts, f.withhold(Lapsed, []graph.ID{root}))
+			doubts = append(doubts, f.withhold(Lapsed, []graph.ID{root}, Origin{}))
 		default:
 			store := names[l.Reads[0]].Name.Name
 			message := phrase.New("LAPSED",

@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/naming"
+	"headwater/internal/accept"
 	"headwater/internal/mention"
 )
 
@@ -24,6 +25,10 @@ type Lead struct {
 	File File
 	// Job is the process that was not understood, under its reported name, or zero. Two leads of one job make one doubt.
 	Job graph.ID
+	// Namespace is that of its job or of the jobs in its file, or else the name of its source.
+	Namespace string `json:",omitempty"`
+	// Checksum identifies the text of its file or job.
+	Checksum string `json:",omitempty"`
 	// Subject names a lead that has neither a file nor a job.
 	Subject string `json:",omitempty"`
 	// OnlyFailed is set for a job none of whose runs has completed. Writes are what the last has tried to write.
@@ -123,6 +128,8 @@ type Part struct {
 	Version uint64
 	// Lapses has the leads of the kind Lapsed, which few answers need, and Leads the others.
 	Leads, Lapses []Lead
+	// Accepted is sorted by ID. A part has either these or leads.
+	Accepted []accept.Entry
 
 	once sync.Once
 	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that use tables whose
@@ -133,7 +140,8 @@ type Part struct {
 	// columnsOnly has the jobs of which all tables are known.
 	columnsOnly map[graph.ID]bool
 	// sources has the names of those of its files.
-	sources []string
+	sources   []string
+	checksums map[fileKey]string
 }
 
 type posting struct {
@@ -160,6 +168,7 @@ func (p *Part) Replace(leads []Lead) *Part {
 // indexed returns p once it has its maps.
 func (p *Part) indexed() *Part {
 	p.once.Do(func() {
+		p.checksums = checksumsOfFiles(p.Leads)
 		p.byName, p.byNode, p.byColumn = map[mention.Word][]posting{}, map[graph.ID][]*Lead{}, map[mention.Word][]*Lead{}
 		p.columnsOnly = map[graph.ID]bool{}
 		for i := range p.Leads {

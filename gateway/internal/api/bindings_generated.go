@@ -52,6 +52,8 @@ type MutationResolver interface {
 	RemoveNotice(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	FlagFlow(ctx context.Context, kind FlowFlagKind, from *NodeRef, to NodeRef, why *string, clientMutationID *string) (*CatalogChange, error)
 	ResolveFlag(ctx context.Context, number int, accept bool, note *string, clientMutationID *string) (*CatalogChange, error)
+	AcceptDoubts(ctx context.Context, doubts []*DoubtInput, reason string, clientMutationID *string) (*CatalogChange, error)
+	ReopenDoubts(ctx context.Context, stableIds []string, clientMutationID *string) (*CatalogChange, error)
 	TrackQuality(ctx context.Context, on bool, clientMutationID *string) (*CatalogChange, error)
 	SetSecurityLevels(ctx context.Context, levels []string, clientMutationID *string) (*CatalogChange, error)
 	DefineTag(ctx context.Context, name string, level *string, propagates bool, why *string, clientMutationID *string) (*CatalogChange, error)
@@ -78,6 +80,7 @@ type QueryResolver interface {
 	Browse(ctx context.Context, kind NodeKind, path []string, first *int, after *string) (*connection[*BrowseEntry], error)
 	Reports(ctx context.Context) ([]*ReportInfo, error)
 	Report(ctx context.Context, name string, options []*ReportOptionInput, kinds []string, namespace *string, owner *string, tag *string, sort *string, descending bool, first int, after *string) (*Report, error)
+	DoubtCauses(ctx context.Context, first int) (*DoubtCauses, error)
 	Lineage(ctx context.Context, of NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, settled bool, limit int, after *string) (*lineage, error)
 	CombinedLineage(ctx context.Context, of []*NodeRef, direction graph.Direction, granularity graph.Granularity, depth int, dependencies []graph.Kinds, filter *LineageFilter, asOf *string, atLeast *string, settled bool, limit int, after *string) (*lineage, error)
 	Overview(ctx context.Context, by GroupBy, open []string, limit int) (*Overview, error)
@@ -128,6 +131,13 @@ func UnmarshalBackfillFilter(ctx context.Context, raw any) (BackfillFilter, erro
 func UnmarshalDeclarationInput(ctx context.Context, raw any) (DeclarationInput, error) {
 	var v DeclarationInput
 	err := graphql.UnmarshalNamedInputFromContext(ctx, "DeclarationInput", raw, &v)
+	return v, err
+}
+
+// UnmarshalDoubtInput decodes an input DoubtInput. ctx must be that of a resolver.
+func UnmarshalDoubtInput(ctx context.Context, raw any) (DoubtInput, error) {
+	var v DoubtInput
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "DoubtInput", raw, &v)
 	return v, err
 }
 
@@ -552,6 +562,10 @@ var objectBindings = []executor.Object{
 		{Name: "job", Go: "Job"},
 	}},
 	{Name: "Doubt", Go: (*Doubt)(nil), Fields: []executor.Field{
+		{Name: "stableId", Go: "StableID"},
+		{Name: "cause", Go: "Cause"},
+		{Name: "rank", Go: "Rank"},
+		{Name: "acceptance", Go: "Acceptance"},
 		{Name: "kind", Go: "Kind"},
 		{Name: "message", Go: "Message"},
 		{Name: "messagePhrase", Go: "MessagePhrase"},
@@ -559,6 +573,28 @@ var objectBindings = []executor.Object{
 		{Name: "remedyPhrase", Go: "RemedyPhrase"},
 		{Name: "files", Go: "Files"},
 		{Name: "nodes", Go: "Nodes"},
+	}},
+	{Name: "DoubtAcceptance", Go: (*DoubtAcceptance)(nil), Fields: []executor.Field{
+		{Name: "reason", Go: "Reason"},
+		{Name: "by", Go: "By"},
+		{Name: "at", Go: "At"},
+		{Name: "source", Go: "Source"},
+	}},
+	{Name: "DoubtCause", Go: (*DoubtCause)(nil), Fields: []executor.Field{
+		{Name: "id", Go: "ID"},
+		{Name: "kind", Go: "Kind"},
+		{Name: "summary", Go: "Summary"},
+		{Name: "summaryPhrase", Go: "SummaryPhrase"},
+		{Name: "remedy", Go: "Remedy"},
+		{Name: "remedyPhrase", Go: "RemedyPhrase"},
+	}},
+	{Name: "DoubtCauses", Go: (*DoubtCauses)(nil), Fields: []executor.Field{
+		{Name: "causes", Go: "Causes"},
+		{Name: "totalCount", Go: "TotalCount"},
+		{Name: "complete", Go: "Complete"},
+		{Name: "doubts", Go: "Doubts"},
+		{Name: "certain", Go: "Certain"},
+		{Name: "gaps", Go: "Gaps"},
 	}},
 	{Name: "DoubtFile", Go: (*DoubtFile)(nil), Fields: []executor.Field{
 		{Name: "source", Go: "Source"},
@@ -571,6 +607,16 @@ var objectBindings = []executor.Object{
 		{Name: "namespace", Go: "Namespace"},
 		{Name: "name", Go: "Name"},
 		{Name: "column", Go: "Column"},
+	}},
+	{Name: "DoubtPlace", Go: (*DoubtPlace)(nil), Fields: []executor.Field{
+		{Name: "stableId", Go: "StableID"},
+		{Name: "checksum", Go: "Checksum"},
+		{Name: "label", Go: "Label"},
+		{Name: "reason", Go: "Reason"},
+		{Name: "file", Go: "File"},
+		{Name: "tables", Go: "Tables"},
+		{Name: "acceptance", Go: "Acceptance"},
+		{Name: "acceptanceExpired", Go: "AcceptanceExpired"},
 	}},
 	{Name: "Due", Go: (*Due)(nil), Fields: []executor.Field{
 		{Name: "time", Go: "Time"},
@@ -827,6 +873,8 @@ var objectBindings = []executor.Object{
 		{Name: "removeNotice", Go: MutationResolver.RemoveNotice, Args: []string{"name", "clientMutationId"}},
 		{Name: "flagFlow", Go: MutationResolver.FlagFlow, Args: []string{"kind", "from", "to", "why", "clientMutationId"}},
 		{Name: "resolveFlag", Go: MutationResolver.ResolveFlag, Args: []string{"number", "accept", "note", "clientMutationId"}},
+		{Name: "acceptDoubts", Go: MutationResolver.AcceptDoubts, Args: []string{"doubts", "reason", "clientMutationId"}},
+		{Name: "reopenDoubts", Go: MutationResolver.ReopenDoubts, Args: []string{"stableIds", "clientMutationId"}},
 		{Name: "trackQuality", Go: MutationResolver.TrackQuality, Args: []string{"on", "clientMutationId"}},
 		{Name: "setSecurityLevels", Go: MutationResolver.SetSecurityLevels, Args: []string{"levels", "clientMutationId"}},
 		{Name: "defineTag", Go: MutationResolver.DefineTag, Args: []string{"name", "level", "propagates", "why", "clientMutationId"}},
@@ -1066,6 +1114,7 @@ var objectBindings = []executor.Object{
 		{Name: "browse", Go: QueryResolver.Browse, Args: []string{"kind", "path", "first", "after"}},
 		{Name: "reports", Go: QueryResolver.Reports},
 		{Name: "report", Go: QueryResolver.Report, Args: []string{"name", "options", "kinds", "namespace", "owner", "tag", "sort", "descending", "first", "after"}},
+		{Name: "doubtCauses", Go: QueryResolver.DoubtCauses, Args: []string{"first"}},
 		{Name: "lineage", Go: QueryResolver.Lineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "settled", "limit", "after"}},
 		{Name: "combinedLineage", Go: QueryResolver.CombinedLineage, Args: []string{"of", "direction", "granularity", "depth", "dependencies", "filter", "asOf", "atLeast", "settled", "limit", "after"}},
 		{Name: "overview", Go: QueryResolver.Overview, Args: []string{"by", "open", "limit"}},
@@ -1098,6 +1147,13 @@ var objectBindings = []executor.Object{
 		{Name: "notifications", Go: QueryResolver.Notifications, Args: []string{"receiver", "first"}},
 		{Name: "notificationDryRun", Go: QueryResolver.NotificationDryRun, Args: []string{"name", "rule", "days", "first"}},
 		{Name: "announcements", Go: QueryResolver.Announcements, Args: []string{"of"}},
+	}},
+	{Name: "RankedDoubtCause", Go: (*RankedDoubtCause)(nil), Fields: []executor.Field{
+		{Name: "cause", Go: "Cause"},
+		{Name: "rank", Go: "Rank"},
+		{Name: "affectedCount", Go: "AffectedCount"},
+		{Name: "openCount", Go: "OpenCount"},
+		{Name: "places", Go: "Places"},
 	}},
 	{Name: "Reachability", Go: (*Reachability)(nil), Fields: []executor.Field{
 		{Name: "answer", Go: "Answer"},
@@ -1667,6 +1723,10 @@ var inputBindings = []executor.Input{
 		{Name: "from", Go: "From"},
 		{Name: "value", Go: "Value"},
 		{Name: "why", Go: "Why"},
+	}),
+	executor.NewInput[DoubtInput]("DoubtInput", []executor.Field{
+		{Name: "stableId", Go: "StableID"},
+		{Name: "checksum", Go: "Checksum"},
 	}),
 	executor.NewInput[LayerInput]("LayerInput", []executor.Field{
 		{Name: "name", Go: "Name"},
@@ -2636,6 +2696,17 @@ kind, a last one counts the others.
 Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
 """
 type Doubt {
+  """
+  Identifies where the doubt comes from, such as a file. It is the same in all answers and survives edits of the file, so you
+  can store it. Several doubts about one file have the same ID.
+  """
+  stableId: String! @filtered
+  "The underlying problem. Group doubts by its ` + "`" + `id` + "`" + ` to show each problem once."
+  cause: DoubtCause! @filtered
+  "The position of the cause in this answer. Rank 1 is the cause to check first."
+  rank: Int! @filtered
+  "Set if your team has accepted the doubt. An accepted doubt still makes ` + "`" + `certain` + "`" + ` false."
+  acceptance: DoubtAcceptance @filtered
   "Its kind."
   kind: DoubtKind! @filtered
   "What may be missing, as a sentence without a full stop."
@@ -2650,6 +2721,134 @@ type Doubt {
   files: [DoubtFile!]! @filtered
   "Up to 10 nodes: the job and the data stores that it concerns, a data store and its twin, or what lies beyond the depth."
   nodes: [DoubtNode!]! @filtered
+}
+
+"A problem that one or more doubts come from."
+type DoubtCause {
+  "The same for all doubts with this cause. It can change between releases."
+  id: String! @filtered
+  "The kind of problem."
+  kind: DoubtCauseKind! @filtered
+  "The problem, as a sentence without a full stop."
+  summary: String! @filtered
+  "` + "`" + `summary` + "`" + ` for translation."
+  summaryPhrase: Phrase! @filtered
+  "How to fix the problem."
+  remedy: String! @filtered
+  "` + "`" + `remedy` + "`" + ` for translation."
+  remedyPhrase: Phrase! @filtered
+}
+
+"A kind of problem that causes doubts."
+enum DoubtCauseKind {
+  "A dbt or Dataform package is not installed."
+  MISSING_PACKAGE
+  "A variable has no value."
+  MISSING_VALUE
+  "A file or model that the code refers to was not found."
+  MISSING_FILE
+  "The column list of a table is unknown."
+  MISSING_COLUMNS
+  "SQL does not match the known columns of a table."
+  COLUMN_MISMATCH
+  "A template could not be rendered completely."
+  TEMPLATE
+  "A name or a statement is only known at run time."
+  RUNTIME_VALUE
+  "Headwater cannot analyze this type of file."
+  UNSUPPORTED_FILE
+  "Headwater cannot analyze a function or library that the code uses."
+  UNSUPPORTED_CODE
+  "A query does not say which table it fills."
+  UNKNOWN_TARGET
+  "A statement could not be parsed."
+  SYNTAX
+  "A scan had to guess part of a name."
+  GUESSED_NAME
+  "One table seems to be recorded under two names."
+  DUPLICATE
+  "A job has never completed a run."
+  FAILED_JOB
+  "A job recently stopped reading a table."
+  CHANGED_JOB
+  "A connected source is failing or stale. Such a doubt cannot be accepted."
+  FAILING_SOURCE
+  "The answer needs runs, query logs or tags that Headwater does not have."
+  NOT_CONNECTED
+  "The answer is truncated, lacks a region, or does not include the latest events yet."
+  INCOMPLETE_ANSWER
+  "Any other problem."
+  OTHER
+}
+
+"Why a doubt was accepted. All fields are null for readers who are restricted by a policy."
+type DoubtAcceptance {
+  "The reason that was given."
+  reason: String @filtered
+  "The editor who accepted the doubt."
+  by: String @filtered
+  "When the editor accepted it."
+  at: DateTime @filtered
+  "The connected source, if the doubt is accepted in its ` + "`" + `.headwater.yml` + "`" + `."
+  source: String @filtered
+}
+
+"The causes of doubts in the whole graph."
+type DoubtCauses {
+  "The causes, starting with the one that affects the most data stores."
+  causes: [RankedDoubtCause!]!
+  "The number of causes, including those beyond ` + "`" + `first` + "`" + `."
+  totalCount: Int!
+  "Whether the whole graph was examined."
+  complete: Boolean!
+  "Why causes may be missing from this list."
+  doubts: [Doubt!]! @cost(times: "10")
+  "Whether ` + "`" + `doubts` + "`" + ` is empty."
+  certain: Boolean!
+  "The regions that did not respond."
+  gaps: [Gap!]!
+}
+
+"A cause of doubts, with its effect on the whole graph."
+type RankedDoubtCause {
+  "The problem and its remedy."
+  cause: DoubtCause!
+  "The position in the list, starting at 1."
+  rank: Int!
+  "The number of data stores whose lineage, within three hops, has an open doubt with this cause."
+  affectedCount: Int!
+  "The number of places that have not been accepted."
+  openCount: Int!
+  "Where the problem occurs."
+  places: [DoubtPlace!]!
+}
+
+"A file, job, guess or pair of duplicates that doubts come from."
+type DoubtPlace {
+  "The ` + "`" + `stableId` + "`" + ` of its doubts."
+  stableId: String!
+  "Changes when the file or job changes. Empty for guesses and duplicates."
+  checksum: String!
+  "A name for the place, such as a path and a line."
+  label: String!
+  "What is wrong in this place."
+  reason: String!
+  "The file, if there is one."
+  file: DoubtFile
+  "The names of the known data stores that the doubts concern directly."
+  tables: [String!]!
+  "Set if your team has accepted the doubts."
+  acceptance: DoubtAcceptance
+  "Whether the doubts were accepted, but the file has changed since."
+  acceptanceExpired: Boolean!
+}
+
+"A doubt to accept."
+input DoubtInput {
+  "The ` + "`" + `stableId` + "`" + ` of the doubt."
+  stableId: String!
+  "The ` + "`" + `checksum` + "`" + ` that you reviewed. The mutation fails if the file has changed since. Default: the current checksum."
+  checksum: String
 }
 
 "A node that a doubt is about."
@@ -4391,6 +4590,11 @@ type Query {
     "The ` + "`" + `next` + "`" + ` of the previous page. It is BAD_INPUT if that result is gone and the rows have changed since."
     after: String
   ): Report! @requires(right: READ) @filtered @cost(times: "first", walks: true)
+  "Lists the causes of doubts in the whole graph, so that you can fix those with the largest effect first."
+  doubtCauses(
+    "The maximum number of causes, 1 to 10000."
+    first: Int! = 100
+  ): DoubtCauses! @requires(right: READ) @unfiltered @cost(walks: true)
   """
   Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
   server's time limit is reached, the answer has the nodes found until then, and ` + "`" + `truncated` + "`" + ` is set.
@@ -5111,6 +5315,22 @@ type Mutation {
     accept: Boolean!
     "The reason, for the reader."
     note: String
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange! @requires(right: EDIT) @unfiltered
+  "Accepts doubts until their files change. They stay in answers, with ` + "`" + `acceptance` + "`" + ` set."
+  acceptDoubts(
+    "The doubts, as ` + "`" + `doubtCauses` + "`" + ` lists them."
+    doubts: [DoubtInput!]!
+    "Why they can be ignored, in up to 500 bytes."
+    reason: String!
+    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange! @requires(right: EDIT) @unfiltered
+  "Undoes ` + "`" + `acceptDoubts` + "`" + `."
+  reopenDoubts(
+    "The ` + "`" + `stableId` + "`" + ` of each doubt."
+    stableIds: [String!]!
     "Makes the change safe to repeat; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered

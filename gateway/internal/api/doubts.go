@@ -136,6 +136,10 @@ func convertDoubts(ctx context.Context, v *sharedView, sel selection, doubts []d
 	list := make([]*Doubt, len(doubts))
 	for i, d := range doubts {
 		list[i] = &Doubt{Kind: DoubtKind(d.Kind), Message: d.Message, Remedy: d.Remedy}
+		list[i].StableID, list[i].Rank, list[i].Acceptance = d.Origin.ID, d.Rank, convertAcceptance(d.Origin.Accepted)
+		if sel.has("cause") {
+			list[i].Cause = convertCause(d.Cause)
+		}
 		if wantsPhrases {
 			list[i].MessagePhrase = d.MessagePhrase.Or(d.Message).JSON()
 			list[i].RemedyPhrase = d.RemedyPhrase.Or(d.Remedy).JSON()
@@ -146,7 +150,7 @@ func convertDoubts(ctx context.Context, v *sharedView, sel selection, doubts []d
 			}
 		}
 		for _, f := range d.Files {
-			list[i].Files = append(list[i].Files, &DoubtFile{Source: optional(f.Source), Path: f.Path, Line: optional(f.Line)})
+			list[i].Files = append(list[i].Files, convertFile(f))
 		}
 	}
 	return list, nil

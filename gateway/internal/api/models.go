@@ -267,6 +267,15 @@ type Disagreement struct {
 //
 // Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
 type Doubt struct {
+	// Identifies where the doubt comes from, such as a file. It is the same in all answers and survives edits of the file, so you
+	// can store it. Several doubts about one file have the same ID.
+	StableID string `json:"stableId"`
+	// The underlying problem. Group doubts by its `id` to show each problem once.
+	Cause *DoubtCause `json:"cause"`
+	// The position of the cause in this answer. Rank 1 is the cause to check first.
+	Rank int `json:"rank"`
+	// Set if your team has accepted the doubt. An accepted doubt still makes `certain` false.
+	Acceptance *DoubtAcceptance `json:"acceptance"`
 	// Its kind.
 	Kind DoubtKind `json:"kind"`
 	// What may be missing, as a sentence without a full stop.
@@ -283,6 +292,50 @@ type Doubt struct {
 	Nodes []*DoubtNode `json:"nodes"`
 }
 
+// Why a doubt was accepted. All fields are null for readers who are restricted by a policy.
+type DoubtAcceptance struct {
+	// The reason that was given.
+	Reason *string `json:"reason"`
+	// The editor who accepted the doubt.
+	By *string `json:"by"`
+	// When the editor accepted it.
+	At *string `json:"at"`
+	// The connected source, if the doubt is accepted in its `.headwater.yml`.
+	Source *string `json:"source"`
+}
+
+// A problem that one or more doubts come from.
+type DoubtCause struct {
+	// The same for all doubts with this cause. It can change between releases.
+	ID string `json:"id"`
+	// The kind of problem.
+	Kind DoubtCauseKind `json:"kind"`
+	// The problem, as a sentence without a full stop.
+	Summary string `json:"summary"`
+	// `summary` for translation.
+	SummaryPhrase JSON `json:"summaryPhrase"`
+	// How to fix the problem.
+	Remedy string `json:"remedy"`
+	// `remedy` for translation.
+	RemedyPhrase JSON `json:"remedyPhrase"`
+}
+
+// The causes of doubts in the whole graph.
+type DoubtCauses struct {
+	// The causes, starting with the one that affects the most data stores.
+	Causes []*RankedDoubtCause `json:"causes"`
+	// The number of causes, including those beyond `first`.
+	TotalCount int `json:"totalCount"`
+	// Whether the whole graph was examined.
+	Complete bool `json:"complete"`
+	// Why causes may be missing from this list.
+	Doubts []*Doubt `json:"doubts"`
+	// Whether `doubts` is empty.
+	Certain bool `json:"certain"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
 // A place in a source.
 type DoubtFile struct {
 	// The name of the source, if it is known.
@@ -291,6 +344,14 @@ type DoubtFile struct {
 	Path string `json:"path"`
 	// The line that mentions the table, or that was not understood, if it is known.
 	Line *int `json:"line"`
+}
+
+// A doubt to accept.
+type DoubtInput struct {
+	// The `stableId` of the doubt.
+	StableID string `json:"stableId"`
+	// The `checksum` that you reviewed. The mutation fails if the file has changed since. Default: the current checksum.
+	Checksum *string `json:"checksum"`
 }
 
 // A node that a doubt is about.
@@ -305,6 +366,26 @@ type DoubtNode struct {
 	Name string `json:"name"`
 	// The path, if it is a column.
 	Column *string `json:"column"`
+}
+
+// A file, job, guess or pair of duplicates that doubts come from.
+type DoubtPlace struct {
+	// The `stableId` of its doubts.
+	StableID string `json:"stableId"`
+	// Changes when the file or job changes. Empty for guesses and duplicates.
+	Checksum string `json:"checksum"`
+	// A name for the place, such as a path and a line.
+	Label string `json:"label"`
+	// What is wrong in this place.
+	Reason string `json:"reason"`
+	// The file, if there is one.
+	File *DoubtFile `json:"file"`
+	// The names of the known data stores that the doubts concern directly.
+	Tables []string `json:"tables"`
+	// Set if your team has accepted the doubts.
+	Acceptance *DoubtAcceptance `json:"acceptance"`
+	// Whether the doubts were accepted, but the file has changed since.
+	AcceptanceExpired bool `json:"acceptanceExpired"`
 }
 
 // When the next run or write is expected.
@@ -915,6 +996,20 @@ type ProbableDuplicates struct {
 	Doubts []*Doubt `json:"doubts"`
 	// Whether there is no doubt.
 	Certain bool `json:"certain"`
+}
+
+// A cause of doubts, with its effect on the whole graph.
+type RankedDoubtCause struct {
+	// The problem and its remedy.
+	Cause *DoubtCause `json:"cause"`
+	// The position in the list, starting at 1.
+	Rank int `json:"rank"`
+	// The number of data stores whose lineage, within three hops, has an open doubt with this cause.
+	AffectedCount int `json:"affectedCount"`
+	// The number of places that have not been accepted.
+	OpenCount int `json:"openCount"`
+	// Where the problem occurs.
+	Places []*DoubtPlace `json:"places"`
 }
 
 // The result for one pair of nodes.
@@ -2150,6 +2245,101 @@ func (e *DisagreementKind) UnmarshalGQL(v any) error {
 }
 
 func (e DisagreementKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// A kind of problem that causes doubts.
+type DoubtCauseKind string
+
+const (
+	// A dbt or Dataform package is not installed.
+	DoubtCauseKindMissingPackage DoubtCauseKind = "MISSING_PACKAGE"
+	// A variable has no value.
+	DoubtCauseKindMissingValue DoubtCauseKind = "MISSING_VALUE"
+	// A file or model that the code refers to was not found.
+	DoubtCauseKindMissingFile DoubtCauseKind = "MISSING_FILE"
+	// The column list of a table is unknown.
+	DoubtCauseKindMissingColumns DoubtCauseKind = "MISSING_COLUMNS"
+	// SQL does not match the known columns of a table.
+	DoubtCauseKindColumnMismatch DoubtCauseKind = "COLUMN_MISMATCH"
+	// A template could not be rendered completely.
+	DoubtCauseKindTemplate DoubtCauseKind = "TEMPLATE"
+	// A name or a statement is only known at run time.
+	DoubtCauseKindRuntimeValue DoubtCauseKind = "RUNTIME_VALUE"
+	// Headwater cannot analyze this type of file.
+	DoubtCauseKindUnsupportedFile DoubtCauseKind = "UNSUPPORTED_FILE"
+	// Headwater cannot analyze a function or library that the code uses.
+	DoubtCauseKindUnsupportedCode DoubtCauseKind = "UNSUPPORTED_CODE"
+	// A query does not say which table it fills.
+	DoubtCauseKindUnknownTarget DoubtCauseKind = "UNKNOWN_TARGET"
+	// A statement could not be parsed.
+	DoubtCauseKindSyntax DoubtCauseKind = "SYNTAX"
+	// A scan had to guess part of a name.
+	DoubtCauseKindGuessedName DoubtCauseKind = "GUESSED_NAME"
+	// One table seems to be recorded under two names.
+	DoubtCauseKindDuplicate DoubtCauseKind = "DUPLICATE"
+	// A job has never completed a run.
+	DoubtCauseKindFailedJob DoubtCauseKind = "FAILED_JOB"
+	// A job recently stopped reading a table.
+	DoubtCauseKindChangedJob DoubtCauseKind = "CHANGED_JOB"
+	// A connected source is failing or stale. Such a doubt cannot be accepted.
+	DoubtCauseKindFailingSource DoubtCauseKind = "FAILING_SOURCE"
+	// The answer needs runs, query logs or tags that Headwater does not have.
+	DoubtCauseKindNotConnected DoubtCauseKind = "NOT_CONNECTED"
+	// The answer is truncated, lacks a region, or does not include the latest events yet.
+	DoubtCauseKindIncompleteAnswer DoubtCauseKind = "INCOMPLETE_ANSWER"
+	// Any other problem.
+	DoubtCauseKindOther DoubtCauseKind = "OTHER"
+)
+
+var AllDoubtCauseKind = []DoubtCauseKind{
+	DoubtCauseKindMissingPackage,
+	DoubtCauseKindMissingValue,
+	DoubtCauseKindMissingFile,
+	DoubtCauseKindMissingColumns,
+	DoubtCauseKindColumnMismatch,
+	DoubtCauseKindTemplate,
+	DoubtCauseKindRuntimeValue,
+	DoubtCauseKindUnsupportedFile,
+	DoubtCauseKindUnsupportedCode,
+	DoubtCauseKindUnknownTarget,
+	DoubtCauseKindSyntax,
+	DoubtCauseKindGuessedName,
+	DoubtCauseKindDuplicate,
+	DoubtCauseKindFailedJob,
+	DoubtCauseKindChangedJob,
+	DoubtCauseKindFailingSource,
+	DoubtCauseKindNotConnected,
+	DoubtCauseKindIncompleteAnswer,
+	DoubtCauseKindOther,
+}
+
+func (e DoubtCauseKind) IsValid() bool {
+	switch e {
+	case DoubtCauseKindMissingPackage, DoubtCauseKindMissingValue, DoubtCauseKindMissingFile, DoubtCauseKindMissingColumns, DoubtCauseKindColumnMismatch, DoubtCauseKindTemplate, DoubtCauseKindRuntimeValue, DoubtCauseKindUnsupportedFile, DoubtCauseKindUnsupportedCode, DoubtCauseKindUnknownTarget, DoubtCauseKindSyntax, DoubtCauseKindGuessedName, DoubtCauseKindDuplicate, DoubtCauseKindFailedJob, DoubtCauseKindChangedJob, DoubtCauseKindFailingSource, DoubtCauseKindNotConnected, DoubtCauseKindIncompleteAnswer, DoubtCauseKindOther:
+		return true
+	}
+	return false
+}
+
+func (e DoubtCauseKind) String() string {
+	return string(e)
+}
+
+func (e *DoubtCauseKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = DoubtCauseKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid DoubtCauseKind", str)
+	}
+	return nil
+}
+
+func (e DoubtCauseKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

@@ -69,7 +69,7 @@ func (b *reachBatch) matchLeads(ctx context.Context, searches []*reachSearch, o 
 		searches[0].setDoubts(together)
 		return nil
 	}
-	if slices.ContainsFunc(together, isTransient) {
+	if slices.ContainsFunc(together, doubt.Doubt.IsTransient) {
 		for part := range slices.Chunk(searches, (len(searches)+pendingSplit-1)/pendingSplit) {
 			if err := b.matchLeads(ctx, part, o); err != nil {
 				return err
@@ -92,11 +92,6 @@ func (b *reachBatch) matchLeads(ctx context.Context, searches []*reachSearch, o 
 		s.setDoubts(doubts)
 	}
 	return nil
-}
-
-// isTransient reports whether a doubt may pass without a change of the graph or of the leads.
-func isTransient(d doubt.Doubt) bool {
-	return d.Kind == doubt.Gap || d.Kind == doubt.Cut || d.Kind == doubt.Pending
 }
 
 // findDoubts returns the doubts about the nodes that some searches have visited.

@@ -83,6 +83,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 		unresolved { start end text reason table } }
 }
 fragment doubt on Doubt { kind message remedy messagePhrase remedyPhrase
+	stableId rank cause { id kind summary summaryPhrase remedy remedyPhrase } acceptance { reason by at source }
 	files { source path line } nodes { id kind namespace name column } }
 fragment group on NodeGroup { id name region platform namespace path count open }
 fragment graph on Overview { groups { ...group } flows { from to count } }
@@ -124,6 +125,12 @@ query tags {
 }
 query policies { catalog { policies { tag groups identities why } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
+query doubtCauses {
+	doubtCauses { totalCount complete certain doubts { ...doubt } gaps { region }
+		causes { cause { id } rank affectedCount openCount
+			places { stableId checksum label reason file { path } tables acceptance { by } acceptanceExpired } } }
+}
+mutation acceptDoubts { acceptDoubts(doubts: [], reason: "") { version } reopenDoubts(stableIds: []) { version } }
 mutation undo {
 	retract(since: "") { applied reports estimated added changed deleted caveats gaps { region }
 		senders { region client source reports firstArrival lastArrival } changes { effect kind region namespace name details } }

@@ -807,6 +807,14 @@ func newDoubtWriter(ctx context.Context, selected ast.SelectionSet) objectWriter
 // doubtField returns the writer of one selected field of Doubt.
 func doubtField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Doubt] {
 	switch f.Name {
+	case "stableId":
+		return func(w *jsonWriter, v *Doubt) { w.string(v.StableID) }
+	case "cause":
+		return writeField(f, func(v *Doubt) *DoubtCause { return v.Cause }, newDoubtCauseWriter(ctx, f.Selections).write)
+	case "rank":
+		return func(w *jsonWriter, v *Doubt) { w.int(v.Rank) }
+	case "acceptance":
+		return orNull(writeField(f, func(v *Doubt) *DoubtAcceptance { return v.Acceptance }, pointerOrNull(newDoubtAcceptanceWriter(ctx, f.Selections).write)))
 	case "kind":
 		return func(w *jsonWriter, v *Doubt) { writeEnum(w, &v.Kind) }
 	case "message":
@@ -823,6 +831,54 @@ func doubtField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Doub
 		return writeField(f, func(v *Doubt) []*DoubtNode { return v.Nodes }, each(newDoubtNodeWriter(ctx, f.Selections).write))
 	}
 	panic("no field Doubt." + f.Name) // unreachable: such a query is invalid
+}
+
+var doubtAcceptanceImplementors = []string{"DoubtAcceptance"}
+
+// newDoubtAcceptanceWriter returns a writer of the selected fields of DoubtAcceptance.
+func newDoubtAcceptanceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtAcceptance] {
+	return newObjectWriter(ctx, selected, doubtAcceptanceImplementors, doubtAcceptanceField)
+}
+
+// doubtAcceptanceField returns the writer of one selected field of DoubtAcceptance.
+func doubtAcceptanceField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DoubtAcceptance] {
+	switch f.Name {
+	case "reason":
+		return func(w *jsonWriter, v *DoubtAcceptance) { w.optionalString(v.Reason) }
+	case "by":
+		return func(w *jsonWriter, v *DoubtAcceptance) { w.optionalString(v.By) }
+	case "at":
+		return func(w *jsonWriter, v *DoubtAcceptance) { w.optionalString(v.At) }
+	case "source":
+		return func(w *jsonWriter, v *DoubtAcceptance) { w.optionalString(v.Source) }
+	}
+	panic("no field DoubtAcceptance." + f.Name) // unreachable: such a query is invalid
+}
+
+var doubtCauseImplementors = []string{"DoubtCause"}
+
+// newDoubtCauseWriter returns a writer of the selected fields of DoubtCause.
+func newDoubtCauseWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtCause] {
+	return newObjectWriter(ctx, selected, doubtCauseImplementors, doubtCauseField)
+}
+
+// doubtCauseField returns the writer of one selected field of DoubtCause.
+func doubtCauseField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DoubtCause] {
+	switch f.Name {
+	case "id":
+		return func(w *jsonWriter, v *DoubtCause) { w.string(v.ID) }
+	case "kind":
+		return func(w *jsonWriter, v *DoubtCause) { writeEnum(w, &v.Kind) }
+	case "summary":
+		return func(w *jsonWriter, v *DoubtCause) { w.string(v.Summary) }
+	case "summaryPhrase":
+		return func(w *jsonWriter, v *DoubtCause) { w.json(v.SummaryPhrase) }
+	case "remedy":
+		return func(w *jsonWriter, v *DoubtCause) { w.string(v.Remedy) }
+	case "remedyPhrase":
+		return func(w *jsonWriter, v *DoubtCause) { w.json(v.RemedyPhrase) }
+	}
+	panic("no field DoubtCause." + f.Name) // unreachable: such a query is invalid
 }
 
 var doubtFileImplementors = []string{"DoubtFile"}

@@ -1,0 +1,147 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"headwater/internal/apiclient"
+	"headwater/internal/doubt"
+	"headwater/internal/usertext"
+)
+
+// A baseline has the doubts that existed when it was written, by their stable IDs. Checks fail only on others.
+type baseline map[string]baselineEntry
+
+type baselineEntry struct {
+	// Place tells readers of the file what the ID stands for.
+	Place  string   `json:"place"`
+	Tables []string `json:"tables,omitempty"`
+}
+
+const baselineFormat = 1
+
+type baselineFile struct {
+	Format int      `json:"headwaterBaseline"`
+	Doubts baseline `json:"doubts"`
+}
+
+func readBaseline(path string) (baseline, error) {
+	b, err := usertext.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, errors.New("the file does not exist; create it with headwater doubts --write-baseline")
+	} else if err != nil {
+		return nil, err
+	}
+	var f baselineFile
+	switch err := json.Unmarshal(b, &f); {
+	case f.Format > baselineFormat:
+		return nil, errors.New("the baseline was written by a newer release of headwater")
+	case err != nil:
+		return nil, fmt.Errorf("the file is not a valid baseline: %w", err)
+	case f.Format == 0 || f.Doubts == nil:
+		return nil, errors.New("the file is not a baseline; create one with headwater doubts --write-baseline")
+	}
+	return f.Doubts, nil
+}
+
+// baselineOf returns a baseline with the open doubts of some causes.
+func baselineOf(causes []apiclient.RankedCause) baseline {
+	b := baseline{}
+	for _, c := range causes {
+		for _, p := range c.Places {
+			if p.IsOpen() && doubt.CauseKind(c.Cause.Kind).CanBeAccepted() {
+				tables := slices.Sorted(slices.Values(slices.Concat(b[p.StableID].Tables, p.Tables)))
+				b[p.StableID] = baselineEntry{cmp.Or(p.File.Path, p.Label), slices.Compact(tables)}
+			}
+		}
+	}
+	return b
+}
+
+func (b baseline) write(path string) error {
+	var text bytes.Buffer
+	if err := printJSON(&text, baselineFile{baselineFormat, b}); err != nil {
+		return err
+	}
+	return os.WriteFile(path, text.Bytes(), 0o666)
+}
+
+// covers reports whether the baseline has a place with all the tables that it concerns now. Databases and schemas are
+// not compared, because they differ between environments.
+func (b baseline) covers(p apiclient.DoubtPlace) bool {
+	entry, ok := b[p.StableID]
+	if !ok || p.Checksum == "" { // a guess stays the same guess when the project grows
+		return ok
+	}
+	unqualified := func(name string) string {
+		if strings.Contains(name, "/") {
+			return name
+		}
+		return strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
+	}
+	known := map[string]int{}
+	for _, name := range entry.Tables {
+		known[unqualified(name)]++
+	}
+	return !slices.ContainsFunc(p.Tables, func(name string) bool {
+		known[unqualified(name)]--
+		return known[unqualified(name)] < 0
+	})
+}
+
+// mark sets InBaseline in the places that the baseline covers, and returns how many of its entries no longer occur.
+func (b baseline) mark(causes []apiclient.RankedCause) (fixed int) {
+	gone := maps.Clone(b)
+	for _, c := range causes {
+		for i, p := range c.Places {
+			c.Places[i].InBaseline = b.covers(p)
+			delete(gone, p.StableID)
+		}
+	}
+	return len(gone)
+}
+
+// A doubtCheck has the flags that make a command fail on doubts.
+type doubtCheck struct {
+	failOnDoubt *bool
+	baseline    baseline
+}
+
+func doubtCheckFlags(f *flag.FlagSet) *doubtCheck {
+	c := &doubtCheck{failOnDoubt: failOnDoubtFlag(f)}
+	f.Func("baseline", "like --fail-on-doubt, but ignore the doubts in this `file` (see headwater doubts)",
+		func(path string) (err error) {
+			c.baseline, err = readBaseline(path)
+			return err
+		})
+	return c
+}
+
+func (c *doubtCheck) isOn() bool { return *c.failOnDoubt || c.baseline != nil }
+
+// isNew reports whether a doubt is neither accepted nor in the baseline.
+func (b baseline) isNew(d apiclient.Doubt) bool {
+	_, known := b[d.StableID]
+	return !known && d.Acceptance == nil
+}
+
+// result returns errDoubts if the check is on and an answer fails it.
+func (c *doubtCheck) result(certain bool, doubts []apiclient.Doubt) error {
+	first := slices.IndexFunc(doubts, c.baseline.isNew)
+	switch {
+	case !c.isOn() || certain || first < 0 && len(doubts) > 0: // a very old server is not certain, and lists no doubts
+		return nil
+	case c.baseline != nil && first >= 0:
+		return fmt.Errorf("%w; new since the baseline: %s", errDoubts, escapeControls(doubts[first].Message))
+	}
+	return errDoubts
+}

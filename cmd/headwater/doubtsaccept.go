@@ -1,0 +1,136 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"headwater/ingest/scan"
+	"headwater/internal/accept"
+	"headwater/internal/apiclient"
+	"headwater/internal/doubt"
+	"headwater/internal/usertext"
+)
+
+// selectPlaces returns the causes with only the places that some names mean. No names mean all.
+func selectPlaces(causes []apiclient.RankedCause, names []string) (selected []apiclient.RankedCause, _ error) {
+	found := map[string]bool{}
+	for _, c := range causes {
+		c.Places = slices.DeleteFunc(slices.Clone(c.Places), func(p apiclient.DoubtPlace) bool {
+			isOther := len(names) > 0
+			for _, name := range names {
+				file := path.Clean(filepath.ToSlash(name))
+				if name == c.Cause.ID || name == p.StableID || name == p.Label || file == p.File.Path {
+					found[name], isOther = true, false
+				}
+			}
+			return isOther
+		})
+		if len(c.Places) > 0 {
+			selected = append(selected, c)
+		}
+	}
+	for _, name := range names {
+		if !found[name] {
+			return nil, fmt.Errorf("%w: no doubt has the ID or the file %.200q; headwater doubts lists them", errNotFound, name)
+		}
+	}
+	return selected, nil
+}
+
+// accept accepts all places of some causes, at the server or in the settings of the scanned directory.
+func (o *doubtsOptions) accept(ctx context.Context, causes []apiclient.RankedCause) error {
+	var additions []accept.Addition
+	var inputs []apiclient.DoubtInput
+	seen := map[string]apiclient.DoubtPlace{}
+	for _, c := range causes {
+		if !doubt.CauseKind(c.Cause.Kind).CanBeAccepted() {
+			return errors.New("a failing or stale source cannot be accepted; fix the source, or remove it")
+		}
+		for _, p := range c.Places {
+			if other, ok := seen[p.StableID]; ok && other.Checksum != p.Checksum {
+				return fmt.Errorf("two files have the ID %s; name one as %q or %q", p.StableID, other.Label, p.Label)
+			} else if ok {
+				continue
+			}
+			seen[p.StableID] = p
+			entry := accept.Entry{Doubt: p.StableID, Checksum: p.Checksum, Reason: o.why}
+			additions = append(additions, accept.Addition{Entry: entry, Comment: escapeControls(cmp.Or(p.File.Path, p.Label))})
+			inputs = append(inputs, apiclient.DoubtInput{StableId: p.StableID, Checksum: p.Checksum})
+		}
+	}
+	if o.folder == "" {
+		if _, err := apiclient.AcceptDoubts(ctx, o.connect().api(), inputs, o.why); err != nil {
+			return err
+		}
+		return o.done(len(inputs), "Accepted %s. A doubt reopens when its file changes.")
+	}
+	if err := o.editSettings(func(text string) (string, error) { return accept.Edit(text, nil, additions) }); err != nil {
+		return err
+	}
+	return o.done(len(inputs), "Accepted %s in %s. A doubt reopens when its file changes.", o.settingsFile())
+}
+
+// reopen removes acceptances. The ID of a doubt works even if that no longer occurs.
+func (o *doubtsOptions) reopen(ctx context.Context, causes []apiclient.RankedCause, names []string) error {
+	var ids []string
+	for _, name := range names {
+		selected, err := selectPlaces(causes, []string{name})
+		if err != nil && !strings.HasPrefix(name, "d-") {
+			return err
+		} else if err != nil {
+			ids = append(ids, name)
+		}
+		for _, c := range selected {
+			for _, p := range c.Places {
+				if a := p.Acceptance; a != nil && a.Source != "" && o.folder == "" {
+					return fmt.Errorf("%q is accepted in the %s of %s; reopen it with --scan", p.Label, scan.SettingsFile, a.Source)
+				} else if (a != nil || p.AcceptanceExpired) && !slices.Contains(ids, p.StableID) {
+					ids = append(ids, p.StableID)
+				}
+			}
+		}
+	}
+	err := errors.New("none of these doubts is accepted")
+	if len(ids) > 0 && o.folder == "" {
+		_, err = apiclient.ReopenDoubts(ctx, o.connect().api(), ids)
+	} else if len(ids) > 0 {
+		notAccepted := err
+		err = o.editSettings(func(text string) (string, error) {
+			if !slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) }) {
+				return "", notAccepted
+			}
+			return accept.Edit(text, ids, nil)
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return o.done(len(ids), "Reopened %s.")
+}
+
+func (o *doubtsOptions) settingsFile() string { return filepath.Join(o.folder, scan.SettingsFile) }
+
+// editSettings rewrites the settings of the scanned directory, which need not exist yet.
+func (o *doubtsOptions) editSettings(edit func(text string) (string, error)) error {
+	text, err := usertext.ReadFile(o.settingsFile())
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	edited, err := edit(string(text))
+	if err != nil {
+		return fmt.Errorf("%s: %w", o.settingsFile(), err)
+	}
+	root, err := os.OpenRoot(o.folder) // a link in the repository must not lead the write out of it
+	if err != nil {
+		return err
+	}
+	return errors.Join(root.WriteFile(scan.SettingsFile, []byte(edited), 0o666), root.Close())
+}

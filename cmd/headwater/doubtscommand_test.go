@@ -1,0 +1,152 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"headwater/internal/apiclient"
+)
+
+// A doubtedProject is a directory in which export.rb reads a table in a language that no scan analyzes.
+type doubtedProject struct {
+	*testing.T
+	dir string
+}
+
+const rubyReader = "DB.run('select pay from hr.staff')\n"
+
+func newDoubtedProject(t *testing.T) doubtedProject {
+	p := doubtedProject{t, t.TempDir()}
+	p.write(".headwater.yml", "namespace: mysql://db:3306\n")
+	p.write("tables.sql", "create table hr.staff (born date, pay int); create table mart.ages (born date);")
+	p.write("ages.sql", "insert into mart.ages select born from hr.staff;")
+	p.write("export.rb", rubyReader)
+	return p
+}
+
+func (p doubtedProject) write(name, text string) {
+	file := filepath.Join(p.dir, name)
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		p.Fatal(err)
+	}
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		p.Fatal(err)
+	}
+}
+
+func (p doubtedProject) run(want int, args ...string) string {
+	p.Helper()
+	var out strings.Builder
+	if code := run(p.Context(), args, &out, &out); code != want {
+		p.Errorf("%s exits with %d, want %d:\n%s", args, code, want, out.String())
+	}
+	return out.String()
+}
+
+func (p doubtedProject) doubts(want int, args ...string) string {
+	p.Helper()
+	return p.run(want, append([]string{"doubts", "--scan", p.dir}, args...)...)
+}
+
+func TestCausesOfAScan(t *testing.T) {
+	t.Parallel()
+	p := newDoubtedProject(t)
+	p.write("broken.sql", "insert into mart.ages selct ) born from hr.staff;")
+	p.write("daily.sh", `mysql -e "insert into mart.copy_${tenant} select born from hr.staff"`)
+	p.write("dynamic.sh", `mysql -e "insert into mart.ages select born from hr.staff"; mysql -e "$(curl x)"`)
+	p.write("run.sh", "mysql < lost.sql")
+	p.write("stale.sql", "insert into mart.ages select hired from hr.staff;")
+	p.write("joined.sql", "create table mart.both as select x from raw.a join raw.b on a.id = b.id;")
+	p.write("dbt/dbt_project.yml", "name: shop\n")
+	p.write("dbt/packages.yml", "packages: [{package: acme/dates, version: 1.0.0}]\n")
+	for _, model := range []string{"one", "two", "three"} {
+		p.write("dbt/models/"+model+".sql", "{{ dates.spine('day') }}")
+	}
+	p.write("dbt/models/days.sql", "select d from {{ ref('one') }} union select d from {{ ref('two') }} "+
+		"union select d from {{ ref('three') }}")
+
+	var list apiclient.CauseList
+	if err := json.Unmarshal([]byte(p.doubts(0, "--json")), &list); err != nil {
+		t.Fatal(err)
+	}
+	got := map[string]string{}
+	for _, c := range list.Causes {
+		if path := c.Places[0].File.Path; c.Cause.Kind != "GUESSED_NAME" && got[path] == "" {
+			got[path] = c.Cause.Kind
+		}
+	}
+	if diff := cmp.Diff(map[string]string{
+		"broken.sql": "SYNTAX", "daily.sh": "MISSING_VALUE", "dynamic.sh": "RUNTIME_VALUE", "run.sh": "MISSING_FILE",
+		"stale.sql": "COLUMN_MISMATCH", "joined.sql": "MISSING_COLUMNS", "export.rb": "UNSUPPORTED_FILE",
+		"dbt/models/one.sql": "MISSING_PACKAGE",
+	}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s\n%s", diff, p.doubts(0, "show"))
+	}
+	if c := list.Causes[0]; c.Cause.Kind != "MISSING_PACKAGE" || c.OpenCount != 3 || c.AffectedCount != 4 {
+		t.Errorf("the first cause is %+v, want the package in 3 models and the one that reads them", c)
+	}
+
+	url := serveForTest(t)
+	p.run(0, "scan", "--server", url, "--settled", p.dir)
+	wantParts(t, p.run(0, "lineage", "--server", url, "--up", "days.d"),
+		"doubt: the package dates is not installed (3 files: ", "Run dbt deps")
+	wantParts(t, p.run(0, "doctor", "--server", url), "the package dates is not installed\n    Affects 4 tables.")
+}
+
+func TestBaselineFailsOnlyOnNewDoubts(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "baseline.json")
+	p := newDoubtedProject(t)
+	p.doubts(5, "--fail-on-doubt")
+	wantParts(t, p.doubts(2, "--baseline", file), "--write-baseline")
+	p.doubts(0, "--write-baseline", file)
+
+	p = newDoubtedProject(t) // another checkout, under another name
+	p.write("export.rb", "# A comment moves the line.\n"+rubyReader)
+	wantParts(t, p.doubts(0, "--baseline", file), "No new doubts, 1 in the baseline.")
+	url := serveForTest(t)
+	p.run(0, "scan", "--server", url, "--settled", p.dir)
+	p.run(0, "affected", "--server", url, "--drop", "hr.staff.pay", "--baseline", file)
+
+	p.write("export.rb", rubyReader+"DB.run('select born from mart.ages')\n")
+	wantParts(t, p.doubts(5, "--baseline", file), "1 new doubt", "export.rb")
+	p.write("export.rb", "")
+	p.write("other.rb", rubyReader)
+	wantParts(t, p.doubts(5, "--baseline", file), "1 new doubt", "other.rb:1", "1 doubt that you have fixed")
+	p.run(0, "scan", "--server", url, "--settled", p.dir)
+	p.run(5, "affected", "--server", url, "--drop", "hr.staff.pay", "--baseline", file)
+}
+
+func TestADoubtIsAcceptedUntilItsFileChanges(t *testing.T) {
+	t.Parallel()
+	for _, where := range []string{"--scan", "--server"} {
+		p, url := newDoubtedProject(t), serveForTest(t)
+		at := map[string]string{"--scan": p.dir, "--server": url}[where]
+		check := func(want int) string {
+			t.Helper()
+			p.run(0, "scan", "--server", url, "--settled", "--name", "renamed", p.dir)
+			p.run(want, "doubts", where, at, "--fail-on-doubt")
+			return p.run(want, "affected", "--server", url, "--drop", "hr.staff.pay", "--fail-on-doubt", "--json")
+		}
+		p.write("joined.sql", "create table mart.both as select x from raw.a join raw.b on a.id = b.id;")
+		check(5)
+		p.run(2, "doubts", where, at, "accept", "export.rb")
+		p.run(3, "doubts", where, at, "accept", "ages.sql", "--why", "it has no doubt")
+		p.run(0, "doubts", where, at, "accept", "export.rb", "joined.sql", "--why", "never deployed")
+		wantParts(t, check(0), `"certain": false`, `"reason": "never deployed"`)
+		wantParts(t, p.run(0, "doubts", "--server", url), "No open doubts, 2 accepted.")
+
+		p.write("export.rb", rubyReader+"upload\n")
+		check(5)
+		wantParts(t, p.run(0, "doubts", where, at), "export.rb:1 (changed since it was accepted)")
+		p.write("export.rb", strings.ReplaceAll(rubyReader, "\n", "\r\n"))
+		check(0)
+		p.run(0, "doubts", where, at, "reopen", "export.rb")
+		check(5)
+	}
+}

@@ -1,0 +1,159 @@
+package doubt
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"headwater/graph/view"
+	"headwater/internal/accept"
+)
+
+// An Origin is the place that a doubt comes from: a file, a job, a guess or a pair of duplicates. Its ID does not
+// depend on the question, on line numbers or on the name of the checkout, so teams can store it.
+type Origin struct {
+	ID string
+	// Checksum changes with the text of the place. Label names the place, and Reason says what is wrong there.
+	Checksum, Label, Reason string
+	// Accepted is nil unless a team has accepted this checksum. Expired is set if it has only accepted another.
+	Accepted *accept.Entry
+	Expired  bool
+}
+
+func newID(parts ...string) string { return "d-" + accept.Hash(parts...) }
+
+// IDOfFile returns the ID of the doubts about a file.
+func IDOfFile(path string) string { return newID("file", path) }
+
+func (l *Lead) originID() string {
+	switch {
+	case l.Kind == GuessedName:
+		return newID("guess", strings.Replace(l.Reason, " in "+l.File.Source, " in ", 1))
+	case l.File.Path != "":
+		return IDOfFile(l.File.Path)
+	}
+	return newID("job", l.Job.String(), l.Subject)
+}
+
+// originOfTwins leaves the servers out of the ID, because a scan names an unknown server after the checkout.
+func originOfTwins(a, b *view.Node, reason string) Origin {
+	key := func(n *view.Node) string { return PlatformOf(n.Name.Namespace) + " " + n.Name.Name }
+	x, y := spelled(a, b), spelled(b, a)
+	id := newID("duplicate", min(key(a), key(b)), max(key(a), key(b)))
+	return Origin{ID: id, Label: min(x, y) + " / " + max(x, y), Reason: reason}
+}
+
+var digits = regexp.MustCompile(`\b\d+\b`)
+
+// identify gives a doubt that comes from no lead an ID and a cause of its own.
+func (d *Doubt) identify() {
+	if d.Origin.ID == "" {
+		d.Origin.ID = newID(string(d.Kind), digits.ReplaceAllString(d.Message, ""))
+	}
+	if d.Cause.ID == "" {
+		kind := cmp.Or(causeKinds[d.Kind], "OTHER")
+		d.Cause = newCause(kind, d.MessagePhrase.Or(d.Message), d.RemedyPhrase.Or(d.Remedy))
+	}
+}
+
+// A fileKey tells equal paths in different repositories apart.
+type fileKey struct{ namespace, path string }
+
+// checksumsOfFiles combines the checksums of the leads that come from the same file.
+func checksumsOfFiles(leads []Lead) map[fileKey]string {
+	lists := map[fileKey][]string{}
+	for i := range leads {
+		if l := &leads[i]; l.File.Path != "" && l.Checksum != "" {
+			key := fileKey{l.Namespace, l.File.Path}
+			lists[key] = append(lists[key], l.Checksum)
+		}
+	}
+	checksums := make(map[fileKey]string, len(lists))
+	for key, list := range lists {
+		slices.Sort(list)
+		if list = slices.Compact(list); len(list) == 1 {
+			checksums[key] = list[0]
+		} else {
+			checksums[key] = accept.Hash(list...)
+		}
+	}
+	return checksums
+}
+
+// originOf returns the origin of a lead's doubts, without texts. The jobs of a file share the checksum of that file.
+func (f *finder) originOf(l *Lead) Origin {
+	o := Origin{ID: l.originID(), Checksum: l.Checksum}
+	for _, p := range f.parts {
+		if sum, ok := p.checksums[fileKey{l.Namespace, l.File.Path}]; ok && l.Kind != GuessedName {
+			o.Checksum = sum
+			break
+		}
+	}
+	return f.withAcceptance(o, l.File.Source)
+}
+
+// withAcceptance looks up whether an origin has been accepted. source is empty if it belongs to none.
+func (k *Knowledge) withAcceptance(o Origin, source string) Origin {
+	for _, p := range k.Parts {
+		at, _ := slices.BinarySearchFunc(p.Accepted, accept.Entry{Doubt: o.ID}, compareEntries)
+		for ; at < len(p.Accepted) && p.Accepted[at].Doubt == o.ID; at++ {
+			switch e := &p.Accepted[at]; {
+			case e.Source != "" && source != "" && e.Source != source:
+			case e.Checksum == o.Checksum:
+				o.Accepted, o.Expired = e, false
+				return o
+			default:
+				o.Expired = true
+			}
+		}
+	}
+	return o
+}
+
+// withheld returns what a restricted reader may know of an origin. An ID would confirm the guess of a path.
+func (o Origin) withheld() Origin {
+	if o.Accepted == nil {
+		return Origin{}
+	}
+	return Origin{Accepted: &accept.Entry{}}
+}
+
+func compareEntries(a, b accept.Entry) int { return strings.Compare(a.Doubt, b.Doubt) }
+
+// ReplaceAccepted returns a part with some entries, which it sorts, or p if it has the same. p may be nil.
+func (p *Part) ReplaceAccepted(entries []accept.Entry) *Part {
+	slices.SortStableFunc(entries, compareEntries)
+	if p != nil && slices.Equal(p.Accepted, entries) {
+		return p
+	}
+	return &Part{Version: rand.Uint64(), Accepted: entries}
+}
+
+// A Catalog has the doubts that editors have accepted. Its key changes whenever they do.
+type Catalog interface {
+	Key() uint64
+	AcceptedDoubts() []accept.Entry
+}
+
+// AcceptedByEditors caches the part that is made from a Catalog. The zero value is ready for use.
+type AcceptedByEditors struct{ last atomic.Pointer[catalogPart] }
+
+type catalogPart struct {
+	key  uint64
+	part *Part
+}
+
+// AddTo adds the accepted doubts of a catalog to a Knowledge that is not shared yet.
+func (a *AcceptedByEditors) AddTo(k *Knowledge, c Catalog) {
+	last := cmp.Or(a.last.Load(), &catalogPart{})
+	if last.part == nil || last.key != c.Key() {
+		last = &catalogPart{c.Key(), last.part.ReplaceAccepted(c.AcceptedDoubts())}
+		a.last.Store(last)
+	}
+	if len(last.part.Accepted) > 0 {
+		k.Parts = append(slices.Clip(k.Parts), last.part)
+	}
+}
