@@ -116,6 +116,9 @@ type affectedReport struct {
 }
 
 func (r *affectedReport) print(out io.Writer) error {
+	if shortScreen(out) != nil && len(r.Affected) > namesShown {
+		return r.printShort(out)
+	}
 	w := &lineWriter{w: out}
 	entries, names := map[string]*apiclient.Affected{}, map[string]string{cmp.Or(r.Root.DataStore.ID, r.Root.ID): r.Root.Name}
 	var inactive []*apiclient.Affected

@@ -185,8 +185,8 @@ func (d diagnosis) print(out io.Writer) error {
 	if len(d.Causes) > 0 {
 		w := &lineWriter{w: out}
 		w.lines("\nCauses of doubts, starting with the one that affects the most tables")
-		if printCauses(w, d.Causes[:min(len(d.Causes), causesShown)]); len(d.Causes) > causesShown {
-			w.line("To see all causes, run: headwater doubts --max %d", len(d.Causes))
+		if printCauses(w, "  ", d.Causes[:min(len(d.Causes), causesShown)]); len(d.Causes) > causesShown {
+			w.line("  To see all causes, run: headwater doubts --max %d", len(d.Causes))
 		}
 		caveats.Doubts = slices.DeleteFunc(slices.Clone(caveats.Doubts), func(d apiclient.Doubt) bool {
 			return d.Cause.Kind != "INCOMPLETE_ANSWER"
@@ -194,12 +194,17 @@ func (d diagnosis) print(out io.Writer) error {
 	}
 	fmt.Fprintln(out)
 	caveats.printCaveats(out)
-	if n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn) + len(d.Handovers); n > 0 {
-		fmt.Fprintln(out, plural(n, "thing"), "to mend")
-	} else if d.Connections.Complete && len(d.Connections.Doubts) > 0 {
-		fmt.Fprintln(out, "nothing to mend in the connections; see the doubts above")
-	} else if d.Connections.Complete {
-		fmt.Fprintln(out, "nothing to mend")
+	verdict := "nothing to fix"
+	switch n := d.Connections.FindingCount + d.failing() + len(d.Gateways) + len(d.SignIn) + len(d.Handovers); {
+	case n > 0:
+		verdict = plural(n, "thing") + " to fix"
+	case !d.Connections.Complete:
+		return nil
+	case len(d.Causes) > 0:
+		verdict += " in the connections; " + plural(len(d.Causes), "cause") + " of doubts to review"
+	}
+	if !setHeadline(out, "%s", verdict) {
+		fmt.Fprintln(out, verdict)
 	}
 	return nil
 }

@@ -95,7 +95,7 @@ func TestCausesOfAScan(t *testing.T) {
 	p.run(0, "scan", "--server", url, "--settled", p.dir)
 	wantParts(t, p.run(0, "lineage", "--server", url, "--up", "days.d"),
 		"doubt: the package dates is not installed (3 files: ", "Run dbt deps")
-	wantParts(t, p.run(0, "doctor", "--server", url), "the package dates is not installed\n    Affects 4 tables.")
+	wantParts(t, p.run(0, "doctor", "--server", url), "the package dates is not installed\n      Affects 4 tables.")
 }
 
 func TestBaselineFailsOnlyOnNewDoubts(t *testing.T) {

@@ -59,7 +59,7 @@ func (o *doubtsOptions) printList(list *apiclient.CauseList, fixed int) error {
 	w.line("%s.", headline)
 	if len(open) > 0 {
 		w.line("")
-		printCauses(w, open[:min(len(open), o.most)])
+		printCauses(w, "", open[:min(len(open), o.most)])
 		w.line("")
 		if len(open) > o.most {
 			w.line("To see all causes, add --max %d.", len(open))
@@ -74,7 +74,7 @@ func (o *doubtsOptions) printList(list *apiclient.CauseList, fixed int) error {
 }
 
 // printCauses prints three lines for each cause: what it is, where it is, and what to do.
-func printCauses(w *lineWriter, causes []apiclient.RankedCause) {
+func printCauses(w *lineWriter, indent string, causes []apiclient.RankedCause) {
 	for _, c := range causes {
 		var labels []string
 		for _, p := range c.Places {
@@ -83,9 +83,9 @@ func printCauses(w *lineWriter, causes []apiclient.RankedCause) {
 			}
 			labels = append(labels, p.Label)
 		}
-		w.line("%s  %s", c.Cause.ID, c.Cause.Summary)
-		w.line("    Affects %s. Found in %s.", plural(c.AffectedCount, "table"), phrase.List(labels, placesShown))
-		w.line("    %s", c.Cause.Remedy)
+		w.line("%s%s  %s", indent, c.Cause.ID, c.Cause.Summary)
+		w.line("%s    Affects %s. Found in %s.", indent, plural(c.AffectedCount, "table"), phrase.List(labels, placesShown))
+		w.line("%s    %s", indent, c.Cause.Remedy)
 	}
 }
 

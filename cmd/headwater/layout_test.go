@@ -257,11 +257,12 @@ var layout = map[string][]string{
 	"internal/clientgen":  {},
 
 	// Programs, and what they share.
-	"server":                       {"internal/runuse", "*"},
-	"server/internal/platformtest": {},
-	"demo":                         {"*"},
-	"demo/shop":                    {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
-	"cmd/headwater":                {"*"},
+	"server":                        {"internal/runuse", "*"},
+	"server/internal/platformtest":  {},
+	"demo":                          {"*"},
+	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
+	"cmd/headwater/internal/screen": {},
+	"cmd/headwater":                 {"*"},
 	// The deprecated headwater sql score needs it.
 	"internal/sqlscore/score": {"ingest/sql"},
 

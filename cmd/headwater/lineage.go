@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -247,8 +248,28 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 	for _, g := range a.Gaps {
 		fmt.Fprintf(out, "incomplete: region %s did not answer: %s\n", escapeControls(g.Region), escapeControls(g.Reason))
 	}
+	if len(a.Edges) > 0 && setHeadline(out, "%s of:", countByDirection(distance)) {
+		return nil
+	}
 	_, err := fmt.Fprintf(out, "%s, %s\n", plural(len(a.Nodes), "node"), plural(len(a.Edges), "edge"))
 	return err
+}
+
+// countByDirection says how many nodes have a distance upstream, and how many one downstream.
+func countByDirection(distances map[string][2]*int) string {
+	var parts []string
+	for i, direction := range []string{" upstream", " downstream"} {
+		n := 0
+		for _, d := range distances {
+			if d[i] != nil && *d[i] > 0 {
+				n++
+			}
+		}
+		if n > 0 {
+			parts = append(parts, plural(n, "node")+direction)
+		}
+	}
+	return cmp.Or(strings.Join(parts, " and "), "The lineage")
 }
 
 func deleteCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {

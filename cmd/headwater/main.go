@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -126,6 +127,7 @@ func (c command) flags(usageTo io.Writer) (*flag.FlagSet, func(ctx context.Conte
 	flags.Usage = func() { c.printUsage(flags) }
 	do := c.setup(flags)
 	addCommonNames(c.name, flags)
+	addFullFlag(c.name, flags)
 	return flags, do
 }
 
@@ -146,7 +148,7 @@ func main() {
 	_, _ = memlimit.Set(memlimit.WithRatio(heapShare))
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second interrupt ends the process at once
-	os.Exit(run(ctx, os.Args[1:], os.Stdout, os.Stderr))
+	os.Exit(run(ctx, os.Args[1:], asScreen(os.Stdout), os.Stderr))
 }
 
 // run runs a command line and returns the exit code: 0 for success, 1 for failure, 2 for wrong usage, 3 if something
@@ -199,8 +201,12 @@ func (c command) run(ctx context.Context, args []string, out, log io.Writer) int
 	flags.SetOutput(log)
 	warnIgnored(log, c.name, commandLine{flags, rest})
 
+	if terminal, ok := out.(*screenWriter); ok {
+		terminal.begin(flags)
+	}
+	err = do(ctx, rest)
 	code := 1
-	switch err = do(ctx, rest); {
+	switch err = cmp.Or(err, shortScreen(out).flush(0)); {
 	case err == nil:
 		return 0
 	case errors.Is(err, errUsage):

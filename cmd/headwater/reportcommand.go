@@ -106,7 +106,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 				if *namespace+*owner+*tag != "" {
 					r.Summary = nil // it counts all rows
 				}
-				err = r.print(out, isTerminal(out))
+				err = r.print(out, shortScreen(out) != nil)
 			}
 			switch {
 			case err != nil:

@@ -111,6 +111,8 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 				o.out = plainWriter{log}
 			}
 			scans, failed, err := o.read(ctx, args)
+			const statusRows = 3 // for what was stored, and the address
+			err = cmp.Or(err, shortScreen(out).flush(statusRows))
 			if err == nil && *preview {
 				return errors.Join(o.preview(ctx, plainWriter{out}, connect(), scans, *asJSON), failed)
 			}

@@ -15,20 +15,53 @@ import (
 // writeSummary prints what has been understood of a source, and at most perFile problems of each of its parts.
 func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 	line := func(format string, args ...any) { fmt.Fprintln(w, escapeControls(fmt.Sprintf(format, args...))) }
-	if len(l.Problems) > 0 && perFile > 0 {
-		line("Not understood:")
-		for _, text := range problemLines(l.Problems, perFile) {
-			line("  %s", text)
+	section := func(title string, lines []string) {
+		if len(lines) > 0 {
+			line("%s:", title)
+			for _, text := range lines {
+				line("  %s", text)
+			}
+			line("")
 		}
-		line("")
 	}
-	if len(l.Guesses) > 0 {
-		line("Guessed:")
-		for _, g := range l.Guesses {
-			line("  %s", g)
+	if shortScreen(w) != nil { // a person reads the result first
+		writeCounts(line, name, l)
+		section("Next steps", adviceFor(l))
+		section("Problems", problemsByCause(l.Problems))
+		if section("Guessed", l.Guesses); len(l.Problems) > 0 {
+			line(fullHint)
 		}
-		line("")
+		return
 	}
+	if perFile > 0 {
+		section("Not understood", problemLines(l.Problems, perFile))
+	}
+	section("Guessed", l.Guesses)
+	writeCounts(line, name, l)
+	section("To gain most", adviceFor(l))
+}
+
+// problemsByCause returns one line for each cause, starting with the one in the most places.
+func problemsByCause(problems []ingest.Problem) (lines []string) {
+	groups := map[string][]ingest.Problem{}
+	for _, p := range problems {
+		summary := doubt.CauseOf(doubt.Unread, p.Reason).Summary.String()
+		groups[summary] = append(groups[summary], p)
+	}
+	bySize := func(a, b string) int { return cmp.Or(len(groups[b])-len(groups[a]), cmp.Compare(a, b)) }
+	for _, summary := range slices.SortedFunc(maps.Keys(groups), bySize) {
+		first := groups[summary][0]
+		text := first.String()
+		if more := len(groups[summary]) - 1; more > 0 {
+			text = fmt.Sprintf("%s (%s and %d more)", summary, doubt.File{Path: first.Where, Line: first.Line}, more)
+		}
+		lines = append(lines, text)
+	}
+	return lines
+}
+
+// writeCounts prints how many files, tasks, tables and columns a source has.
+func writeCounts(line func(format string, args ...any), name string, l *ingest.Listing) {
 	c := &l.Counts
 	line("%s", name)
 	if c.Files > 0 {
@@ -67,20 +100,18 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 		line("  problems  %d", len(l.Problems))
 	}
 	line("")
-	advice := l.Advice
+}
+
+// adviceFor returns the steps that would add the most lineage.
+func adviceFor(l *ingest.Listing) []string {
+	advice, c := l.Advice, &l.Counts
 	if len(advice) == 0 && len(l.Problems) > 0 && c.Files == 0 { // only folders have advice of their own
 		advice = []string{"Look at what was not understood, and declare its flows with headwater declare"}
 	}
 	if len(advice) == 0 && c.Whole < c.Written {
 		advice = []string{"See which tables lack a source with headwater report quality"}
 	}
-	if len(advice) > 0 {
-		line("To gain most:")
-		for _, step := range advice {
-			line("  %s", step)
-		}
-		line("")
-	}
+	return advice
 }
 
 // A reason is printed once if it is the only one of at least minAlike files. placesPerProblem times perFile of these are listed.

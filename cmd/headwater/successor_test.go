@@ -45,7 +45,7 @@ func TestSuccessorIsOfferedDeadlinesAndRules(t *testing.T) {
 	expectPrinted(t, url, "deadlines", "former has ended", "renamed. To move it", "--priority P1 --by 06:00")
 	expectPrinted(t, url, "notify rules", "renamed. To move it")
 	expectPrinted(t, url, "job show night former", "successor: night renamed", "set early", "set watch")
-	out := expectPrinted(t, url, "doctor", "2 things to mend")
+	out := expectPrinted(t, url, "doctor", "2 things to fix")
 	for _, command := range regexp.MustCompile(`headwater (\w+ set .*)`).FindAllStringSubmatch(out, -1) {
 		expectPrinted(t, url, command[1])
 	}

@@ -11,7 +11,7 @@ import (
 
 // copyDocuments copies the manual, and the files that it has operators use, to a folder.
 func copyDocuments(stage string) error {
-	files, err := output(nil, "git", "ls-files", "LICENSE", "README.md", "CHANGELOG.md", "schema.graphql", "docs", "deploy", ":!deploy/debian")
+	files, err := output(nil, "git", "ls-files", "LICENSE", "README.md", "CHANGELOG.md", "schema.graphql", "docs", "examples", "deploy", ":!deploy/debian")
 	if err != nil {
 		return err
 	}

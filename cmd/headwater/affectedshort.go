@@ -1,0 +1,100 @@
+package main
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"strings"
+
+	"headwater/internal/apiclient"
+	"headwater/internal/phrase"
+)
+
+// namesShown is how many names a line of a short answer lists.
+const namesShown = 3
+
+// printShort prints the answer for a terminal: what breaks, what changes for each owner, and each doubt once.
+func (r *affectedReport) printShort(out io.Writer) error {
+	var broken []apiclient.Affected
+	changed, changes, inactive := map[string]string{}, 0, 0
+	for _, e := range r.Affected {
+		switch {
+		case apiclient.Inactivity(e.Activity, e.LastRunAt) != "":
+			inactive++
+		case e.Effect == "BREAKS":
+			broken = append(broken, e)
+		default:
+			changed[e.Node.ID], changes = e.Node.Name, changes+1
+		}
+	}
+	w, atLeast := &lineWriter{w: out}, ""
+	if !r.Complete {
+		atLeast = "at least "
+	}
+	w.line("This breaks %s%s and changes the data of %d more.", atLeast, plural(len(broken), "downstream node"), changes)
+
+	if len(broken)+len(r.Tests) > 0 {
+		w.line("Breaks")
+	}
+	for _, e := range broken {
+		facts := slices.Concat([]string{strings.ToLower(e.Node.Kind)}, strings.Fields(e.Priority), e.Owners)
+		w.line("  %s (%s)", e.Node.Name, strings.Join(facts, ", "))
+		w.line("    %s", e.Reason)
+	}
+	for _, t := range r.Tests {
+		w.line("  %s (test)", t.Name)
+		w.line("    %s", strings.TrimSuffix(t.Reason+"; "+t.Doubt, "; "))
+	}
+	if changes > 0 {
+		w.line("Changes, by owner")
+	}
+	for _, o := range r.Owners {
+		var names []string
+		for _, id := range o.Nodes {
+			if name, ok := changed[id]; ok {
+				names = append(names, name)
+			}
+		}
+		if len(names) > 0 {
+			w.line("  %s: %s", cmp.Or(o.Owner, "no owner"), phrase.List(names, namesShown))
+		}
+	}
+
+	r.printSharedDoubts(w)
+	if inactive > 0 {
+		w.line("note: not counted: %s that only inactive jobs lead to", plural(inactive, "node"))
+	}
+	if len(r.Excluded) > 0 {
+		w.line("note: --where excludes %s", plural(len(r.Excluded), "edge"))
+	}
+	if r.retyped {
+		w.line("note: only common types, operators and functions are checked, so more may break")
+	}
+	printMissing(w, r.Truncated, r.Gaps, r.Doubts)
+	w.line(fullHint)
+	return w.err
+}
+
+// printSharedDoubts prints the doubts of entries. Those downstream of a doubted entry repeat its doubt with its name.
+func (r *affectedReport) printSharedDoubts(w *lineWriter) {
+	var texts []string
+	places, counts := map[string][]string{}, map[string]int{}
+	for _, e := range r.Affected {
+		place, text := e.Node.Name, e.Doubt
+		if rest, ok := strings.CutPrefix(text, "at "); ok && strings.Contains(rest, ": ") {
+			place, text, _ = strings.Cut(rest, ": ")
+		}
+		if text == "" {
+			continue
+		}
+		if counts[text]++; counts[text] == 1 {
+			texts = append(texts, text)
+		}
+		if !slices.Contains(places[text], place) {
+			places[text] = append(places[text], place)
+		}
+	}
+	for _, text := range texts {
+		w.line("doubt: %s: %s (affects %d of these results)", phrase.List(places[text], namesShown), text, counts[text])
+	}
+}
