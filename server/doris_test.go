@@ -8,7 +8,7 @@ import (
 
 func TestDorisEventOfTheManual(t *testing.T) {
 	s, _ := startRegion(t, regionConfigForTest(t))
-	s.send(jsonExamples(t, "producers.md")...)
+	s.send(jsonExamples(t, "integrations/doris.md")...)
 	var got []string
 	for _, column := range []string{"city", "label", "fees", "place"} {
 		got = append(got, s.edges("mysql://fe.example:9030 mart.city_fees#"+column, "UPSTREAM")...)

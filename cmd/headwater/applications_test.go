@@ -33,14 +33,15 @@ func sourcesOf(t *testing.T, url, of string) []string {
 	return found
 }
 
-// TestApplications loads the examples of docs/applications.md and asks for lineage between a page and its tables.
+// TestApplications loads the examples of docs/integrations/applications.md and asks for
+// lineage between a page and its tables.
 func TestApplications(t *testing.T) {
 	const (
 		shown  = "https://admin.shop.example /sales#Revenue"
 		amount = "postgres://db:5432 shop.public.orders#amount"
 		ofPage = `namespace: "https://admin.shop.example", name: "/sales", column: "Revenue"`
 	)
-	b, err := os.ReadFile("../../docs/applications.md")
+	b, err := os.ReadFile("../../docs/integrations/applications.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ import (
 // documentedSQL returns the blocks of SQL in the page about exports.
 func documentedSQL(t *testing.T) (views, byTable, byColumn, merge string) {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/graphql.md")
+	page, err := os.ReadFile("../../docs/reference/export.md")
 	if err != nil {
 		t.Fatal(err)
 	}
