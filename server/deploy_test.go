@@ -34,7 +34,7 @@ func TestAlertsAndDashboard(t *testing.T) {
 			t.Errorf("there is no metric %s", name)
 		}
 	}
-	for _, link := range regexp.MustCompile(`(docs/\w+\.md)#(\S+)`).FindAllStringSubmatch(alerts, -1) {
+	for _, link := range regexp.MustCompile(`(docs/[\w/-]+\.md)#(\S+)`).FindAllStringSubmatch(alerts, -1) {
 		if page := strings.ReplaceAll(strings.ToLower(read(link[1])), " ", "-"); !strings.Contains(page, "#-"+link[2]+"\n") {
 			t.Errorf("%s has no section %s", link[1], link[2])
 		}

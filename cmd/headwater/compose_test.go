@@ -207,7 +207,7 @@ func TestComposeDurability(t *testing.T) {
 
 // TestComposeShortensElections checks that NebulaGraph has the settings that its guide recommends for a cluster.
 func TestComposeShortensElections(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/storage.md")
+	guide, err := os.ReadFile("../../docs/operations/nebulagraph.md")
 	if err != nil {
 		t.Fatal(err)
 	}

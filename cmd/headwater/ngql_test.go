@@ -88,7 +88,7 @@ func TestDocumentedNGQL(t *testing.T) {
 	if os.Getenv("HEADWATER_NEBULA") == "" {
 		t.Skip("skipped: HEADWATER_NEBULA is not set")
 	}
-	page, err := os.ReadFile("../../docs/storage.md")
+	page, err := os.ReadFile("../../docs/reference/ngql.md")
 	if err != nil {
 		t.Fatal(err)
 	}
