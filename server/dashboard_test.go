@@ -103,7 +103,7 @@ func describeTable(name string, columns ...string) string {
 func TestDashboardMessages(t *testing.T) {
 	s, _ := startRegion(t, regionConfigForTest(t))
 	const orders = "postgres://db:5432 shop.public.orders"
-	s.send(jsonExamples(t, "dashboards.md")...)
+	s.send(jsonExamples(t, "reference/dashboard-messages.md")...)
 	all := `{"dashboard": {"namespace": "bi://reports.example", "id": "raw", "title": "All orders", "deleted": %t,
 		"database": "postgresql://bi:hunter2secret@db/shop", "charts": [{"id": "rows", "sql": "select * from orders"}]}}`
 	s.send(fmt.Sprintf(all, false))

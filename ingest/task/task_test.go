@@ -34,7 +34,7 @@ func TestSchemaHasAllMembers(t *testing.T) {
 }
 
 func TestDocumentedTasksAreValid(t *testing.T) {
-	text, _ := os.ReadFile("../../docs/connect.md")
+	text, _ := os.ReadFile("../../docs/reference/task-definitions.md")
 	examples := regexp.MustCompile("(?s)```json\n(.*?)```").FindAllSubmatch(text, -1)
 	if len(examples) == 0 {
 		t.Fatal("there are no examples")

@@ -125,13 +125,13 @@ func TestReader(t *testing.T) {
 }
 
 func TestDocumentationStatesEachLimit(t *testing.T) {
-	page, err := os.ReadFile("../../docs/limits.md")
+	page, err := os.ReadFile("../../docs/reference/input-limits.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range All() {
 		if !strings.Contains(string(page), "| "+l.String()+" |") {
-			t.Errorf("docs/limits.md lacks %q", l)
+			t.Errorf("docs/reference/input-limits.md lacks %q", l)
 		}
 	}
 }
