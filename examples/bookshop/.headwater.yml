@@ -1,0 +1,3 @@
+name: bookshop
+namespace: postgres://db.example:5432/shop
+dialect: postgres
