@@ -23,6 +23,14 @@
 // reports how the regions are followed.
 //
 // gateway/federation describes how the versions of the catalog, the border index and the regions fit together in an answer.
+//
+// The leader reads the changed tables on the border from all regions, and tells each region their columns and whether
+// they were dropped. A region keeps this in the state of its log and analyzes its SQL again (region/learned.go).
+// WaitSettled therefore waits for the regions and the leader in turn, until no region has learned anything new.
+//
+// Each gateway keeps a copy of the regions' leads for doubts, and fetches only the lists that have changed (doubts.go).
+// The leads come from unread files (ingest/pull/leads.go), partly analyzed jobs (region/leads.go) and probable
+// duplicates (region/twins.go). A region computes the last two lists on demand.
 package gateway
 
 import (

@@ -1,6 +1,10 @@
 // Package ingest defines how lineage enters a region. A [Decoder] turns one message of a format, such as an OpenLineage
 // event, into deltas, without I/O. A source (ingest/source) receives messages, decodes them and appends the deltas to a
 // [Sink], which is the region.
+//
+// Some messages depend on earlier ones, such as a part of a split message or a query in a session. Their decoders
+// return a Resume function, which the region runs in a transaction over a [State] (region/update.go). The changes to
+// that state are part of the log entry, so they are as durable as the events and also reach the standbys.
 package ingest
 
 import (

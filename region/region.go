@@ -23,6 +23,9 @@
 //  3. Only one goroutine plans, and only one batch is being written at a time.
 //  4. A request to recompute derived lineage is in the log before the change that caused it is applied, so a crash
 //     cannot lose it. Carrying it out twice changes nothing.
+//
+// A retraction (retract.go) selects reports in the journal, which is written together with the log. It appends tasks
+// that remove their runs from the records and restore the runs that they had displaced (graph/plan/retract.go).
 package region
 
 import (

@@ -2,6 +2,8 @@
 // failed tests and drops in rows. A [Problem] is a span of time, so one computation serves the present and the past.
 //
 // [Problems] and [Expect] are functions of a history. A [Store] answers for one region, and a [Source] for all.
+//
+// A gateway first asks the regions which names have a problem, and then reads only those histories (source.go).
 package health
 
 import (

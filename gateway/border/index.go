@@ -7,6 +7,9 @@
 //
 // Every gateway derives its own Index, from the catalog and from the regions' streams of names. Nothing of it is agreed
 // on or stored.
+//
+// Several regions can each store a part of one job under the same ID. Gateways learn from the change streams which
+// regions have a part (holders.go).
 package border
 
 import (

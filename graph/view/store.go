@@ -8,6 +8,11 @@
 //
 // An engine may offer more: [RowCache] (flows in memory, cached facts), [Prefetcher] (rows that are far away and better
 // read in batches), [HandleView] (nodes addressed by small integers, over which walks are fast).
+//
+// A column's ID does not reveal its path, so each store keeps the hashes of all nested paths in memory. A walk that
+// reaches a nested path restarts by ID, and the view adds the flows of containing columns and of fields
+// (containment.go). Across regions, the gateway tracks the paths, and regions only report which tables have nested
+// columns (gateway/federation/fields.go).
 package view
 
 import (

@@ -12,6 +12,9 @@
 //	run/deadline/ID              the name of a task that has a deadline
 //
 // All times are in nanoseconds since 1970, and 0 means none.
+//
+// A shape is stored once a week for each process, without the dates in its SQL (shape.go). The region analyzes that SQL
+// only when the lineage of a run is requested (server/runlineage.go).
 package runs
 
 import (

@@ -3,6 +3,8 @@
 // HTTP is the endpoint for producers: it reads a body, splits it into events, decodes these with an ingest.Decoder and
 // appends their deltas to an ingest.Sink. Load sends the events of files to such an endpoint, in batches and with
 // retries. Both use Split, which finds the events in a stream.
+//
+// Events from Kafka (kafka.go) are appended together with their position in the topic (region/log/delivery.go).
 package source
 
 import (

@@ -41,6 +41,12 @@
 // A field may be @filtered if all that it says about nodes comes from the session's views, or from its sources Reader, Runs
 // and Usage. IDs from elsewhere must pass policy.View.Conceal, and texts from elsewhere must not name nodes. TestNothingLeaks
 // in package server searches these fields for hidden names, and fails for one that is neither @filtered nor @unfiltered.
+//
+// A cached answer carries its dependencies. Views record what is read from the graph, below the access policy.
+// Resolvers must get everything else through a session method that records a dependency (trackedsources.go), or through
+// session.untracked, which keeps the answer out of the cache. Doubts, searches, short names, priorities and usage are
+// memoized: when their inputs change, only they are recomputed, and the answer stays cached if the result is the same.
+// A new input of doubts must be covered by doubt.Knowledge.Stamp.
 package api
 
 import (

@@ -5,6 +5,8 @@
 // is an [Unknown], which passes through expressions. The [Host] learns where one decides a branch or reaches the output.
 //
 // It has the extensions do and loopcontrols. Inheritance (extends) and escaping of HTML are not supported.
+//
+// The existing Jinja libraries for Go are not used because they lack Python's values, budgets, or both.
 package jinja
 
 import (

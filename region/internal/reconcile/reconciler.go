@@ -29,6 +29,8 @@
 //  5. The log is not trimmed beyond the saved settled offset (checkpoint.go), so it has all entries from which pending
 //     work can follow. If it has not, everything is examined again.
 //  6. One cause leads to the same conclusion only a few times, so its work ends (repeats.go).
+//
+// Pending nodes are not stored, so they cost intake no extra write. A restart finds them again in the log.
 package reconcile
 
 import (

@@ -2,6 +2,9 @@
 // comments, and one form for each kind of loop and branch.
 //
 // A statement that is not understood becomes a [Bad], and parsing goes on after it. Time and memory grow with the length of the text.
+//
+// Tree-sitter is not used because, without cgo, it has no grammar for Scala, cannot be interrupted, and takes over a
+// minute for 20,000 lines of comments.
 package syntax
 
 // A Language is that of a file.
