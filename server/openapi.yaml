@@ -5,12 +5,13 @@ info:
   version: "1"
   license: {name: Apache-2.0}
   description: |
-    The HTTP routes of headwater. Questions about lineage are asked in GraphQL, whose schema describes them.
+    Headwater's HTTP endpoints. To query lineage, use the GraphQL API, which is documented in its own schema.
 
-    `x-role` is the least role that an operation requires, and `x-only` says that only regions (which includes `headwater serve`)
-    or only gateways have it. A server on loopback without settings for access requires no token. Files under docs/ are those of the manual.
+    `x-role` is the minimum role that an operation requires. `x-only` marks operations that are available only on regions
+    (including `headwater serve`) or only on gateways. A server that listens on loopback and has no access settings does
+    not require a token. Paths under docs/ refer to the manual.
 
-    Not described are the files of the web pages, OTLP over gRPC, and the routes below /internal/, with which servers talk to each other.
+    This document does not cover the web UI's files, OTLP over gRPC, or the server-to-server endpoints under /internal/.
 servers:
   - url: "."
 security:
@@ -18,11 +19,11 @@ security:
   - {}
 tags:
   - {name: Queries}
-  - {name: Lineage, description: "How lineage enters. Bodies may be compressed with gzip."}
+  - {name: Lineage, description: "Endpoints that receive lineage. Request bodies can be compressed with gzip."}
   - {name: Export}
   - {name: Operations}
-  - {name: Sign-in, description: "For browsers, which then hold a session in cookies. See docs/operators.md#signing-in."}
-  - {name: Atlas, description: "A part of the REST API of Apache Atlas, whose documentation has the bodies. See docs/atlas.md."}
+  - {name: Sign-in, description: "Browser sign-in. The session is stored in cookies. See docs/operators.md#signing-in."}
+  - {name: Atlas, description: "A subset of the Apache Atlas REST API. The Atlas documentation describes the request and response bodies. See docs/atlas.md."}
 
 paths:
   /graphql:
@@ -41,16 +42,16 @@ paths:
         - {name: If-None-Match, in: header, description: The ETag of an earlier answer., schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/GraphQL"}
-        "304": {description: The answer has the ETag in If-None-Match.}
+        "304": {description: The answer is unchanged. Its ETag matches If-None-Match.}
         default: {$ref: "#/components/responses/GraphQL"}
     post:
       operationId: operate
       summary: Run a GraphQL query, mutation or subscription
-      description: "Some fields require further roles. A subscription needs `Accept: text/event-stream`. See docs/graphql.md."
+      description: "Some fields require additional roles. Subscriptions require `Accept: text/event-stream`. See docs/graphql.md."
       tags: [Queries]
       x-role: reader
       parameters:
-        - {name: X-Headwater-User, in: header, description: "For whom a program acts, for the audit log.", schema: {type: string}}
+        - {name: X-Headwater-User, in: header, description: "The user on whose behalf a program is acting. Recorded in the audit log.", schema: {type: string}}
         - $ref: "#/components/parameters/waitSettled"
         - $ref: "#/components/parameters/settleTimeout"
       requestBody:
@@ -72,15 +73,15 @@ paths:
   /mcp:
     post:
       operationId: mcp
-      summary: Send a message of the Model Context Protocol
-      description: "Streamable HTTP without sessions, so other methods get 405. See docs/mcp.md."
+      summary: Send a Model Context Protocol message
+      description: "Uses Streamable HTTP without sessions, so other HTTP methods return 405. See docs/mcp.md."
       tags: [Queries]
       x-role: reader
       requestBody:
         required: true
         content:
           application/json:
-            schema: {type: object, description: A message of JSON-RPC 2.0.}
+            schema: {type: object, description: A JSON-RPC 2.0 message.}
             example: {jsonrpc: "2.0", id: 1, method: tools/list}
       responses:
         "200":
@@ -89,7 +90,7 @@ paths:
             application/json:
               schema: {type: object, required: [jsonrpc, id]}
         "202": {description: A notification was accepted.}
-        default: {description: The message was refused.}
+        default: {description: The message was rejected.}
 
   /api/v1/lineage:
     post:
@@ -105,7 +106,7 @@ paths:
           application/json: {schema: {$ref: "#/components/schemas/Message"}}
       responses:
         "201": &receipt
-          description: It is on disk.
+          description: The change has been written to disk.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Receipt"}}
         default: &error {$ref: "#/components/responses/Error"}
@@ -113,7 +114,7 @@ paths:
     post:
       operationId: sendBatch
       summary: Send up to 100,000 events
-      description: The valid ones are accepted. If the body is not valid JSON, none is.
+      description: "Valid events are accepted even if others are rejected. If the body is not valid JSON, no events are accepted."
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -125,29 +126,29 @@ paths:
           application/x-ndjson: &text {schema: {type: string}}
       responses: &batchResponses
         "200":
-          description: All or some were accepted.
+          description: Some or all entries were accepted.
           content:
             application/json: {schema: {$ref: "#/components/schemas/BatchResult"}}
         "400":
-          description: All were rejected, or the request is invalid.
+          description: "All entries were rejected, or the request is invalid."
           content:
             application/json: {schema: {anyOf: [{$ref: "#/components/schemas/BatchResult"}, {$ref: "#/components/schemas/Error"}]}}
         default: *error
   /api/v1/logs/{format}:
     post:
       operationId: sendLog
-      summary: Send a log of queries
-      description: In the response, an index is the number of a line. See docs/producers.md#query-logs.
+      summary: Send a query log
+      description: Each index in the response is a line number. See docs/producers.md#query-logs.
       tags: [Lineage]
       x-role: producer
       x-only: region
       parameters:
         - {name: format, in: path, required: true, schema: {type: string, enum: [doris, hdfs, impala, postgres, queries, trino]}}
-        - {name: namespace, in: query, required: true, description: "That of the tables, like postgres://db:5432.", schema: {type: string}}
+        - {name: namespace, in: query, required: true, description: "The namespace of the tables, such as postgres://db:5432.", schema: {type: string}}
         - {name: dialect, in: query, schema: {type: string}}
-        - {name: database, in: query, description: The current database where the log has none., schema: {type: string}}
-        - {name: schema, in: query, description: The current schema where the log has none., schema: {type: string}}
-        - {name: timeZone, in: query, description: That of times without an offset., schema: {type: string, default: UTC}}
+        - {name: database, in: query, description: The database to assume if the log does not name one., schema: {type: string}}
+        - {name: schema, in: query, description: The database schema to assume if the log does not name one., schema: {type: string}}
+        - {name: timeZone, in: query, description: The time zone for timestamps without an offset., schema: {type: string, default: UTC}}
         - *wait
       requestBody:
         required: true
@@ -157,7 +158,7 @@ paths:
   /v1/traces:
     post:
       operationId: sendTraces
-      summary: Send traces in OTLP, or a trace log
+      summary: Send OTLP traces or a trace log
       description: See docs/applications.md.
       tags: [Lineage]
       x-role: producer
@@ -170,10 +171,10 @@ paths:
           application/x-ndjson: *text
       responses:
         "200":
-          description: OTLP's ExportTraceServiceResponse. For a trace log, the numbers `accepted` and `rejected`, and `errors`.
+          description: "An OTLP ExportTraceServiceResponse. For a trace log, the `accepted` and `rejected` counts, and `errors`."
           content: {application/json: *object, application/x-protobuf: *binary}
         default:
-          description: OTLP's Status in the encoding of the request, or the result of a trace log without a valid line.
+          description: "An OTLP Status, in the same encoding as the request. For a trace log with no valid lines, the trace log result."
           content: {application/json: *object, application/x-protobuf: *binary}
   /api/v1/sources/{source}:
     parameters:
@@ -181,8 +182,8 @@ paths:
       - *wait
     put:
       operationId: sendListing
-      summary: Send all that a source has
-      description: What the source had before and no longer lists is deleted. `headwater scan` sends this. See docs/connect.md#sources.
+      summary: Send the full contents of a connected source
+      description: Items that the connected source no longer lists are deleted. `headwater scan` uses this endpoint. See docs/connect.md#sources.
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -201,29 +202,29 @@ paths:
                     type: object
                     required: [message]
                     properties: {where: {type: string}, message: {$ref: "#/components/schemas/Message"}}
-                description: {type: string, description: "What the source says about itself, in Markdown."}
+                description: {type: string, description: "The connected source's own description, in Markdown."}
                 problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
                 accepted:
                   type: array
-                  description: The doubts that the source's `.headwater.yml` accepts.
+                  description: The doubts accepted in the connected source's `.headwater.yml`.
                   items:
                     type: object
                     required: [doubt, reason]
                     properties: {doubt: {type: string}, checksum: {type: string}, reason: {type: string}}
                 unread:
                   type: array
-                  description: The hashes of the names in what was not understood, as `headwater scan` sends them. Answers about these have a doubt.
+                  description: "Hashes of the names found in code that could not be analyzed, as sent by `headwater scan`. Answers about these names include a doubt."
                   items: {type: object}
-                partial: {type: boolean, description: "Items may be missing, so nothing is deleted."}
+                partial: {type: boolean, description: "If true, the list may be incomplete, so nothing is deleted."}
       responses: &listingResponses
         "200":
-          description: What has been accepted and deleted.
+          description: A summary of the accepted and deleted items.
           content:
             application/json: {schema: {$ref: "#/components/schemas/ListingResult"}}
         default: *error
     delete:
       operationId: removeSource
-      summary: Delete all that a source has listed
+      summary: Delete everything that a connected source has listed
       tags: [Lineage]
       x-role: editor
       x-only: region
@@ -232,16 +233,16 @@ paths:
     post:
       operationId: preview
       summary: Show what messages would add, change and delete
-      description: Nothing is stored. The client must also be allowed to read. See docs/undo.md.
+      description: Nothing is stored. You also need read permission. See docs/undo.md.
       tags: [Lineage]
       x-role: producer
       x-only: region
       parameters:
-        - {name: source, in: query, schema: {type: string}, description: "The source whose listing this is, if it is one."}
+        - {name: source, in: query, schema: {type: string}, description: "The name of the connected source, if the body lists its contents."}
       requestBody: *listing
       responses:
         "200":
-          description: The differences in current jobs and data stores.
+          description: How the current jobs and data stores would change.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Preview"}}
         default: *error
@@ -260,7 +261,7 @@ paths:
     parameters: *nodeName
     delete:
       operationId: deleteJob
-      summary: Mark a process as deleted
+      summary: Mark a job as deleted
       tags: [Lineage]
       x-role: editor
       x-only: region
@@ -270,19 +271,19 @@ paths:
       - {name: region, in: path, required: true, schema: {type: string}}
     get:
       operationId: listMembers
-      summary: List the members of global tables that a region's data catalog has reported
+      summary: List the global table members reported by a region's data catalog
       tags: [Lineage]
       x-role: reader
       x-only: gateway
       responses:
         "200":
-          description: The list.
+          description: The global table members.
           content: &members
             application/json: {schema: {$ref: "#/components/schemas/Members"}}
         default: *error
     post:
       operationId: replaceMembers
-      summary: Replace that list
+      summary: Replace the global table members reported by a region's data catalog
       description: See docs/catalog.md.
       tags: [Lineage]
       x-role: editor
@@ -290,7 +291,7 @@ paths:
       requestBody: {required: true, content: *members}
       responses:
         "200":
-          description: The version of the catalog.
+          description: The version of the Headwater catalog.
           content:
             application/json:
               schema: {type: object, required: [version, changed], properties: {version: {type: integer}, changed: {type: boolean}}}
@@ -303,28 +304,28 @@ paths:
       tags: [Export]
       x-role: reader
       parameters:
-        - &cursor {name: cursor, in: query, description: From an earlier export or feed., schema: {type: string}}
+        - &cursor {name: cursor, in: query, description: A cursor from an earlier export or change feed., schema: {type: string}}
       responses:
         "200":
-          description: An event in JSON on each line. The export is whole if the last one has the type `end`. docs/graphql.md#export has the format.
+          description: "One JSON event per line. The export is complete if the last event has the type `end`. For the format, see docs/graphql.md#export."
           content: {application/x-ndjson: *text}
         "410": &reset
-          description: The changes since the cursor are no longer known. Export everything again.
+          description: The changes since the cursor are no longer available. Run a full export again.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Error"}}
         default: *error
   /api/v1/changes:
     get:
       operationId: followChanges
-      summary: Follow the changes of the graph
+      summary: Stream changes to the lineage graph
       tags: [Export]
       x-role: reader
       parameters:
         - *cursor
-        - {name: Last-Event-ID, in: header, description: "A cursor, which overrides the parameter.", schema: {type: string}}
+        - {name: Last-Event-ID, in: header, description: "A cursor. Overrides the `cursor` parameter.", schema: {type: string}}
       responses:
         "200":
-          description: Endless server-sent events, whose data are the events of an export.
+          description: A continuous stream of server-sent events. Their data has the same format as export events.
           content: {text/event-stream: *text}
         "410": *reset
         default: *error
@@ -332,32 +333,32 @@ paths:
   /api/v1/backup:
     get:
       operationId: backup
-      summary: Take a backup of the region, or of the gateways' catalog
+      summary: "Back up a region, or the Headwater catalog on a gateway"
       tags: [Operations]
       x-role: admin
       parameters:
         - name: allowStale
           in: query
-          description: A gateway without a quorum sends the catalog that it has, marked as stale, instead of status 503.
+          description: "If true, a gateway without a quorum returns its copy of the Headwater catalog, marked as stale, instead of status 503."
           schema: {type: boolean, default: false}
       responses:
         "200":
-          description: An archive for `headwater restore`, whose `--verify` tells whether it is whole.
+          description: An archive for `headwater restore`. Use that command's `--verify` flag to check that the archive is complete.
           content: {application/vnd.headwater.backup: *binary}
         default: *error
   /api/v1/dead/:
     get:
       operationId: listDeadLetters
-      summary: List the events that could not be applied
+      summary: List dead letters (events that could not be applied)
       tags: [Operations]
       x-role: editor
       x-only: region
       parameters:
-        - {name: after, in: query, description: The last ID of the page before., schema: {type: string}}
-        - {name: limit, in: query, description: "At most 1,000 are listed.", schema: {type: integer, minimum: 1, default: 100}}
+        - {name: after, in: query, description: The last ID on the previous page., schema: {type: string}}
+        - {name: limit, in: query, description: "The page size. At most 1,000 dead letters are returned.", schema: {type: integer, minimum: 1, default: 100}}
       responses:
         "200":
-          description: A page of them, without `delta` and `message`.
+          description: "A page of dead letters, without `delta` and `message`."
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/DeadLetter"}}}
         default: *error
@@ -366,7 +367,7 @@ paths:
       - {name: id, in: path, required: true, schema: {type: string}}
     get:
       operationId: getDeadLetter
-      summary: Show one of them
+      summary: Get a dead letter
       tags: [Operations]
       x-role: editor
       x-only: region
@@ -378,18 +379,18 @@ paths:
         default: *error
     delete:
       operationId: dropDeadLetter
-      summary: Drop one of them
+      summary: Delete a dead letter
       tags: [Operations]
       x-role: editor
       x-only: region
       responses:
-        "200": {description: It is gone., content: {application/json: *object}}
+        "200": {description: The dead letter was deleted., content: {application/json: *object}}
         default: *error
   /api/v1/dead/{id}/replay:
     parameters: *letter
     post:
       operationId: replayDeadLetter
-      summary: Apply one of them again
+      summary: Replay a dead letter
       tags: [Operations]
       x-role: editor
       x-only: region
@@ -397,8 +398,8 @@ paths:
   /api/v1/temporary/check:
     post:
       operationId: checkTemporary
-      summary: Count the stored tables that rules for temporary tables match
-      description: Without a body, the rules are the server's. See docs/catalog.md#temporary-tables.
+      summary: Count the stored tables that match temporary table rules
+      description: "If you omit the body, the server's rules are used. See docs/catalog.md#temporary-tables."
       tags: [Operations]
       x-role: editor
       x-only: region
@@ -419,7 +420,7 @@ paths:
   /api/v1/temporary/prune:
     post:
       operationId: pruneTemporary
-      summary: Remove the stored tables that the server's rules match
+      summary: Remove the stored tables that match the server's temporary table rules
       tags: [Operations]
       x-role: editor
       x-only: region
@@ -427,7 +428,7 @@ paths:
   /metrics:
     get:
       operationId: metrics
-      summary: Read the metrics for Prometheus
+      summary: Get Prometheus metrics
       tags: [Operations]
       x-role: monitor
       responses:
@@ -436,11 +437,11 @@ paths:
   /healthz:
     get:
       operationId: health
-      summary: Check that the process runs
+      summary: Check that the server is running
       tags: [Operations]
       security: []
       responses:
-        "200": {description: It runs., content: *plain}
+        "200": {description: The server is running., content: *plain}
   /readyz:
     get:
       operationId: ready
@@ -450,41 +451,41 @@ paths:
       parameters:
         - name: role
           in: query
-          description: At a region or a standby, the role that it must have. The header Headwater-Role of the response names the one that it has.
+          description: "On a region or standby, the role that the server must have. The Headwater-Role response header contains its actual role."
           schema: {type: string, enum: [primary, standby]}
         - name: for
           in: query
           description: Check only whether the server accepts events, whether it answers queries, or whether the region would survive the loss of its primary.
           schema: {type: string, enum: [events, queries, failover]}
       responses:
-        "200": {description: It is ready., content: *plain}
-        "400": {description: "A value is unknown, or this kind of server can't answer for it.", content: *plain}
-        "503": {description: Why it is not., content: *plain}
+        "200": {description: The server is ready., content: *plain}
+        "400": {description: "A parameter value is unknown, or does not apply to this kind of server.", content: *plain}
+        "503": {description: The server is not ready. The body explains why., content: *plain}
   /openapi.json:
     get:
       operationId: openAPI
-      summary: Read this description
+      summary: Get this OpenAPI document
       tags: [Operations]
       security: []
       responses:
-        "200": {description: The description., content: {application/json: *object}}
+        "200": {description: The OpenAPI document., content: {application/json: *object}}
 
   /auth/login:
     get:
       operationId: login
-      summary: Begin to sign in
+      summary: Start signing in
       tags: [Sign-in]
       security: []
       parameters:
-        - {name: next, in: query, description: "The query and fragment of the page to return to, or `graphiql`.", schema: {type: string}}
+        - {name: next, in: query, description: "The query string and fragment of the web UI URL to return to, or `graphiql`.", schema: {type: string}}
       responses:
-        "303": {description: To the provider.}
+        "303": {description: Redirects to the OpenID provider.}
         "404": *error
-        default: &failurePage {description: A page with the reason., content: {text/html: *text}}
+        default: &failurePage {description: An error page that explains the failure., content: {text/html: *text}}
   /auth/callback:
     get:
       operationId: callback
-      summary: End a sign-in, when the provider sends the browser back
+      summary: Finish signing in after the OpenID provider redirects back
       tags: [Sign-in]
       security: []
       parameters:
@@ -493,30 +494,30 @@ paths:
         - {name: error, in: query, schema: {type: string}}
         - {name: error_description, in: query, schema: {type: string}}
       responses:
-        "303": {description: "To the page, with the cookies of a session."}
+        "303": {description: "Sets the session cookies and redirects to the web UI."}
         "404": *error
         default: *failurePage
   /auth/session:
     get:
       operationId: session
-      summary: Tell who the client is, and refresh a session that ends soon
+      summary: "Get the client's identity, and refresh the session if it expires soon"
       tags: [Sign-in]
       responses:
         "200":
-          description: Also for a client that is not known.
+          description: The client's account. Unauthenticated clients also get this status.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Account"}}
         default: *error
   /api/v1/sign-in/warnings:
     get:
       operationId: signInWarnings
-      summary: List what an admin should fix about signing in
-      description: "`headwater doctor` prints these. See docs/operators.md#unverified-addresses."
+      summary: List sign-in problems that an admin should fix
+      description: "`headwater doctor` prints these warnings. See docs/operators.md#unverified-addresses."
       tags: [Sign-in]
       x-role: admin
       responses:
         "200":
-          description: The warnings of this server, as text for people.
+          description: "This server's warnings, as human-readable text."
           content:
             application/json: {schema: {type: object, required: [warnings], properties: {warnings: {type: array, items: {type: string}}}}}
         default: *error
@@ -527,8 +528,8 @@ paths:
       tags: [Sign-in]
       security: []
       responses:
-        "200": {description: A page that posts the token in the fragment of its URL., content: {text/html: *text}}
-        "303": {description: "To the web UI, if the provider can't end sessions."}
+        "200": {description: A page that reads the token from its URL fragment and posts it to the provider., content: {text/html: *text}}
+        "303": {description: "Redirects to the web UI if the provider cannot end sessions."}
         default: *error
     post:
       operationId: logout
@@ -554,7 +555,7 @@ paths:
   /api/atlas/admin/import:
     post:
       operationId: atlasImport
-      summary: Load an export archive of Atlas
+      summary: Import an Atlas export archive
       tags: [Atlas]
       x-role: producer
       x-only: region
@@ -565,12 +566,12 @@ paths:
           description: All entities were accepted.
           content: &importResult
             application/json: {schema: {$ref: "#/components/schemas/AtlasImport"}}
-        "422": {description: Some or all were rejected., content: *importResult}
+        "422": {description: Some or all entities were rejected., content: *importResult}
         default: {$ref: "#/components/responses/AtlasError"}
   /api/atlas/v2/notification/topic/{topic}:
     post:
       operationId: atlasNotify
-      summary: Send messages of a hook of Atlas
+      summary: Send Atlas hook messages
       tags: [Atlas]
       x-role: producer
       x-only: region
@@ -586,11 +587,11 @@ paths:
         tags: [Atlas]
         security: []
         responses:
-          "200": {description: As in Atlas., content: {application/json: *object}}
+          "200": {description: "The response, in Atlas format.", content: {application/json: *object}}
       operationId: atlasStatus
-      summary: Ask whether the server is active
+      summary: Check whether the server is active
   /api/atlas/admin/version:
-    get: {<<: *atlasStatus, operationId: atlasVersion, summary: Ask whether the server is ready}
+    get: {<<: *atlasStatus, operationId: atlasVersion, summary: Check whether the server is ready}
   /api/atlas/v2/lineage/{guid}:
     get:
       <<: &atlas
@@ -598,15 +599,15 @@ paths:
         x-role: reader
         security: *atlasSecurity
         responses:
-          "200": {description: As in Atlas., content: {application/json: *object}}
+          "200": {description: "The response, in Atlas format.", content: {application/json: *object}}
           default: {$ref: "#/components/responses/AtlasError"}
       operationId: atlasLineage
       summary: Read the lineage of an entity
       parameters:
         - &guid {name: guid, in: path, required: true, schema: {type: string}}
         - &direction {name: direction, in: query, schema: {type: string, enum: [INPUT, OUTPUT, BOTH], default: BOTH}}
-        - &depth {name: depth, in: query, description: 0 is no limit., schema: {type: integer, default: 3}}
-        - &partial {name: partial, in: query, description: "Accept an answer that is not whole; `incomplete` has the reasons.", schema: {type: boolean}}
+        - &depth {name: depth, in: query, description: Use 0 for unlimited depth., schema: {type: integer, default: 3}}
+        - &partial {name: partial, in: query, description: "Allow an incomplete answer. The `incomplete` field lists the reasons.", schema: {type: boolean}}
   /api/atlas/v2/lineage/uniqueAttribute/type/{type}:
     get:
       <<: *atlas
@@ -657,7 +658,7 @@ paths:
       summary: Read several entities by their names
       parameters:
         - *type
-        - {name: "attr_0:qualifiedName", in: query, required: true, description: "Further names are attr_1 and so on.", schema: {type: string}}
+        - {name: "attr_0:qualifiedName", in: query, required: true, description: "For additional names, use attr_1 and so on.", schema: {type: string}}
         - *minExtInfo
         - *ignoreRelationships
         - *partial
@@ -676,44 +677,45 @@ paths:
     post:
       <<: *atlas
       operationId: atlasSearchByBody
-      summary: Search with the same parameters in the body
+      summary: "Search by name, type or tag, with the parameters in the body"
       parameters: [*partial]
       requestBody: {required: true, content: {application/json: *object}}
 
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: "A token of `headwater token create`, the shared token, or one of the OpenID provider."}
-    tokenAsPassword: {type: http, scheme: basic, description: "Such a token as the password, with any user."}
+    token: {type: http, scheme: bearer, description: "A token from `headwater token create`, the shared token, or a token from the OpenID provider."}
+    tokenAsPassword: {type: http, scheme: basic, description: "Basic authentication with a token as the password and any user name."}
   parameters:
     wait:
       name: wait
       in: query
-      description: Respond once queries see the change (applied), or also all that follows from it, such as joined jobs (settled).
+      description: "Use `applied` to wait until queries can see the change. Use `settled` to also wait for background work, such as merging jobs."
       schema: {type: string, enum: [applied, settled]}
     waitSettled:
       name: wait
       in: query
-      description: First wait until the graph has all that follows from the acknowledged events. After the timeout the status is 504.
+      description: "Before running the request, wait until all acknowledged events are fully processed. Returns 504 if the wait times out."
       schema: {type: string, enum: [settled]}
     settleTimeout:
       name: timeout
       in: query
-      description: How long wait=settled waits, such as 5s. The default and the maximum are 30s.
+      description: "The timeout for wait=settled, such as 5s. The default is 30s, which is also the maximum."
       schema: {type: string}
   responses:
     Error:
       description: |
-        400: the request is invalid. 401: there is no valid token. 403: a role is missing, or a policy forbids it. 404: not found.
-        413: the body is too large. 415: it has no suitable Content-Type or Content-Encoding. 429, 503, 504: repeat it after Retry-After.
+        400: the request is invalid. 401: there is no valid token. 403: you lack a role, or a policy forbids the request.
+        404: not found. 413: the body is too large. 415: the Content-Type or Content-Encoding is not supported.
+        429, 503, 504: retry after the delay in the Retry-After header.
       content:
         application/json: {schema: {$ref: "#/components/schemas/Error"}}
     AtlasError:
-      description: An error in the form of Atlas.
+      description: An error in Atlas format.
       content:
         application/json:
           schema: {type: object, required: [errorCode, errorMessage], properties: {errorCode: {type: string}, errorMessage: {type: string}}}
     GraphQL:
-      description: A response of GraphQL. An error has its code in `extensions`.
+      description: A GraphQL response. Each error has a code in `extensions`.
       content:
         application/json: &graphql
           schema:
@@ -728,21 +730,21 @@ components:
     Message:
       type: object
       description: >
-        An OpenLineage event (docs/producers.md), a task (docs/connect.md#tasks), metadata (docs/catalog.md#describing-data-stores), a page or an API
-        (docs/applications.md), a dashboard (docs/dashboards.md), or a message of Atlas' hooks (docs/atlas.md).
+        An OpenLineage event (docs/producers.md), a task definition (docs/connect.md#tasks), metadata (docs/catalog.md#describing-data-stores),
+        a page or API definition (docs/applications.md), a dashboard (docs/dashboards.md), or an Atlas hook message (docs/atlas.md).
     Error:
       type: object
       required: [error]
       properties:
         error: {type: string}
-        path: {type: string, description: The JSON path of the fault.}
-        offset: {type: integer, description: Its position in bytes.}
+        path: {type: string, description: The JSON path where the error was found.}
+        offset: {type: integer, description: The byte offset of the error.}
         receipt: {type: string, description: "Set if the events were accepted, but not applied in time."}
     Receipt:
       type: object
       required: [receipt]
       properties:
-        receipt: {type: string, description: For the argument `atLeast` of queries.}
+        receipt: {type: string, description: Pass this value as the `atLeast` argument of a query.}
         warnings:
           type: array
           description: The parts that were ignored.
@@ -776,7 +778,7 @@ components:
         where: {type: string}
         line: {type: integer}
         reason: {type: string}
-        unread: {type: boolean, description: "Items of this place may be missing, and are not deleted."}
+        unread: {type: boolean, description: "If true, items from this location may be missing from the list, so they are not deleted."}
     Preview:
       type: object
       required: [source, accepted, rejected, added, changed, deleted, changes, caveats]
@@ -833,25 +835,25 @@ components:
         run: {type: string}
         state: {type: string}
         reason: {type: string}
-        delta: {type: object, description: What could not be applied.}
-        message: {type: string, description: "What could not be decoded, if the state is UNDECODED."}
+        delta: {type: object, description: The change that could not be applied.}
+        message: {type: string, description: "The message that could not be decoded, if the state is UNDECODED."}
     Survey:
       type: object
       required: [tables, examples, writers, others]
       properties:
         tables: {type: integer}
         examples: {type: array, nullable: true, items: {type: string}}
-        writers: {type: integer, description: Processes that write only such tables.}
-        others: {type: integer, description: Processes that use them otherwise.}
+        writers: {type: integer, description: The number of jobs that write only matching tables.}
+        others: {type: integer, description: The number of other jobs that use matching tables.}
     Account:
       type: object
       required: [roles]
       properties:
         name: {type: string, description: Missing if the client has not been authenticated.}
         roles: {type: array, items: {type: string, enum: [reader, producer, editor, monitor, auditor, admin]}}
-        id: {type: string, description: "The provider's stable ID of a person, which a policy names as `id ID`."}
-        signIn: {type: string, description: "The URL at which a sign-in begins, if the server has one."}
-        expiresIn: {type: integer, description: "For how many seconds the tokens of the session are valid, if there is one."}
+        id: {type: string, description: "The person's stable ID at the OpenID provider. Policies refer to it as `id ID`."}
+        signIn: {type: string, description: "The sign-in URL, if the server has one."}
+        expiresIn: {type: integer, description: "The number of seconds until the session's tokens expire, if there is a session."}
     AtlasImport:
       type: object
       required: [operationStatus, accepted, failed, warned]
