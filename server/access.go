@@ -47,27 +47,44 @@ type AccessConfig struct {
 
 func (c *AccessConfig) settings() []setting {
 	return []setting{
-		{"token", "`token` that clients can present as Authorization: Bearer, with the roles producer, editor and monitor; others can see it in the list of processes, so prefer token-file or HEADWATER_TOKEN", (*Text)(&c.Token)},
-		{"token-file", "`file` with the shared token, in place of token", (*Text)(&c.TokenFile)},
+		{"token",
+			"shared `token` that clients send as Authorization: Bearer to get the producer, editor and monitor " +
+				"roles; other users can see this flag in the process list, so prefer token-file or HEADWATER_TOKEN",
+			(*Text)(&c.Token)},
+		{"token-file", "`file` that contains the shared token; an alternative to the token setting", (*Text)(&c.TokenFile)},
 		{"tokens", "`file` with the tokens that `headwater token` creates; it is reloaded when it changes", (*Text)(&c.Tokens)},
-		{"oidc-issuer", "`URL` of the OpenID Connect provider at which people sign in, or whose tokens they present", (*Text)(&c.OIDC.Issuer)},
-		{"oidc-audience", "`ID` of headwater at the provider: the audience of its tokens; not needed with oidc-client-id", (*Text)(&c.OIDC.Audience)},
-		{"oidc-client-id", "`ID` of the provider's client with which people sign in to the page; its tokens are accepted; requires public-url", (*Text)(&c.OIDC.ClientID)},
-		{"oidc-client-secret", "secret of the client in oidc-client-id, unless it is a public one", secret{(*Text)(&c.OIDC.ClientSecret)}},
-		{"oidc-client-secret-file", "`file` with the secret of the client in oidc-client-id, unless it is a public one; or set HEADWATER_OIDC_CLIENT_SECRET", (*Text)(&c.OIDC.ClientSecretFile)},
-		{"oidc-scopes", "`scopes` that a sign-in requests beside openid, email and profile, separated by commas, like offline_access,groups", &c.OIDC.Scopes},
-		{"oidc-default-role", "`role` of everybody with a token of the provider, in addition to their other roles", (*Text)(&c.OIDC.DefaultRole)},
-		{"oidc-domains", "the role of the verified e-mail addresses of each `domain`, in addition to their other roles, as DOMAIN=ROLE separated by commas", &c.OIDC.Domains},
-		{"oidc-name-claim", "`claim` with a person's name for the audit trail (default: email, or the subject without one)", (*Text)(&c.OIDC.NameClaim)},
-		{"oidc-roles-claim", "`claim` with a person's roles or groups, like groups or realm_access.roles (default: roles)", (*Text)(&c.OIDC.RolesClaim)},
-		{"oidc-roles", "the role of each `group`, as GROUP=ROLE separated by commas (default: the claim has the names of roles)", &c.OIDC.Roles},
-		{"oidc-groups-claim", "`claim` with a person's groups, to which policies give tags (default: groups)", (*Text)(&c.OIDC.GroupsClaim)},
-		{"oidc-require-verified-email", "let an address give a role or match a policy only if the token has email_verified: true", &c.OIDC.RequireVerifiedEmail},
-		{"oidc-max-key-age", "`duration` for which the provider's keys stay valid while it can't be reached, at least 2m; 0 means 24h", &c.OIDC.MaxKeyAge},
-		{"oidc-mcp-scopes", "`scopes` that MCP clients are told to request, separated by commas (default: those of a sign-in, without offline_access)", &c.OIDC.MCPScopes},
-		{"client-ca", "PEM `file` with the CA that issues client certificates to programs; their organization is their role", (*Text)(&c.ClientCA)},
-		{"anonymous", "`roles` of clients without a token or certificate, separated by commas, like reader,monitor", (*Text)(&c.Anonymous)},
-		{"insecure", "if nothing says who may do what, let everybody do everything, also from other machines", &c.Insecure},
+		{"oidc-issuer", "`URL` of the OpenID Connect provider that signs users in or issues their tokens", (*Text)(&c.OIDC.Issuer)},
+		{"oidc-audience",
+			"Headwater's `ID` at the provider, which tokens must have as their audience; not needed " +
+				"with oidc-client-id", (*Text)(&c.OIDC.Audience)},
+		{"oidc-client-id", "client `ID` for signing in to the web UI; tokens issued to this client are accepted; requires public-url", (*Text)(&c.OIDC.ClientID)},
+		{"oidc-client-secret", "client secret for oidc-client-id; not needed for a public client", secret{(*Text)(&c.OIDC.ClientSecret)}},
+		{"oidc-client-secret-file", "`file` with the client secret for oidc-client-id (or set HEADWATER_OIDC_CLIENT_SECRET); not needed for a public client", (*Text)(&c.OIDC.ClientSecretFile)},
+		{"oidc-scopes",
+			"comma-separated `scopes` to request at sign-in in addition to openid, email and profile, such as " +
+				"offline_access,groups", &c.OIDC.Scopes},
+		{"oidc-default-role", "additional `role` granted to everyone with a token from the provider", (*Text)(&c.OIDC.DefaultRole)},
+		{"oidc-domains", "additional role granted to users with a verified email address in a `domain`, as comma-separated DOMAIN=ROLE pairs", &c.OIDC.Domains},
+		{"oidc-name-claim",
+			"`claim` that holds the user's name for the audit trail (default: email, or the subject if " +
+				"there is no email)", (*Text)(&c.OIDC.NameClaim)},
+		{"oidc-roles-claim",
+			"`claim` that holds the user's roles or groups, such as groups or realm_access.roles (default: roles)",
+			(*Text)(&c.OIDC.RolesClaim)},
+		{"oidc-roles", "role for each `group`, as comma-separated GROUP=ROLE pairs (default: the claim's values are used as role names)", &c.OIDC.Roles},
+		{"oidc-groups-claim", "`claim` that holds the user's groups, which policies can allow to see tags (default: groups)", (*Text)(&c.OIDC.GroupsClaim)},
+		{"oidc-require-verified-email",
+			"use an email address to grant a role or match a policy only if the token has email_verified: true",
+			&c.OIDC.RequireVerifiedEmail},
+		{"oidc-max-key-age",
+			"`duration` for which the provider's keys stay valid while the provider is unreachable, at least " +
+				"2m; 0 means 24h", &c.OIDC.MaxKeyAge},
+		{"oidc-mcp-scopes", "comma-separated `scopes` that MCP clients are told to request (default: the sign-in scopes, without offline_access)", &c.OIDC.MCPScopes},
+		{"client-ca",
+			"PEM `file` with the CA that issues client certificates to programs; a certificate's organization " +
+				"field sets its role", (*Text)(&c.ClientCA)},
+		{"anonymous", "comma-separated `roles` for clients without a token or certificate, such as reader,monitor", (*Text)(&c.Anonymous)},
+		{"insecure", "if no access control is configured, give everyone full access, even from other machines", &c.Insecure},
 	}
 }
 
@@ -79,8 +96,11 @@ type ClusterConfig struct {
 
 func (c *ClusterConfig) settings() []setting {
 	return []setting{
-		{"cluster-token", "`token` with which regions and gateways authenticate each other, unless they have a tls-ca; others can see it in the list of processes, so prefer cluster-token-file or HEADWATER_CLUSTER_TOKEN", (*Text)(&c.Cluster)},
-		{"cluster-token-file", "`file` with the token of regions and gateways, in place of cluster-token", (*Text)(&c.ClusterFile)},
+		{"cluster-token",
+			"`token` that regions and gateways use to authenticate each other unless tls-ca is set; other users can " +
+				"see this flag in the process list, so prefer cluster-token-file or HEADWATER_CLUSTER_TOKEN",
+			(*Text)(&c.Cluster)},
+		{"cluster-token-file", "`file` that contains the cluster token; an alternative to cluster-token", (*Text)(&c.ClusterFile)},
 	}
 }
 

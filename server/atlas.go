@@ -45,8 +45,9 @@ func (s *Gateway) routeAtlas() {
 type AtlasClusters atlas.Clusters
 
 func (l *AtlasClusters) setting() setting {
-	return setting{"atlas-cluster", "namespace of a cluster in the names of Apache Atlas, as `CLUSTER=NAMESPACE`, like " +
-		"primary=hive://metastore:9083; can be repeated (default: hive://CLUSTER)", l}
+	return setting{"atlas-cluster",
+		"map an Apache Atlas cluster name to a namespace, as `CLUSTER=NAMESPACE`, such as " +
+			"primary=hive://metastore:9083; can be repeated (default: hive://CLUSTER)", l}
 }
 
 // Set adds clusters. Each replaces an earlier one with its name and platform.

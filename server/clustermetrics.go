@@ -14,8 +14,9 @@ func (m *metrics) addClusterProblems(replica *catalog.Replica) {
 		catalog.Unreachable, catalog.NoVote, catalog.OtherCluster, catalog.DifferentCatalog, catalog.KeptChanges,
 	} {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name:        "headwater_cluster_problems",
-			Help:        "Gateways with a kind of problem, as this one sees them. `headwater admin status` names them.",
+			Name: "headwater_cluster_problems",
+			Help: "Gateways with each kind of problem, as seen by this gateway. `headwater admin " +
+				"status` lists them.",
 			ConstLabels: prometheus.Labels{"kind": strings.ToLower(string(kind))},
 		}, func() (n float64) {
 			for _, p := range replica.Cluster().Problems {

@@ -209,38 +209,51 @@ type setting struct {
 func (c *RegionConfig) settings() []setting {
 	set := []setting{
 		{"listen", "`address` to listen on", (*Text)(&c.Listen)},
-		{"data", "`folder` for the data; created if it does not exist", (*Text)(&c.Data)},
+		{"data", "data `directory`; created if it does not exist", (*Text)(&c.Data)},
 		{"region", "`name` of the region", (*Text)(&c.Region)},
-		{"store", "keep the large part of the graph in NebulaGraph, at the `URL` nebula://user:password@host:9669,host2:9669/space, instead of in the data folder", (*Text)(&c.Store)},
+		{"store", "store most graph data in NebulaGraph instead of the data directory, at a `URL` such as nebula://user:password@host:9669,host2:9669/space", (*Text)(&c.Store)},
 		{"init", "create the space in NebulaGraph, or update its schema, if necessary", &c.Init},
-		{"take-over", "if the data folder is empty, rebuild it from the space in NebulaGraph, and stop the process that has written there", &c.TakeOver},
-		{"store-no-tags", "leave out the tags and edges for users of NebulaGraph's own tools, which are half of all writes; a change needs init", &c.StoreNoTags},
-		{"store-copies", "disk for copies of the names, facts and columns in NebulaGraph, as a `size`; the rest is read from there. 0 is no limit", &c.StoreCopies},
-		{"store-redo", "disk for the last writes to NebulaGraph, as a `size`, and as much for those of the tags for users. They repair a power cut of a storaged without wal_sync. 0 is 256MiB", &c.StoreRedo},
+		{"take-over", "if the data directory is empty, rebuild it from the NebulaGraph space, and stop the server that was writing to that space", &c.TakeOver},
+		{"store-no-tags",
+			"do not write the tags and edges meant for NebulaGraph's own tools, which account for half of all " +
+				"writes; changing this setting requires init", &c.StoreNoTags},
+		{"store-copies",
+			"maximum disk `size` of the local copies of names, metadata and columns; the rest is read from " +
+				"NebulaGraph. 0 means no limit", &c.StoreCopies},
+		{"store-redo",
+			"disk `size` for recent NebulaGraph writes, which are replayed if a storaged without wal_sync loses " +
+				"power. The same amount is used again for the tags meant for NebulaGraph's own " +
+				"tools. 0 means 256MiB", &c.StoreRedo},
 		{"store-tls", "connect to NebulaGraph with TLS", &c.StoreTLS},
-		{"store-ca", "PEM `file` with the CA of graphd (default: those of the system); implies store-tls", (*Text)(&c.StoreCA)},
+		{"store-ca", "PEM `file` with the CA for graphd (default: the system CAs); implies store-tls", (*Text)(&c.StoreCA)},
 		{"store-cert", "PEM `file` with a client certificate for graphd; implies store-tls", (*Text)(&c.StoreCert)},
 		{"store-key", "PEM `file` with the key of store-cert", (*Text)(&c.StoreKey)},
 		{"retention", "how long old versions are kept, as a `duration` like 90d; -1d keeps them forever", &c.Retention},
-		{"forget-after", "remove partitions, dead letters and unused names after this `duration`, like 90d; by default they stay", &c.ForgetAfter},
-		{"retire-after", "delete jobs that have been dormant or one-offs for this `duration`, like 180d; by default they stay", &c.RetireAfter},
-		{"min-free", "refuse events while less disk space than this `size` is free", &c.MinFree},
-		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},
-		{"cache", "memory for cached rows, as a `size`; flows take about 80 bytes each in addition. With NebulaGraph, less than the default also shrinks buffers and batches", &c.Cache},
-		{"flow-memory", "memory for flows, as a `size`; if they need more, they are read from the store. 0 is no limit, or 4GiB with NebulaGraph", &c.FlowMemory},
-		{"timeout", "time limit of a query, as a `duration`", &c.Timeout},
+		{"forget-after", "remove partitions, dead letters and unused names after this `duration`, such as 90d (default: keep them)", &c.ForgetAfter},
+		{"retire-after", "delete jobs that have been dormant or one-off for this `duration`, such as 180d (default: keep them)", &c.RetireAfter},
+		{"min-free", "reject events while free disk space is below this `size`", &c.MinFree},
+		{"answers", "memory `size` of the answer cache; 0 disables the cache", &c.Answers},
+		{"cache", "memory `size` of the row cache; edges use about 80 more bytes each. With NebulaGraph, a value below the default also shrinks buffers and batches", &c.Cache},
+		{"flow-memory",
+			"maximum memory `size` for edges; if they need more, they are read from storage. 0 means no limit, or " +
+				"4GiB with NebulaGraph", &c.FlowMemory},
+		{"timeout", "maximum `duration` of a query", &c.Timeout},
 		originsSetting(&c.AllowOrigin),
 		introspectionSetting(&c.Introspection),
-		{"trace-sampling", "`probability` with which traces were sampled, for those that do not say it themselves", &c.TraceSampling},
-		{"trace-expiry", "how long the flows of applications stay that no trace shows any more, as a `duration`", &c.TraceExpiry},
-		{"from-kafka", "read events from Kafka, as `BROKERS/TOPIC`, like kafka-1:9092,kafka-2:9092/lineage, or a log with ?log=FORMAT&namespace=… after it; can be repeated", &c.FromKafka},
-		{"kafka-group", "consumer `group` that reads the events of from-kafka; each region needs its own (default: headwater-REGION-TOPIC)", (*Text)(&c.KafkaGroup)},
+		{"trace-sampling", "sampling `probability` to assume for traces that do not specify one", &c.TraceSampling},
+		{"trace-expiry", "keep application edges for this `duration` after they last appeared in a trace", &c.TraceExpiry},
+		{"from-kafka",
+			"read events from Kafka at `BROKERS/TOPIC`, such as kafka-1:9092,kafka-2:9092/lineage; append " +
+				"?log=FORMAT&namespace=… if the topic contains a log; can be repeated", &c.FromKafka},
+		{"kafka-group", "consumer `group` for from-kafka; each region needs its own (default: headwater-REGION-TOPIC)", (*Text)(&c.KafkaGroup)},
 		c.AtlasClusters.setting(),
 		{"trace-kafka", "Kafka `brokers` to read OTLP traces from, as host:port separated by commas", (*Text)(&c.TraceKafka)},
-		{"trace-topic", "`topic` of the traces in Kafka, with messages in OTLP protobuf or JSON", (*Text)(&c.TraceTopic)},
+		{"trace-topic", "Kafka `topic` that contains traces, as OTLP protobuf or JSON messages", (*Text)(&c.TraceTopic)},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
 	}
-	set = append(set, setting{"temporary", "`pattern` like tmp.* for the names of temporary tables, which lineage passes through; can be repeated", &c.Temporary})
+	set = append(set, setting{"temporary",
+		"name `pattern` for temporary tables, such as tmp.*; lineage is traced through these tables; " +
+			"can be repeated", &c.Temporary})
 	set = append(set, c.UsageConfig.settings()...)
 	set = append(set, c.RunsConfig.settings()...)
 	set = append(set, c.ForwardConfig.settings()...)
@@ -248,11 +261,14 @@ func (c *RegionConfig) settings() []setting {
 	set = append(set, c.connectionSettings()...)
 	set = append(set, c.AccessConfig.settings()...)
 	if c.ServeGateways {
-		set = append(set, setting{"durability", "when events are acknowledged: `local`, once they are on disk, or replicated, once they are also on the disk of a standby", (*Text)(&c.Durability)})
-		set = append(set, setting{"failover", "`addresses` of all copies of the region, this one among them, as host:port separated by commas. One is the primary, and another takes over by itself; implies durability replicated", &c.Failover})
-		set = append(set, setting{"failover-after", "how long the primary must not have answered before another copy takes over, as a `duration`", &c.FailoverAfter})
+		set = append(set, setting{"durability", "`mode` for acknowledging events: local (once they are on disk) or replicated (once they are also on a standby's disk)", (*Text)(&c.Durability)})
+		set = append(set, setting{"failover",
+			"comma-separated host:port `addresses` of all copies of the region, including this one. One copy is the " +
+				"primary, and another takes over automatically if it fails; implies durability replicated",
+			&c.Failover})
+		set = append(set, setting{"failover-after", "`duration` for which the primary must be unresponsive before another copy takes over", &c.FailoverAfter})
 		set = append(set, c.streamSettings()...)
-		set = append(set, setting{"kafka-replicas", "on how many Kafka brokers the region's topic is kept, as a `number`, if the region creates it (default: that of the brokers)", &c.Replicas})
+		set = append(set, setting{"kafka-replicas", "`number` of replicas for the region's Kafka topic, if the region creates it (default: the brokers' default)", &c.Replicas})
 		set = append(set, c.ClusterConfig.settings()...)
 	} else {
 		set = append(set, c.FeedConfig.setting())
@@ -263,7 +279,9 @@ func (c *RegionConfig) settings() []setting {
 
 // originsSetting is the setting for web pages that may use a server.
 func originsSetting(origins *Origins) setting {
-	return setting{"allow-origin", "`origin` whose web pages may use the server, or under which it is known itself, like https://host:port; can be repeated, and * is all", origins}
+	return setting{"allow-origin",
+		"`origin` that may send browser requests, or at which the server itself is reached, such as " +
+			"https://host:port; * allows any origin; can be repeated", origins}
 }
 
 func introspectionSetting(b *Bool) setting {

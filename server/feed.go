@@ -49,8 +49,8 @@ func (c *FeedConfig) publisher(f *feed.Feed, kafka *KafkaConfig, leads func() bo
 		return nil, err
 	}
 	p := &feed.Publisher{Feed: f, Cluster: cluster, Topic: topic, Leads: leads, Log: log}
-	m.counter("headwater_feed_kafka_records_total", "Events of the change feed that were written to Kafka.", func() float64 { return float64(p.Published.Load()) })
-	m.gauge("headwater_feed_kafka_publishing", "Whether this process publishes the change feed, and Kafka accepts it.", func() float64 {
+	m.counter("headwater_feed_kafka_records_total", "Change feed events written to Kafka.", func() float64 { return float64(p.Published.Load()) })
+	m.gauge("headwater_feed_kafka_publishing", "Whether this process is successfully publishing the change feed to Kafka.", func() float64 {
 		if p.Publishing.Load() {
 			return 1
 		}
@@ -65,11 +65,13 @@ func routeFeed(serving context.Context, r *router, m *metrics, f *feed.Feed) {
 	r.handle("GET "+feed.ExportPath, access.Read, h)
 	r.handle("GET "+feed.ChangesPath, access.Read, h)
 	st := &f.Stats
-	m.counter("headwater_exports_total", "Whole exports that were sent to their end.", func() float64 { return float64(st.Scans.Load()) })
-	m.counter("headwater_feed_events_total", "Events of exports and of the change feed.", func() float64 { return float64(st.Events.Load()) })
-	m.counter("headwater_feed_gaps_total", "Times that an export or the change feed lacked a region.", func() float64 { return float64(st.Gaps.Load()) })
-	m.counter("headwater_feed_resets_total", "Cursors from which the change feed could not continue.", func() float64 { return float64(st.Resets.Load()) })
-	m.gauge("headwater_feed_followers", "Clients that follow the change feed, including the publisher for Kafka.", func() float64 { return float64(st.Followers.Load()) })
+	m.counter("headwater_exports_total", "Full exports that completed.", func() float64 { return float64(st.Scans.Load()) })
+	m.counter("headwater_feed_events_total", "Events sent in exports and in the change feed.", func() float64 { return float64(st.Events.Load()) })
+	m.counter("headwater_feed_gaps_total",
+		"Times that a region was missing from an export or the change feed.",
+		func() float64 { return float64(st.Gaps.Load()) })
+	m.counter("headwater_feed_resets_total", "Times that the change feed could not resume from a cursor.", func() float64 { return float64(st.Resets.Load()) })
+	m.gauge("headwater_feed_followers", "Clients following the change feed, including the Kafka publisher.", func() float64 { return float64(st.Followers.Load()) })
 }
 
 // feedGraph returns the region's own graph as clients read it. It is a feed.Feed's Graph, and never fails.

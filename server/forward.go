@@ -31,9 +31,9 @@ type ReceiverConfig struct {
 
 func (c *ForwardConfig) settings() []setting {
 	return []setting{
-		{"forward", "`URL` of a receiver of OpenLineage events, to which all lineage is forwarded; a file of settings can list more under receivers", (*Text)(&c.Forward)},
-		{"forward-token", "bearer token for the receiver in forward", secret{(*Text)(&c.ForwardToken)}},
-		{"forward-token-file", "`file` with the bearer token for the receiver in forward (default: HEADWATER_FORWARD_TOKEN)", (*Text)(&c.ForwardTokenFile)},
+		{"forward", "forward all lineage as OpenLineage events to this `URL`; you can list more under receivers in the configuration file", (*Text)(&c.Forward)},
+		{"forward-token", "bearer token for the forward URL", secret{(*Text)(&c.ForwardToken)}},
+		{"forward-token-file", "`file` with the bearer token for the forward URL (default: HEADWATER_FORWARD_TOKEN)", (*Text)(&c.ForwardTokenFile)},
 	}
 }
 
@@ -93,7 +93,7 @@ func (s *Region) openForwarders() error {
 		}
 		counter("headwater_forward_events_total", "Events that a receiver has accepted.", &f.Stats.Sent)
 		counter("headwater_forward_rejected_total", "Events that a receiver has rejected, which are not sent again.", &f.Stats.Rejected)
-		counter("headwater_forward_failures_total", "Attempts to forward an event that failed and are repeated.", &f.Stats.Failures)
+		counter("headwater_forward_failures_total", "Failed attempts to forward an event that will be retried.", &f.Stats.Failures)
 		counter("headwater_forward_skipped_total", "Changes that were deleted from the queue before they were forwarded.", &f.Stats.Skipped)
 		s.metrics.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "headwater_forward_queue", ConstLabels: labels,
 			Help: "Changes that have not been forwarded yet."}, func() float64 {

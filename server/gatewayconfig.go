@@ -49,18 +49,20 @@ func (c *GatewayConfig) settings() []setting {
 	kafka := append(c.streamSettings(), c.connectionSettings()...)
 	return append(append(append(kafka, c.TLS.settings()...), access...), []setting{
 		{"listen", "`address` to listen on", (*Text)(&c.Listen)},
-		{"data", "`folder` for the catalog; created if it does not exist", (*Text)(&c.Data)},
+		{"data", "`directory` for the Headwater catalog; created if it does not exist", (*Text)(&c.Data)},
 		{"name", "unique `name` of this gateway; it cannot be changed later", (*Text)(&c.Name)},
-		{"serves", "`URL` at which the other gateways reach this one (default: http:// and the address it listens on)", (*Text)(&c.Serves)},
-		{"raft", "`address` for raft, at which the other gateways reach this one", (*Text)(&c.Raft)},
-		{"first", "the initial `gateways`, each as NAME=RAFT=URL, separated by commas and the same list at each (default: this one alone); - for a gateway that will join later", &c.First},
-		{"answers", "memory for cached answers, as a `size`; 0 disables the cache", &c.Answers},
-		{"timeout", "time limit of a query, as a `duration`", &c.Timeout},
+		{"serves", "`URL` at which other gateways reach this gateway (default: http:// followed by the listen address)", (*Text)(&c.Serves)},
+		{"raft", "Raft `address` at which other gateways reach this gateway", (*Text)(&c.Raft)},
+		{"first",
+			"initial `gateways`, as comma-separated NAME=RAFT=URL entries; the list must be identical on every " +
+				"gateway (default: only this gateway). Use - for a gateway that will join later", &c.First},
+		{"answers", "memory `size` of the answer cache; 0 disables the cache", &c.Answers},
+		{"timeout", "maximum `duration` of a query", &c.Timeout},
 		originsSetting(&c.AllowOrigin),
 		introspectionSetting(&c.Introspection),
 		c.AtlasClusters.setting(),
 		c.FeedConfig.setting(),
-		{"patience", "how long to wait for a region, as a `duration`, before it becomes a gap in the answer", &c.Patience},
+		{"patience", "`duration` to wait for a region before answering without it and reporting a gap", &c.Patience},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
 	}...)
 }

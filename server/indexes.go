@@ -30,7 +30,7 @@ func (s *Region) openIndexes() {
 	dir := filepath.Join(s.config.Data, "graph")
 	x := indexes{newWords(own, s.metrics, s.logger), tagging.NewFirstTags(&feed.Feed{Graph: own}, filepath.Join(dir, firstTagsFile), s.logger)}
 	x.words.SaveTo(filepath.Join(dir, wordsFile))
-	s.metrics.counter("headwater_index_scans_total", "Times that all nodes were read to build the index of words or that of first tags.", func() float64 {
+	s.metrics.counter("headwater_index_scans_total", "Scans of all nodes to build the search index or the index of directly assigned tags.", func() float64 {
 		return float64(x.words.Scans() + x.firstTags.Scans())
 	})
 	s.indexes, s.senders = x, append(s.senders, x.words.Run, x.firstTags.Run)

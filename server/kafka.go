@@ -96,18 +96,20 @@ func (l *KafkaSources) UnmarshalYAML(n *yaml.Node) error { return unmarshalList(
 func (c *KafkaConfig) connectionSettings() []setting {
 	return []setting{
 		{"kafka-tls", "connect to Kafka with TLS", &c.KafkaTLS},
-		{"kafka-ca", "PEM `file` with the CA of the Kafka brokers (default: those of the system); implies kafka-tls", (*Text)(&c.KafkaCA)},
+		{"kafka-ca", "PEM `file` with the CA for the Kafka brokers (default: the system CAs); implies kafka-tls", (*Text)(&c.KafkaCA)},
 		{"kafka-cert", "PEM `file` with a client certificate for Kafka; implies kafka-tls", (*Text)(&c.KafkaCert)},
 		{"kafka-key", "PEM `file` with the key of kafka-cert", (*Text)(&c.KafkaKey)},
 		{"kafka-user", "`user` to authenticate as with SASL", (*Text)(&c.KafkaUser)},
 		{"kafka-password", "password of kafka-user", secret{(*Text)(&c.KafkaPassword)}},
 		{"kafka-password-file", "`file` with the user's password, which is read for each connection (default: HEADWATER_KAFKA_PASSWORD)", (*Text)(&c.KafkaPasswordFile)},
-		{"kafka-sasl", "`mechanism` of SASL: scram-sha-512, scram-sha-256, plain, oauthbearer, or gssapi for Kerberos (default: scram-sha-512)", &c.KafkaSASL},
-		{"kafka-token-url", "oauthbearer: `URL` that issues tokens for the user and password as client credentials (default: the password is the token)", (*Text)(&c.KafkaTokenURL)},
+		{"kafka-sasl", "SASL `mechanism`: scram-sha-512, scram-sha-256, plain, oauthbearer, or gssapi for Kerberos (default: scram-sha-512)", &c.KafkaSASL},
+		{"kafka-token-url",
+			"oauthbearer: token endpoint `URL`, which receives the user and password as client credentials (default: " +
+				"use the password as the token)", (*Text)(&c.KafkaTokenURL)},
 		{"kafka-scopes", "oauthbearer: `scopes` to request, separated by commas", (*Text)(&c.KafkaScopes)},
-		{"kafka-keytab", "gssapi: `file` with the keys of the user, instead of a password", (*Text)(&c.KafkaKeytab)},
-		{"kafka-krb5-conf", "gssapi: configuration `file` of Kerberos (default: KRB5_CONFIG, or /etc/krb5.conf)", (*Text)(&c.KafkaKrb5Conf)},
-		{"kafka-service", "gssapi: service `name` in the principals of the brokers (default: kafka)", (*Text)(&c.KafkaService)},
+		{"kafka-keytab", "gssapi: keytab `file` for the user, instead of a password", (*Text)(&c.KafkaKeytab)},
+		{"kafka-krb5-conf", "gssapi: Kerberos configuration `file` (default: KRB5_CONFIG, or /etc/krb5.conf)", (*Text)(&c.KafkaKrb5Conf)},
+		{"kafka-service", "gssapi: service `name` in the brokers' principals (default: kafka)", (*Text)(&c.KafkaService)},
 	}
 }
 
@@ -115,7 +117,7 @@ func (c *KafkaConfig) connectionSettings() []setting {
 func (c *KafkaConfig) streamSettings() []setting {
 	return []setting{
 		{"kafka", "Kafka `brokers` for the change streams, as host:port separated by commas; without them, regions serve their streams themselves", (*Text)(&c.Kafka)},
-		{"kafka-topic", "prefix of the `topics`: each region has one, TOPIC.REGION, with one partition", (*Text)(&c.Topic)},
+		{"kafka-topic", "topic name `prefix`; each region has one single-partition topic, named PREFIX.REGION", (*Text)(&c.Topic)},
 	}
 }
 

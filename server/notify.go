@@ -49,8 +49,8 @@ func defaultNotifyConfig() NotifyConfig {
 
 func (c *NotifyConfig) settings() []setting {
 	return []setting{
-		{"public-url", "`URL` at which people open the page, for signing in and for the links in notifications (default: the address it listens on)", (*Text)(&c.PublicURL)},
-		{"notify-interval", "how often the rules for notifications are evaluated, as a `duration`; a file of settings lists the receivers under notify", &c.NotifyInterval},
+		{"public-url", "public `URL` of the web UI, used for sign-in and for links in notifications (default: the listen address)", (*Text)(&c.PublicURL)},
+		{"notify-interval", "`duration` between evaluations of the notification rules; list the receivers under notify in the configuration file", &c.NotifyInterval},
 	}
 }
 
@@ -129,10 +129,14 @@ func (c *NotifyConfig) newNotifier(o notify.Options, d *notify.Detector, own fun
 	d.SearchEvery = searchEvery * o.Interval
 	n := notify.New(o)
 	st := &n.Stats
-	m.counter("headwater_notify_evaluations_total", "Evaluations of the rules for notifications.", func() float64 { return float64(st.Evaluations.Load()) })
-	m.counter("headwater_notify_evaluations_incomplete_total", "Evaluations that had a gap, or a rule with too many nodes.", func() float64 { return float64(st.Incomplete.Load()) })
-	m.counter("headwater_notify_evaluations_failed_total", "Evaluations that ended with an error.", func() float64 { return float64(st.Failed.Load()) })
-	m.gauge("headwater_notify_evaluation_seconds", "Duration of the last evaluation.", func() float64 { return time.Duration(st.Took.Load()).Seconds() })
+	m.counter("headwater_notify_evaluations_total", "Evaluations of the notification rules.", func() float64 { return float64(st.Evaluations.Load()) })
+	m.counter("headwater_notify_evaluations_incomplete_total",
+		"Notification rule evaluations in which a region was missing or a rule covered too many nodes.",
+		func() float64 { return float64(st.Incomplete.Load()) })
+	m.counter("headwater_notify_evaluations_failed_total", "Notification rule evaluations that failed.", func() float64 { return float64(st.Failed.Load()) })
+	m.gauge("headwater_notify_evaluation_seconds",
+		"Duration of the last notification rule evaluation.",
+		func() float64 { return time.Duration(st.Took.Load()).Seconds() })
 	for _, r := range o.Receivers {
 		labels := prometheus.Labels{"receiver": r.Name()}
 		counter := func(name, help string, count *atomic.Uint64) {
@@ -141,10 +145,10 @@ func (c *NotifyConfig) newNotifier(o notify.Options, d *notify.Detector, own fun
 		}
 		counter("headwater_notify_sent_total", "Messages that a receiver has accepted.", &r.Stats.Sent)
 		counter("headwater_notify_failed_total", "Messages that a receiver has rejected, or not accepted within 24 hours.", &r.Stats.Failed)
-		counter("headwater_notify_retries_total", "Requests to a receiver that failed and are repeated.", &r.Stats.Retries)
-		counter("headwater_notify_deferred_total", "Times that an evaluation left out an incident because the receiver's queue was full.", &r.Stats.Deferred)
+		counter("headwater_notify_retries_total", "Failed requests to a receiver that will be retried.", &r.Stats.Retries)
+		counter("headwater_notify_deferred_total", "Times that an incident notification was deferred because the receiver's queue was full.", &r.Stats.Deferred)
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "headwater_notify_pending", ConstLabels: labels,
-			Help: "Messages that wait for a receiver."}, func() float64 { return float64(n.Pending(r.Name())) }))
+			Help: "Messages waiting to be sent to a receiver."}, func() float64 { return float64(n.Pending(r.Name())) }))
 	}
 	return n, nil
 }

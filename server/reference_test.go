@@ -114,12 +114,16 @@ func TestReferenceOfSettings(t *testing.T) {
 		}
 	}
 	reference.Check(t, "../docs/reference/settings.md", "# Settings\n\n"+
-		"These are the settings of the servers. Each is a flag, an environment variable, and a key of the YAML file that `--config` or\n"+
-		"`HEADWATER_CONFIG` names. Flags override variables, which override the file. The variable for `--min-free` is `HEADWATER_MIN_FREE`, and the\n"+
-		"key `tls.cert` is `cert` below `tls`. Some secrets have no flag, since others can read command lines. `takeover` has the settings of\n"+
-		"`region`. [Running headwater](../operators.md) explains how they work together.\n\n"+
+		"This page lists the server settings. You can set each one with a flag, an environment variable, or a key\n"+
+		"in a YAML configuration file. Pass the file with `--config` or `HEADWATER_CONFIG`. Flags override\n"+
+		"environment variables, which override the file.\n\n"+
+		"Variables are named after flags: `--min-free` becomes `HEADWATER_MIN_FREE`. A dot in a key means nesting:\n"+
+		"`tls.cert` is the `cert` key under `tls`. Some secrets have no flag, because other users can read command\n"+
+		"lines. `takeover` accepts the same settings as `region`.\n\n"+
+		"[Running Headwater](../operators.md) explains how the settings work together.\n\n"+
 		settings.text("flag", "key", "default", "meaning", "commands")+
-		"\n## Lists in the file\n\nOnly the file can have these.\n\n"+lists.text("key", "members of an element", "explained in", "commands"))
+		"\n## Lists in the file\n\nYou can set these lists only in the configuration file.\n\n"+
+		lists.text("key", "fields of each item", "explained in", "commands"))
 }
 
 // hasFlag reports whether one of some configurations has a flag for a key.
@@ -211,6 +215,7 @@ func TestReferenceOfMetrics(t *testing.T) {
 		}
 	}
 	reference.Check(t, "../docs/reference/metrics.md", "# Metrics\n\n"+
-		"`/metrics` has these for Prometheus, beside the usual ones of Go and of the process. Those of Kafka, NebulaGraph, sources and receivers exist only\n"+
-		"where these are configured. [Monitoring](../operators.md#monitoring) has alert rules and a dashboard.\n\n"+text)
+		"Servers expose these Prometheus metrics at `/metrics`, along with the standard Go and process metrics.\n"+
+		"Metrics for Kafka, NebulaGraph, connected sources and receivers appear only if you configure those features.\n"+
+		"[Monitoring](../operators.md#monitoring) has alert rules and a dashboard.\n\n"+text)
 }

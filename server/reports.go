@@ -58,7 +58,7 @@ func newReports(sources reports.Sources, c api.Catalog, m *metrics) *reports.Ser
 	m.counter("headwater_reports_total", "Reports that were computed.", func() float64 { return float64(st.Reports.Load()) })
 	m.counter("headwater_report_failures_total", "Reports that could not be computed.", func() float64 { return float64(st.Failures.Load()) })
 	m.counter("headwater_snapshots_total", "Scans of the whole graph for reports and heat.", func() float64 { return float64(st.Snapshots.Load()) })
-	m.gauge("headwater_snapshot_nodes", "Data stores and processes in the last snapshot.", func() float64 { return float64(st.Nodes.Load()) })
+	m.gauge("headwater_snapshot_nodes", "Data stores and jobs in the last snapshot.", func() float64 { return float64(st.Nodes.Load()) })
 	m.gauge("headwater_snapshot_scan_seconds", "How long the last snapshot took to build.", func() float64 {
 		return time.Duration(st.ScanTime.Load()).Seconds()
 	})

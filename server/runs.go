@@ -20,7 +20,7 @@ type RunsConfig struct {
 const defaultRunRetention = Duration(35 * 24 * time.Hour)
 
 func (c *RunsConfig) settings() []setting {
-	return []setting{{"run-retention", "how long the history of runs, writes and tests is kept, and the record of who sent what, as a `duration`", &c.RunRetention}}
+	return []setting{{"run-retention", "`duration` to keep the history of runs, writes and tests, and the record of who sent what", &c.RunRetention}}
 }
 
 func (c *RunsConfig) check() error {

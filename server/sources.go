@@ -167,10 +167,10 @@ func newSourcesCollector(s *Region) *sourcesCollector {
 		return prometheus.NewDesc(name, help, []string{"source"}, nil)
 	}
 	return &sourcesCollector{s.sourceStatuses,
-		gauge("headwater_source_last_success_timestamp_seconds", "When a source was last read completely, or 0 if never."),
-		gauge("headwater_source_failing", "Whether the last pull or scan of a source failed, was partial or was suddenly empty."),
-		gauge("headwater_source_items", "Tasks and data stores that a source has in the graph."),
-		gauge("headwater_source_problems", "Things in a source that were not understood."),
+		gauge("headwater_source_last_success_timestamp_seconds", "When a connected source was last read completely, or 0 if never."),
+		gauge("headwater_source_failing", "Whether the last poll or scan of a connected source failed, was incomplete or was unexpectedly empty."),
+		gauge("headwater_source_items", "Jobs and data stores in the lineage graph that come from a connected source."),
+		gauge("headwater_source_problems", "Items in a connected source that could not be analyzed."),
 	}
 }
 

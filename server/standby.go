@@ -44,9 +44,11 @@ func DefaultStandbyConfig() StandbyConfig {
 
 func (c *StandbyConfig) settings() []setting {
 	return append(append(append(c.TLS.settings(), c.AccessConfig.settings()...), c.ClusterConfig.settings()...), []setting{
-		{"listen", "`address` for the region's other copies and gateways, and for /healthz, /readyz and /metrics", (*Text)(&c.Listen)},
-		{"advertise", "`host` under which the other copies and the gateways reach this machine (default: that of listen, or the address that it connects from)", (*Text)(&c.Advertise)},
-		{"data", "`folder` for the copy; created if it does not exist", (*Text)(&c.Data)},
+		{"listen", "`address` to listen on for gateways, other copies of the region, /healthz, /readyz and /metrics", (*Text)(&c.Listen)},
+		{"advertise",
+			"`host` at which gateways and other copies of the region reach this machine (default: the host in " +
+				"listen, or the address that the standby connects from)", (*Text)(&c.Advertise)},
+		{"data", "`directory` for the standby's data; created if it does not exist", (*Text)(&c.Data)},
 		{"region", "`name` of the region", (*Text)(&c.Region)},
 		{"of", "`address` of the region, as host:port", (*Text)(&c.Of)},
 		{"log-level", "log `level`: debug, info, warn or error", (*Text)(&c.LogLevel)},
@@ -180,8 +182,10 @@ func standbyRoutes(s *standby.Standby, region string, relay http.Handler, auth *
 
 func newStandbyMetrics(s *standby.Standby) *metrics {
 	m := &metrics{registry: prometheus.NewRegistry()}
-	m.gauge("headwater_log_position", "Newest entry of the region's log that the standby has.", func() float64 { return float64(s.Status().Position.Offset) })
-	m.gauge("headwater_standby_graph_position", "Position up to which the standby's copy of the graph has everything. A region that is started on it applies the rest.", func() float64 { return float64(s.Status().Graph) })
+	m.gauge("headwater_log_position",
+		"Position of the newest log entry that this standby has received.",
+		func() float64 { return float64(s.Status().Position.Offset) })
+	m.gauge("headwater_standby_graph_position", "Log position up to which the standby's copy of the graph is complete. Later entries are applied at takeover.", func() float64 { return float64(s.Status().Graph) })
 	m.gauge("headwater_standby_silence_seconds", "Time since the standby last heard from the region, or -1 if it has not yet.", func() float64 {
 		if heard := s.Status().Heard; !heard.IsZero() {
 			return time.Since(heard).Seconds()

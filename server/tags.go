@@ -12,9 +12,9 @@ import (
 // newTracker returns a tracker of tags with its metrics. Its feed is its own, so that it does not count as a client's.
 func newTracker(graph func() (*feed.Graph, error), c tagging.Catalog, first *tagging.FirstTags, m *metrics, log *slog.Logger) *tagging.Tracker {
 	t := tagging.New(tagging.Options{Feed: &feed.Feed{Graph: graph}, Catalog: c, First: first, Log: log})
-	m.gauge("headwater_tags", "Defined tags on nodes, first and propagated ones.", func() float64 { return float64(t.Current().Len()) })
+	m.gauge("headwater_tags", "Defined tags on nodes, both directly assigned and propagated.", func() float64 { return float64(t.Current().Len()) })
 	m.counter("headwater_tag_propagations_total", "Times that tags were propagated.", func() float64 { return float64(t.Propagations.Load()) })
-	m.gauge("headwater_tag_propagation_seconds", "Duration of the last propagation of tags.", func() float64 { return time.Duration(t.Took.Load()).Seconds() })
+	m.gauge("headwater_tag_propagation_seconds", "Duration of the last tag propagation.", func() float64 { return time.Duration(t.Took.Load()).Seconds() })
 	return t
 }
 

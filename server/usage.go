@@ -33,9 +33,9 @@ func defaultUsageConfig() UsageConfig {
 
 func (c *UsageConfig) settings() []setting {
 	return []setting{
-		{"usage-retention", "how long the counts of reads are kept, as a `duration`", &c.UsageRetention},
-		{"audit-retention", "how long the single reads of tagged tables are kept, as a `duration`", &c.AuditRetention},
-		{"audit-tags", "`tags` whose tables' reads are kept one by one, separated by commas; * at the end matches anything", (*Text)(&c.AuditTags)},
+		{"usage-retention", "`duration` to keep read counts", &c.UsageRetention},
+		{"audit-retention", "`duration` to keep individual reads of tagged tables", &c.AuditRetention},
+		{"audit-tags", "record individual reads of tables with these comma-separated `tags`; a trailing * matches any text", (*Text)(&c.AuditTags)},
 	}
 }
 

@@ -62,19 +62,21 @@ func parseCondition(text string) (apiclient.RowCondition, error) {
 func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		drop := f.Bool("drop", false, "the column is dropped, or the table or task retired; by default its data change")
-		rename := f.String("rename", "", "the column or table gets this `name`; --rename= leaves it open")
-		retype := f.String("retype", "", "the column gets this `type`; --retype= leaves it open")
+		drop := f.Bool("drop", false, "analyze dropping the column, or retiring the table or job (default: analyze a change to its data)")
+		rename := f.String("rename", "", "analyze renaming the column or table to this `name`; use --rename= if you have not chosen the name yet")
+		retype := f.String("retype", "", "analyze changing the column to this `type`; use --retype= if you have not chosen the type yet")
 		var scope []apiclient.RowCondition
-		f.Func("where", "only rows with this `condition` change: country=JP,US or dt=2026-03-01..2026-03-07; can be repeated", func(s string) error {
-			c, err := parseCondition(s)
-			scope = append(scope, c)
-			return err
-		})
-		direct := f.Bool("select-only", false, "follow changed data only into selected values, not through filters, joins and sorting")
+		f.Func("where",
+			"limit the change to rows that match this `condition`, such as country=JP,US or "+
+				"dt=2026-03-01..2026-03-07; can be repeated", func(s string) error {
+				c, err := parseCondition(s)
+				scope = append(scope, c)
+				return err
+			})
+		direct := f.Bool("select-only", false, "follow a data change only into values computed from it, ignoring filters, joins and sorting")
 		limit := f.Int("limit", 1000, "maximum number of `nodes`, nearest first")
-		at := timeFlag(f, "at", "answer for the graph as it was at this `time`")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		at := timeFlag(f, "at", "query the lineage graph as it was at this `time`")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		asJSON, check := f.Bool("json", false, "print JSON"), doubtCheckFlags(f)
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, asOf: *at})

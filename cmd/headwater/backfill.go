@@ -13,28 +13,28 @@ import (
 func backfillCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		from := f.String("from", "", "first `day` that has changed, such as 2026-03-01 (default: the earliest)")
-		to := f.String("to", "", "last `day` that has changed (default: the latest)")
-		column := f.String("partition-column", "", "`column` with the day, unless it has a usual name such as dt or ds")
-		run := f.String("run", "", "start at the tables and days that the run of the task with this `ID` has written")
+		from := f.String("from", "", "first `day` whose data changed, such as 2026-03-01 (default: the earliest)")
+		to := f.String("to", "", "last `day` whose data changed (default: the latest)")
+		column := f.String("partition-column", "", "date partition `column`; not needed for common names such as dt or ds")
+		run := f.String("run", "", "start from the tables and days written by the job's run with this `ID`")
 		var first, last []string
 		var filter apiclient.BackfillFilter
 		for _, o := range []struct {
 			flag, usage string
 			into        *[]string
 		}{
-			{"first", "begin at this `table` of the same namespace, or at \"NAMESPACE NAME\" of a table or task", &first},
-			{"last", "end at this `table` of the same namespace, or at \"NAMESPACE NAME\" of a table or task", &last},
-			{"owner", "only the tasks of this `owner`", &filter.Owners},
-			{"namespace", "only the tasks in this `namespace`", &filter.Namespaces},
-			{"kind", "only the tasks of this `kind`, such as SPARK", &filter.Kinds},
-			{"without-tag", "no task with this `tag`", &filter.WithoutTags},
+			{"first", "start the plan at this `table` in the same namespace, or at a table or job given as \"NAMESPACE NAME\"", &first},
+			{"last", "end the plan at this `table` in the same namespace, or at a table or job given as \"NAMESPACE NAME\"", &last},
+			{"owner", "only jobs with this `owner`", &filter.Owners},
+			{"namespace", "only jobs in this `namespace`", &filter.Namespaces},
+			{"kind", "only jobs of this `kind`, such as SPARK", &filter.Kinds},
+			{"without-tag", "exclude jobs with this `tag`", &filter.WithoutTags},
 		} {
 			f.Func(o.flag, o.usage+"; can be repeated", appendTo(o.into))
 		}
-		direct := f.Bool("select-only", false, "follow changed data only into selected values, not through filters, joins and sorting")
+		direct := f.Bool("select-only", false, "follow a data change only into values computed from it, ignoring filters, joins and sorting")
 		limit := f.Int("limit", 1000, "maximum number of `tables` to follow, nearest first")
-		region := f.String("region", "", "`region` of the changed nodes, if several have one with this name")
+		region := f.String("region", "", "`region` of the changed nodes, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})

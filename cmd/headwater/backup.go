@@ -15,13 +15,13 @@ import (
 	"headwater/server"
 )
 
-const archiveAsJSON = "print what the archive has as JSON"
+const archiveAsJSON = "print a summary of the archive as JSON"
 
 func backupCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
 		asJSON := f.Bool("json", false, archiveAsJSON)
-		allowStale := f.Bool("allow-stale", false, "save a gateway's catalog even without a quorum, marked as stale")
+		allowStale := f.Bool("allow-stale", false, "back up a gateway's Headwater catalog even without a quorum, and mark the backup as stale")
 		return func(ctx context.Context, args []string) error {
 			if len(args) != 1 {
 				return errUsage
@@ -108,7 +108,7 @@ func restoreCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		c := server.DefaultRestoreConfig()
 		read := server.BindFlags(f, &c)
-		verify := f.Bool("verify", false, "only check that the archive is whole")
+		verify := f.Bool("verify", false, "only check that the archive is intact")
 		asJSON := f.Bool("json", false, archiveAsJSON)
 		return func(ctx context.Context, args []string) error {
 			if len(args) != 1 {

@@ -17,8 +17,8 @@ import (
 func clientFlags(f *flag.FlagSet) func() client {
 	server := serverFlag(f)
 	// The environment is read later, because the help shows defaults.
-	token := f.String("token", "", "`token` to present to the server (default: HEADWATER_TOKEN); others can see it in the list of processes")
-	file := f.String("token-file", "", "`file` with this token (default: HEADWATER_TOKEN_FILE)")
+	token := f.String("token", "", "access `token` for the server (default: HEADWATER_TOKEN); other users can see this flag in the process list")
+	file := f.String("token-file", "", "`file` that contains the access token (default: HEADWATER_TOKEN_FILE)")
 	return func() client {
 		secret, err := clientToken(*token, *file)
 		return client{server: *server, token: secret, tokenErr: err, log: f.Output()}

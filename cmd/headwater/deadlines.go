@@ -17,14 +17,14 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
 		at := timeFlag(f, "at", "predict as of this `time`")
-		first := f.Int("first", 100, "maximum number of `deadlines`, the worst first")
-		limit := f.Int("limit", 20000, "maximum number of `nodes` upstream of them")
-		through := f.Bool("through", false, "only those that need the node in the arguments [NAMESPACE] NAME")
+		first := f.Int("first", 100, "maximum number of `deadlines`, worst first")
+		limit := f.Int("limit", 20000, "maximum number of upstream `nodes` to examine")
+		through := f.Bool("through", false, "only deadlines that depend on the node given as [NAMESPACE] NAME")
 		by := f.String("by", "", "for set: the deadline, as a `time` of day like 06:00 or a cron expression")
 		zone := f.String("time-zone", "UTC", "for set: the time `zone` of --by")
-		priority := f.String("priority", "P2", "for set: P0, the highest `priority`, to P9")
+		priority := f.String("priority", "P2", "for set: `priority`, from P0 (highest) to P9")
 		why := f.String("why", "", "for set: the `reason` why the node matters")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) (err error) {
 			if *through {

@@ -26,12 +26,12 @@ const (
 func declareCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := authorFlags(f)
-		create := f.Bool("create", false, "let flows name data stores and columns that do not exist yet")
+		create := f.Bool("create", false, "allow edges to refer to data stores and columns that do not exist yet")
 		asJSON := f.Bool("json", false, "print JSON")
 		usage := f.Usage
 		f.Usage = func() {
 			usage()
-			fmt.Fprintf(f.Output(), "\nThe file has a header with some of the columns %s:\n\n%s", strings.Join(declared.Columns, ", "), declareExample)
+			fmt.Fprintf(f.Output(), "\nThe file starts with a header row, which can use the columns %s:\n\n%s", strings.Join(declared.Columns, ", "), declareExample)
 		}
 		return func(ctx context.Context, args []string) error {
 			if len(args) != 1 {

@@ -32,7 +32,9 @@ type diagnosis struct {
 func doctorCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		check := f.Bool("check", false, "exit with 4 if a source fails or two do not meet, otherwise with 5 if not all could be examined")
+		check := f.Bool("check", false,
+			"exit with 4 if a connected source is failing or lineage from two systems does not connect; otherwise "+
+				"exit with 5 if the check is incomplete")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			if len(args) > 0 {

@@ -18,7 +18,7 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		connect := clientFlags(f)
 		asJSON := f.Bool("json", false, "print the manifest, as JSON")
 		var since string
-		f.Func("since", "export only the changes after this `cursor`, which is in the manifest of an earlier export", func(s string) error {
+		f.Func("since", "export only the changes after this `cursor`, taken from the manifest of an earlier export", func(s string) error {
 			if since = s; s == "" {
 				return errors.New("the cursor is empty")
 			}

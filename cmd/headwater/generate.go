@@ -15,12 +15,12 @@ import (
 
 func generateCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		tasks := f.Int("tasks", 1000, "`number` of tasks")
-		runs := f.Int("runs", 1, "`number` of runs of each task")
-		changing := f.Int("changing", 0, "how many of 1,000 tasks change from one run to the next")
-		narrow := f.Bool("narrow", false, "write small events, as in public data sets: half of them have less than 1.3 KB")
-		seed := f.Uint64("seed", 1, "`seed` of the random generator")
-		file := f.String("out", "-", "`file` to write, with one event a line; - is standard output")
+		tasks := f.Int("tasks", 1000, "`number` of jobs")
+		runs := f.Int("runs", 1, "`number` of runs per job")
+		changing := f.Int("changing", 0, "number of jobs per 1,000 that change from one run to the next")
+		narrow := f.Bool("narrow", false, "write small events like those in public data sets, half of them under 1.3 KB")
+		seed := f.Uint64("seed", 1, "random `seed`")
+		file := f.String("out", "-", "output `file`, with one event per line; - is standard output")
 		return func(ctx context.Context, args []string) (err error) {
 			if len(args) > 0 {
 				return errUsage

@@ -14,8 +14,8 @@ var firstCommands = strings.Fields("demo scan search describe explain lineage af
 // helpWidth is the width at which lists and the descriptions of flags are wrapped.
 const helpWidth = 100
 
-const helpHead = `headwater records how data moves through a platform, and answers where it
-comes from and what depends on it, by table, column and job.
+const helpHead = `Headwater tracks how data moves through your platform. It shows where data
+comes from and what depends on it, for tables, columns and jobs.
 
 Usage: headwater COMMAND [flags] [arguments]
 `

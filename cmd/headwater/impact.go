@@ -32,23 +32,27 @@ var errChanges = errors.New("changes that --fail-on refuses")
 func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		o := impactOptions{variables: map[string]string{}}
-		f.StringVar(&o.base, "base", "", "`revision` to compare with, such as origin/main; what it has gained since the branch began does not count")
-		f.StringVar(&o.head, "head", "", "`revision` with the change; the working tree by default")
-		f.StringVar(&o.format, "format", "text", "`format` of the report: text, json, markdown or sarif")
+		f.StringVar(&o.base, "base", "", "`revision` to compare with, such as origin/main; commits added to it since your branch diverged are ignored")
+		f.StringVar(&o.head, "head", "", "`revision` that contains the change (default: the working tree)")
+		f.StringVar(&o.format, "format", "text", "output `format`: text, json, markdown or sarif")
 		asJSON := f.Bool("json", false, "print JSON")
 		f.StringVar(&o.failOn, "fail-on", "never", "exit with code 4 if there are `changes` of this kind: breaking, any or never")
 		o.doubts = doubtCheckFlags(f)
-		f.StringVar(&o.link, "link", "", "with --format markdown: `URL` of the repository's files at the new revision, for links")
+		f.StringVar(&o.link, "link", "", "with --format markdown: base `URL` for links to the repository's files at the new revision")
 		f.StringVar(&o.dialect, "dialect", "auto", "SQL `dialect`, guessed by default: "+strings.Join(dialectNames(), ", "))
 		f.StringVar(&o.schema, "schema", "", "`file` with schemas of tables that the repository does not define: CREATE TABLE statements (.sql), or {\"db.table\": [\"column\", …]} (.json)")
-		f.StringVar(&o.compiled, "compiled", "", "`folder` with the artifacts of dbt, usually target: the compiled SQL of models that did not change")
-		f.StringVar(&o.namespace, "namespace", "", "`namespace` of the repository's tables on the server, such as postgres://db:5432. The server is then asked what is downstream outside of the repository")
-		f.Func("var", "value of a variable in the files, as `NAME=VALUE`; can be repeated", setIn(o.variables))
+		f.StringVar(&o.compiled, "compiled", "", "`directory` of dbt artifacts, usually target, that provides the compiled SQL of unchanged models")
+		f.StringVar(&o.namespace, "namespace", "",
+			"`namespace` of the repository's tables on the server, such as postgres://db:5432; if set, the server is "+
+				"queried for downstream nodes outside the repository")
+		f.Func("var", "set a variable used in the files, as `NAME=VALUE`; can be repeated", setIn(o.variables))
 		connect := clientFlags(f)
 		usage := f.Usage
 		f.Usage = func() {
 			usage()
-			fmt.Fprintln(f.Output(), "\nIt compares two revisions of the files in a git repository that headwater scan reads, column by column. With paths, it reports only changes there.")
+			fmt.Fprintln(f.Output(),
+				"\nCompares two revisions of a git repository at the column level, using the files that headwater "+
+					"scan reads.\nIf you pass paths, only changes under those paths are shown.")
 		}
 		return func(ctx context.Context, args []string) error {
 			if o.base == "" {

@@ -14,15 +14,15 @@ import (
 )
 
 const jobHelp = `
-The processes that may be one job are in: headwater doctor
+To list jobs that may be duplicates, run: headwater doctor
 `
 
 func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := authorFlags(f)
 		why := f.String("why", "", "the `reason` for a change")
-		region := f.String("region", "", "`region` of the processes, if several have one with such a name")
-		otherRegion := f.String("other-region", "", "`region` of the second process (default: that of --region)")
+		region := f.String("region", "", "`region` of the jobs, if the name exists in several regions")
+		otherRegion := f.String("other-region", "", "`region` of the second job (default: the value of --region)")
 		asJSON := f.Bool("json", false, "print JSON")
 		usage := f.Usage
 		f.Usage = func() {

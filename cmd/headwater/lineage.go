@@ -16,22 +16,24 @@ import (
 func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		up := f.Bool("up", false, "only what it comes from")
-		down := f.Bool("down", false, "only what depends on it")
+		up := f.Bool("up", false, "show only upstream lineage")
+		down := f.Bool("down", false, "show only downstream lineage")
 		depth := f.Int("depth", 3, "number of `hops`")
 		limit := f.Int("limit", 1000, "maximum number of `nodes`, nearest first")
-		columns := f.Bool("columns", false, "by column; implied by #COLUMN")
-		processes := f.Bool("processes", false, "by process instead of by data store")
+		columns := f.Bool("columns", false, "show column-level lineage; implied by #COLUMN")
+		processes := f.Bool("processes", false, "show lineage between jobs instead of data stores")
 		kinds := f.String("dependencies", "", "only these `kinds` of dependency, separated by commas: IDENTITY,JOIN,…")
-		values := f.Bool("values-only", false, "leave out what only joins, filters, groups or sorts")
-		only := f.String("only", "", "show only data stores of these `types`, separated by commas: page,dashboard,…; or source, for those that nothing flows into")
-		to := f.String("to", "", "show only the shortest paths between the node and the one with this `name`")
-		since := timeFlag(f, "since", "show only the flows that came, went or changed since this `time`")
-		showHidden := f.Bool("show-hidden", false, "also show the nodes that filters of the catalog hide")
-		activeOnly := f.Bool("active-only", false, "leave out dormant and one-off flows")
-		environments := f.String("environment", "", "show only nodes of these `environments`, separated by commas: production,…")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
-		asOf := timeFlag(f, "as-of", "answer for the graph as it was at this `time`")
+		values := f.Bool("values-only", false, "ignore columns that are used only to join, filter, group or sort")
+		only := f.String("only", "",
+			"show only data stores of these comma-separated `types`, such as page,dashboard; use source for data "+
+				"stores with nothing upstream")
+		to := f.String("to", "", "show only the shortest paths between the given node and the node with this `name`")
+		since := timeFlag(f, "since", "show only edges that were added, removed or changed since this `time`")
+		showHidden := f.Bool("show-hidden", false, "include nodes hidden by filters in the Headwater catalog")
+		activeOnly := f.Bool("active-only", false, "exclude edges from dormant and one-off jobs")
+		environments := f.String("environment", "", "show only nodes in these comma-separated `environments`, such as production")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
+		asOf := timeFlag(f, "as-of", "query the lineage graph as it was at this `time`")
 		atLeast := f.String("at-least", "", "wait until the event with this `receipt` can be queried")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
@@ -277,7 +279,7 @@ func deleteCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		connect := clientFlags(f)
 		kind := f.String("kind", "", "`kind` of the node, if the name is ambiguous: datastore or process")
 		asJSON := f.Bool("json", false, "print JSON")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		return func(ctx context.Context, args []string) error {
 			if len(args) == 1 {
 				return wrongFlags("it needs the namespace too, which `headwater search` shows")

@@ -22,10 +22,10 @@ func env(name, otherwise string) string {
 }
 
 func serverFlag(f *flag.FlagSet) *string {
-	return f.String("server", env("HEADWATER_SERVER", server.DefaultURL), "`URL` of the server, which HEADWATER_SERVER sets for all commands")
+	return f.String("server", env("HEADWATER_SERVER", server.DefaultURL), "server `URL`; set HEADWATER_SERVER to use it for all commands")
 }
 
-const settledUsage = "wait until the server has also worked out all that follows, such as which jobs are the same"
+const settledUsage = "also wait for the server to finish background work, such as merging duplicate jobs"
 
 func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
@@ -34,10 +34,12 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 		settled := f.Bool("settled", false, settledUsage)
 		preview := f.Bool("preview", false, previewUsage)
 		quiet := f.Bool("quiet", false, "do not print progress")
-		most := f.Int("faults", 20, "print at most this many `faults`")
-		project := f.String("dbt", "", "also load the artifacts of dbt in this `folder`, usually target")
-		namespace := f.String("namespace", "", "namespace of the tables of --log or --dbt, such as postgres://db:5432; by default that of dbt's profile")
-		jobs := f.String("job-namespace", env("OPENLINEAGE_NAMESPACE", "dbt"), "`namespace` of the models and other jobs of --dbt")
+		most := f.Int("faults", 20, "print at most this many `errors`")
+		project := f.String("dbt", "", "also load the dbt artifacts in this `directory`, usually target")
+		namespace := f.String("namespace", "",
+			"`namespace` for tables loaded with --log or --dbt, such as postgres://db:5432 (default: taken from "+
+				"the dbt profile)")
+		jobs := f.String("job-namespace", env("OPENLINEAGE_NAMESPACE", "dbt"), "`namespace` for models and other jobs loaded with --dbt")
 		logs := logFlags(f)
 		asJSON := f.Bool("json", false, "print the result as JSON")
 		patience := f.Duration("patience", time.Minute, "`duration` to wait for a server that is down or overloaded")

@@ -18,11 +18,11 @@ type logOptions struct{ querylog.Options }
 
 func logFlags(f *flag.FlagSet) *logOptions {
 	o := &logOptions{}
-	f.StringVar(&o.Format, "log", "", "the files are logs of this `format`: "+querylog.Formats()+"; needs --namespace")
-	f.StringVar(&o.Dialect, "dialect", "", "`dialect` of the queries of --log; by default that of the namespace")
-	f.StringVar(&o.Database, "database", "", "current `database` of the queries of --log that name none")
-	f.StringVar(&o.Schema, "schema", "", "current `schema` of the queries of --log that name none")
-	f.StringVar(&o.TimeZone, "time-zone", "", "`zone` of the times of --log that have no offset, like Asia/Shanghai (default UTC)")
+	f.StringVar(&o.Format, "log", "", "read the files as logs in this `format`: "+querylog.Formats()+"; needs --namespace")
+	f.StringVar(&o.Dialect, "dialect", "", "with --log: SQL `dialect` of the queries (default: inferred from the namespace)")
+	f.StringVar(&o.Database, "database", "", "with --log: default `database` for queries that do not specify one")
+	f.StringVar(&o.Schema, "schema", "", "with --log: default `schema` for queries that do not specify one")
+	f.StringVar(&o.TimeZone, "time-zone", "", "with --log: time `zone` for timestamps without an offset, such as Asia/Shanghai (default UTC)")
 	return o
 }
 

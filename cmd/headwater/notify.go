@@ -16,7 +16,7 @@ import (
 )
 
 const notifyHelp = `
-A short name can take the place of NAMESPACE NAME, except after dry-run.
+You can use a short name instead of NAMESPACE NAME, except after dry-run.
 
 Example:
   headwater notify set revenue postgres://db shop.mart.revenue --upstream --to on-call
@@ -62,16 +62,16 @@ func notifyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		var common []string
 		f.VisitAll(func(x *flag.Flag) { common = append(common, x.Name) })
 		f.StringVar(&c.to, "to", "", "`name` of the receiver")
-		f.StringVar(&c.events, "events", "", "`events` of the rule, separated by commas (default: all): "+eventList(catalog.Events(), ", "))
-		f.BoolVar(&c.upstream, "upstream", false, "include the events of everything upstream")
-		f.StringVar(&c.match.Namespace, "namespace", "", "select nodes by a `pattern` for their namespace, in which * matches anything")
-		f.StringVar(&c.match.Name, "name", "", "select nodes by a `pattern` for their name")
-		f.StringVar(&c.match.Tag, "tag", "", "select the nodes with this `tag`")
-		f.StringVar(&c.owner, "owner", "", "select the nodes of this `owner`")
-		f.StringVar(&c.region, "region", "", "`region` of the node, if several have one with this name")
+		f.StringVar(&c.events, "events", "", "comma-separated `events` that trigger the rule (default: all): "+eventList(catalog.Events(), ", "))
+		f.BoolVar(&c.upstream, "upstream", false, "include events from all upstream nodes")
+		f.StringVar(&c.match.Namespace, "namespace", "", "select nodes whose namespace matches this `pattern`, with * as a wildcard")
+		f.StringVar(&c.match.Name, "name", "", "select nodes whose name matches this `pattern`")
+		f.StringVar(&c.match.Tag, "tag", "", "select nodes with this `tag`")
+		f.StringVar(&c.owner, "owner", "", "select nodes with this `owner`")
+		f.StringVar(&c.region, "region", "", "`region` of the node, if the name exists in several regions")
 		f.StringVar(&c.kind, "kind", "", "`kind` of the node, if the name is ambiguous: datastore or process")
 		c.due = futureTimeFlag(f, "due", "`time` of the planned change")
-		f.IntVar(&c.days, "days", 7, "`number` of days of the dry run, at most 31")
+		f.IntVar(&c.days, "days", 7, "`number` of past days that the dry run covers, at most 31")
 		f.IntVar(&c.limit, "limit", 50, "maximum `number` of messages")
 		usage := f.Usage
 		f.Usage = func() {

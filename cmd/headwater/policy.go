@@ -25,10 +25,12 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			groups = append(groups, s)
 			return nil
 		})
-		f.Func("identity", "set: who else may see it, by their `name` in the audit trail, or as 'id ID' with their ID at the OpenID provider; can be repeated", func(s string) error {
-			identities = append(identities, s)
-			return nil
-		})
+		f.Func("identity",
+			"set: another identity that may see the tag, given as its `name` in the audit trail, or as 'id ID' with "+
+				"its ID at the OpenID provider; can be repeated", func(s string) error {
+				identities = append(identities, s)
+				return nil
+			})
 		usage := f.Usage
 		f.Usage = func() {
 			usage()

@@ -14,15 +14,15 @@ import (
 )
 
 const qualityHelp = `
-Short names do as well: wrong FROM TO, missing TO, flags NAME.
-The score itself is in: headwater report quality
+You can also use short names: wrong FROM TO, missing TO, flags NAME.
+To see the quality score, run: headwater report quality
 `
 
 func qualityCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := authorFlags(f)
 		why := f.String("why", "", "the `reason` for a flag, or for accepting or rejecting it")
-		region := f.String("region", "", "`region` of the nodes, if several have one with such a name")
+		region := f.String("region", "", "`region` of the nodes, if the name exists in several regions")
 		all := f.Bool("all", false, "also list the flags that have been resolved")
 		asJSON := f.Bool("json", false, "print JSON")
 		usage := f.Usage

@@ -35,7 +35,7 @@ type answerForm struct {
 // questionFlags defines the flags that all questions have, and returns the function that asks one.
 func questionFlags(f *flag.FlagSet, out io.Writer, most int) func(context.Context, toolCall) error {
 	connect := clientFlags(f)
-	f.IntVar(&most, "max", most, "maximum number of `items` in each list of the answer")
+	f.IntVar(&most, "max", most, "maximum number of `items` per list in the output")
 	asJSON, failOnDoubt := f.Bool("json", false, "print JSON"), failOnDoubtFlag(f)
 	return func(ctx context.Context, q toolCall) error {
 		return connect().ask(ctx, q, answerForm{out, most, *asJSON, *failOnDoubt})
@@ -112,9 +112,9 @@ func searchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		ask := questionFlags(f, out, 20)
 		kind := f.String("type", "", "only nodes of this `type`: column, job, table, view, topic, file, page, dashboard …")
 		owner := f.String("owner", "", "only nodes with this `owner`")
-		tag := f.String("tag", "", "only nodes with this `tag`, also where it arrives by lineage")
+		tag := f.String("tag", "", "only nodes with this `tag`, including nodes that inherit it from upstream")
 		namespace := f.String("namespace", "", "only nodes in this `namespace`")
-		order := f.String("order", "", "`order` of the matches: relevance or name (default: relevance, and name with --json)")
+		order := f.String("order", "", "sort `order`: relevance or name (default: relevance, or name with --json)")
 		return func(ctx context.Context, args []string) error {
 			words := strings.TrimSpace(strings.Join(args, " "))
 			if words+*kind+*owner+*tag+*namespace == "" {
@@ -136,7 +136,7 @@ func searchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 func namedQuestion(out io.Writer, tool string, fields ...string) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		ask := questionFlags(f, out, 5000)
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		kind := f.String("kind", "", "`kind` of the node, if the name is ambiguous: datastore, column or process")
 		return func(ctx context.Context, args []string) error {
 			if len(args) == 0 || len(args) > 2 {
@@ -162,8 +162,8 @@ func incidentsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 func changesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		ask := questionFlags(f, out, 100)
-		since := timeFlag(f, "since", "changes count from this `time` on (default: 48h)")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		since := timeFlag(f, "since", "show changes since this `time` (default: 48h)")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		return func(ctx context.Context, args []string) error {
 			if len(args) > 2 {
 				return errUsage

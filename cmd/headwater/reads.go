@@ -15,14 +15,14 @@ import (
 func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		user := f.String("user", "", "only the reads of this `user` of the database")
-		tag := f.String("tag", "", "only the reads of tables with this `tag`")
-		from := timeFlag(f, "from", "`time` at which the range begins (default: seven days before its end)")
-		to := endTimeFlag(f, "to", "`time` at which it ends, or its last day (default: now)")
-		each := f.Bool("each", false, "list the single reads instead of their sums")
-		limit := f.Int("limit", 100, "maximum `number` of single reads")
-		after := f.String("after", "", "continue the single reads after this `cursor`")
-		region := f.String("region", "", "`region` of the table, if several have one with this name")
+		user := f.String("user", "", "only reads by this database `user`")
+		tag := f.String("tag", "", "only reads of tables with this `tag`")
+		from := timeFlag(f, "from", "start `time` of the range (default: seven days before its end)")
+		to := endTimeFlag(f, "to", "end `time` or last day of the range (default: now)")
+		each := f.Bool("each", false, "list individual reads instead of totals")
+		limit := f.Int("limit", 100, "maximum `number` of individual reads")
+		after := f.String("after", "", "continue listing individual reads after this `cursor`")
+		region := f.String("region", "", "`region` of the table, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, kind: "DATASTORE"})

@@ -18,9 +18,11 @@ const maxReadyAnswer = 1024
 func readyCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		timeout := f.Duration("timeout", 3*time.Second, "how `long` to wait for the answer; with --settled the default is 10m")
-		settled := f.Bool("settled", false, "instead wait until all that follows from the acknowledged events can be queried, in all regions; needs a reader's token")
-		purpose := f.String("for", "", "ask only about one `purpose`: events, queries or failover")
+		timeout := f.Duration("timeout", 3*time.Second, "maximum `duration` to wait for a response; with --settled, the default is 10m")
+		settled := f.Bool("settled", false,
+			"instead of checking readiness, wait until every region has fully processed all acknowledged events; "+
+				"needs a token with the reader role")
+		purpose := f.String("for", "", "check readiness for only one `purpose`: events, queries or failover")
 		return func(ctx context.Context, args []string) error {
 			if len(args) > 0 {
 				return errUsage

@@ -29,12 +29,20 @@ func TestReferenceOfCommands(t *testing.T) {
 		index.WriteString(reference.Row(j.title, strings.Join(links, ", ")))
 	}
 	reference.Check(t, "../../docs/reference/commands.md", "# Commands\n\n"+
-		"`headwater help COMMAND` explains one command. Flags may stand anywhere among the arguments. The exit code is 0 for success, 1 for a\n"+
-		"failure, 2 for wrong usage and 3 if something was not found. It is 4 for changes that `--fail-on` names and for findings of a checked report, and\n"+
-		"5 if `shadow` or `switch` left something out or a checked report is incomplete, and for a doubt with `--fail-on-doubt`.\n\n"+
-		"One thing has one name in all commands: `--max` is the most items to list, `--at` and `--since` are times, `--values-only` leaves out joins and\n"+
-		"filters, and `--json` prints for programs. Times are printed in UTC, and so is a time read that has no zone.\n\n"+
-		reference.Header("job", "commands")+index.String()+
+		"This page lists every command and its flags. Run `headwater help COMMAND` for help with one command.\n"+
+		"You can put flags before, between or after the arguments.\n\n"+
+		"Commands use these exit codes:\n\n"+
+		"- 0: The command succeeded.\n"+
+		"- 1: The command failed.\n"+
+		"- 2: The command line is invalid.\n"+
+		"- 3: Something that you asked for was not found.\n"+
+		"- 4: There are changes that match `--fail-on`, or a report run with `--check` has findings.\n"+
+		"- 5: `shadow` or `switch` skipped something, a report run with `--check` is incomplete,\n"+
+		"  or `--fail-on-doubt` found a doubt.\n\n"+
+		"Common flags mean the same in every command. `--max` limits the number of items listed, `--at` and\n"+
+		"`--since` take times, `--values-only` ignores joins and filters, and `--json` prints machine-readable\n"+
+		"output. Times are printed in UTC. If you enter a time without a time zone, it is read as UTC.\n\n"+
+		reference.Header("purpose", "commands")+index.String()+
 		"\nThe commands that talk to a server share these flags:\n\n"+flagTable(commonFlags(), func(*flag.Flag) bool { return true })+sections.String())
 }
 
@@ -64,13 +72,13 @@ func commandReference(c command) string {
 	}
 
 	// Flags that are explained elsewhere are only named.
-	shared, note := commonFlags(), "It takes %s, as above."
+	shared, note := commonFlags(), "This command accepts the shared flags %s."
 	servers := []string{"serve", "region", "gateway", "standby"}
 	if i := slices.Index(servers, strings.Replace(c.name, "takeover", "region", 1)); i >= 0 {
 		server, _ := findCommand(servers[i])
 		shared, _ = server.flags(io.Discard)
 		note = ""
-		text += "\nIt takes the [settings](settings.md) of `" + servers[i] + "`.\n"
+		text += "\nThis command accepts the [settings](settings.md) of `" + servers[i] + "`.\n"
 	}
 	var named []string
 	own := flagTable(flags, func(f *flag.Flag) bool {

@@ -34,8 +34,8 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			options = append(options, apiclient.ReportOptionInput{Name: name, Value: value})
 			return nil
 		}
-		f.Func("days", "`number` of days up to today that count (default: 30, and 7 for quality)", func(s string) error { return option("days", s) })
-		f.Func("set", "set an option of the report, as `NAME=VALUE`; can be repeated", func(s string) error {
+		f.Func("days", "`number` of days to cover, ending today (default: 30, or 7 for the quality report)", func(s string) error { return option("days", s) })
+		f.Func("set", "set a report option, as `NAME=VALUE`; can be repeated", func(s string) error {
 			name, value, ok := strings.Cut(s, "=")
 			if !ok {
 				return errors.New("must be NAME=VALUE")
@@ -45,10 +45,10 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 		kinds := f.String("kind", "", "only rows of these `kinds`, separated by commas")
 		namespace := f.String("namespace", "", "only rows in this `namespace`")
 		owner := f.String("owner", "", "only rows with this `owner`")
-		tag := f.String("tag", "", "only rows about this `tag`, in the report security")
-		sort := f.String("sort", "", "sort by this `column` of the CSV; a minus before it reverses the order")
-		first := f.Int("first", 0, fmt.Sprintf("maximum number of `rows` (default: %d as text, otherwise all)", textRows))
-		maxAge := f.Duration("max-age", 0, "wait for a result that is no older than this `duration` (default: take the last)")
+		tag := f.String("tag", "", "in the security report, only rows about this `tag`")
+		sort := f.String("sort", "", "sort by this CSV `column`; prefix it with a minus sign to reverse the order")
+		first := f.Int("first", 0, fmt.Sprintf("maximum number of `rows` (default: %d for text output, otherwise all)", textRows))
+		maxAge := f.Duration("max-age", 0, "wait for a result that is no older than this `duration` (default: use the latest result)")
 		check := f.Bool("check", false, "exit with 4 if the selected rows have findings, otherwise with 5 if the report is incomplete")
 		doubts := doubtCheckFlags(f)
 		asJSON, asCSV := f.Bool("json", false, "print JSON"), f.Bool("csv", false, "print CSV")

@@ -28,10 +28,10 @@ type rewriteFlags struct {
 func newRewriteFlags(f *flag.FlagSet, folder string) rewriteFlags {
 	return rewriteFlags{
 		connect: clientFlags(f),
-		folder:  f.String("out", folder, "`folder` to write the files to"),
-		force:   f.Bool("force", false, "overwrite files, and remove those of an earlier run from the folder"),
-		limit:   f.Int("limit", 1000, "maximum number of `tasks`, nearest first"),
-		region:  f.String("region", "", "`region` of the node, if several have one with this name"),
+		folder:  f.String("out", folder, "output `directory`"),
+		force:   f.Bool("force", false, "overwrite existing files, and remove files left in the directory by an earlier run"),
+		limit:   f.Int("limit", 1000, "maximum number of `jobs`, nearest first"),
+		region:  f.String("region", "", "`region` of the node, if the name exists in several regions"),
 		asJSON:  f.Bool("json", false, "print JSON"),
 	}
 }
@@ -44,10 +44,10 @@ func shadowCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		flags := newRewriteFlags(f, "shadow")
 		var o rewrite.ShadowOptions
-		f.StringVar(&o.Suffix, "suffix", "", "`text` to append to the names of tables (default: _shadow, unless --schema is given)")
+		f.StringVar(&o.Suffix, "suffix", "", "`text` to append to table names (default: _shadow, unless --schema is given)")
 		f.StringVar(&o.Schema, "schema", "", "`schema` to put the shadow tables in")
-		f.BoolVar(&o.Empty, "empty", false, "create the shadows of tables that tasks insert into without the rows of the originals")
-		file := f.String("sql", "", "`file` with the new SQL of the task")
+		f.BoolVar(&o.Empty, "empty", false, "for tables that jobs insert into, create empty shadow tables instead of copying the original rows")
+		file := f.String("sql", "", "`file` with the job's new SQL")
 		return func(ctx context.Context, args []string) error {
 			args, err := flags.connect().expand(ctx, args, nodePlace{count: 2, region: *flags.region, kind: "PROCESS"})
 			if err != nil {
@@ -121,7 +121,7 @@ func switchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		flags := newRewriteFlags(f, "switch")
 		var mappings []rewrite.Mapping
-		f.Func("column", "`OLD=NEW` for a column that has another name, OLD= for one that is gone; can be repeated", func(s string) error {
+		f.Func("column", "map a renamed column as `OLD=NEW`, or a removed column as OLD=; can be repeated", func(s string) error {
 			from, to, ok := strings.Cut(s, "=")
 			if from = strings.TrimSpace(from); !ok || from == "" || strings.Contains(to, "=") {
 				return errors.New("use OLD=NEW, once for each column")
@@ -129,7 +129,7 @@ func switchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			mappings = append(mappings, rewrite.Mapping{Old: from, New: strings.TrimSpace(to)})
 			return nil
 		})
-		file := f.String("map", "", "CSV `file` with the columns old and new")
+		file := f.String("map", "", "CSV `file` of column mappings, with the columns old and new")
 		return func(ctx context.Context, args []string) error {
 			args, err := flags.connect().expand(ctx, args, nodePlace{count: 3, region: *flags.region, kind: "DATASTORE"})
 			if err != nil {

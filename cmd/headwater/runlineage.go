@@ -11,9 +11,9 @@ import (
 func runLineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		run := f.String("run", "", "`ID` of the run, as runs --ids prints it (default: the latest)")
-		limit := f.Int("limit", 1000, "maximum number of `runs` before it, and of those after it")
-		region := f.String("region", "", "`region` of the task, if several have one with this name")
+		run := f.String("run", "", "run `ID`, as printed by runs --ids (default: the latest run)")
+		limit := f.Int("limit", 1000, "maximum number of `runs` in each direction, upstream and downstream")
+		region := f.String("region", "", "`region` of the job, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})

@@ -16,10 +16,10 @@ import (
 func runsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		at := timeFlag(f, "at", "only what had happened by this `time`")
-		first := f.Int("first", 20, "maximum number of `runs` or writes, the newest first")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
-		ids := f.Bool("ids", false, "also print the IDs of the runs, for run-lineage and backfill")
+		at := timeFlag(f, "at", "show the history as of this `time`")
+		first := f.Int("first", 20, "maximum number of `runs` or writes, newest first")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
+		ids := f.Bool("ids", false, "also print run IDs, for use with run-lineage and backfill")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})

@@ -32,8 +32,9 @@ func sampleCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		usage := f.Usage
 		f.Usage = func() {
 			usage()
-			fmt.Fprintf(f.Output(), "\nThe server is a gateway that has the regions in its catalog. Without %s, its data goes to %s.\n"+
-				"If the catalog shows that the sample has been loaded, nothing is sent.\n", shop.Reports, shop.Lake)
+			fmt.Fprintf(f.Output(), "\nThe server must be a gateway whose Headwater catalog lists the regions.\n"+
+				"If you omit %s, its data goes to %s.\n"+
+				"If the catalog shows that the sample is already loaded, nothing is sent.\n", shop.Reports, shop.Lake)
 		}
 		return func(ctx context.Context, args []string) (err error) {
 			s := sample{gateway: connect(), urls: map[string]string{}}

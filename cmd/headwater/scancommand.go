@@ -38,21 +38,23 @@ type scanOptions struct {
 }
 
 const scanHelp = `
-A SOURCE is one of these:
+A SOURCE is one of the following:
 
-  a folder or a file                SQL, shell scripts, Python, Java, Scala, notebooks, projects of dbt, SQLMesh and Dataform,
-                                    jobs of DataX, Sqoop, SeaTunnel, Flink CDC, Kafka Connect, Maxwell, Canal and Flume,
-                                    flows of Airflow, Azkaban and DolphinScheduler, tracking plans,
-                                    metadata, files of Tableau, Power BI and Looker, exports of Superset, Metabase and Grafana
-  postgres://user@host/database     the catalog of a database; also mysql, mariadb, doris, starrocks, sqlserver, oracle and hive
-  clickhouse://user@host            its catalog, and the queries of the last 7 days
-  snowflake://user@org-account      the same, and its own lineage; also bigquery://project and databricks://host?warehouse=ID
-  trino://user@host:8080            its catalogs; the tables of other systems are joined with these
+  a directory or a file             SQL, shell scripts, Python, Java, Scala and notebooks;
+                                    dbt, SQLMesh and Dataform projects;
+                                    DataX, Sqoop, SeaTunnel, Flink CDC, Kafka Connect, Maxwell, Canal and Flume jobs;
+                                    Airflow, Azkaban and DolphinScheduler workflows; tracking plans; metadata;
+                                    Tableau, Power BI and Looker files; Superset, Metabase and Grafana exports
+  postgres://user@host/database     a database catalog; also mysql, mariadb, doris, starrocks, sqlserver, oracle, hive
+  clickhouse://user@host            the database catalog and the last 7 days of queries
+  snowflake://user@org-account      the database catalog, the last 7 days of queries and the warehouse's own lineage;
+                                    also bigquery://project and databricks://host?warehouse=ID
+  trino://user@host:8080            Trino catalogs; their tables are merged with the same tables in other systems
   tasks+https://host/path           a task manager
   registry+https://host             a schema registry, with --namespace kafka://broker:9092
   superset+https://user@host        dashboards, charts and metrics; also metabase+ and grafana+
 
-A source is only read. Without --server or --html, the command serves what it has found until it is interrupted.`
+A scan never modifies what it reads. Without --server or --html, the command serves the results until you stop it.`
 
 func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
@@ -60,21 +62,25 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 		o.Variables = map[string]string{}
 		connect := clientFlags(f)
 		f.Lookup("server").Usage, f.Lookup("server").DefValue = "send the result to the server at this `URL`, and exit", ""
-		f.StringVar(&o.Name, "name", "", "`name` of the source, and namespace of a folder's tasks; by default that of its repository or its URL")
-		f.Func("namespace", "`namespace` of a platform whose host the files do not name, such as postgres://db:5432/shop; can be repeated", appendTo(&o.Namespaces))
+		f.StringVar(&o.Name, "name", "",
+			"`name` of the connected source, also used as the namespace of the jobs in a directory (default: taken "+
+				"from the repository or URL)")
+		f.Func("namespace",
+			"`namespace` for a system whose host does not appear in the files, such as postgres://db:5432/shop; "+
+				"can be repeated", appendTo(&o.Namespaces))
 		f.StringVar(&o.Dialect, "dialect", "", "`dialect` of the SQL files, guessed by default: "+strings.Join(dialectNames(), ", "))
-		f.Func("var", "value of a variable in the files, as `NAME=VALUE`; can be repeated", setIn(o.Variables))
-		f.Func("schema", "`pattern` for the schemas of a database that are read, all by default; can be repeated", appendTo(&o.Schemas))
-		f.StringVar(&o.SecretFile, "secret-file", "", "`file` with the password of the user in the URL, or else the token for it")
-		f.StringVar(&o.listen, "listen", server.DefaultRegionConfig().Listen, "`address` to serve on, without --server")
-		f.StringVar(&o.data, "data", "", "`folder` to keep the graph in, without --server; by default it is deleted at the end")
-		f.StringVar(&o.html, "html", "", "write the picture, the pages of tables and jobs, and the search to this `folder` as static files, and exit")
-		f.BoolVar(&o.dryRun, "dry-run", false, "only print what is understood")
+		f.Func("var", "set a variable used in the files, as `NAME=VALUE`; can be repeated", setIn(o.Variables))
+		f.Func("schema", "read only database schemas that match this `pattern` (default: all); can be repeated", appendTo(&o.Schemas))
+		f.StringVar(&o.SecretFile, "secret-file", "", "`file` with the password, key or token for the URL being scanned")
+		f.StringVar(&o.listen, "listen", server.DefaultRegionConfig().Listen, "without --server: `address` to listen on")
+		f.StringVar(&o.data, "data", "", "without --server: data `directory` (default: a temporary directory that is deleted on exit)")
+		f.StringVar(&o.html, "html", "", "write a static site with the lineage graph, table and job pages, and search to this `directory`, and exit")
+		f.BoolVar(&o.dryRun, "dry-run", false, "only print what the scan found")
 		preview := f.Bool("preview", false, "with --server, "+previewUsage)
 		f.BoolVar(&o.settled, "settled", false, "with --server, "+settledUsage)
-		f.IntVar(&o.problems, "problems", 3, "print at most this many `problems` of each file")
+		f.IntVar(&o.problems, "problems", 3, "print at most this many `problems` per file")
 		f.DurationVar(&o.Patience, "patience", time.Minute, "`duration` to wait for a server that is down or overloaded")
-		asJSON := f.Bool("json", false, "print what is understood as JSON, with all problems; the texts then go to standard error")
+		asJSON := f.Bool("json", false, "print the scan results as JSON, including all problems; text output goes to standard error")
 		usage := f.Usage
 		f.Usage = func() {
 			usage()

@@ -29,7 +29,7 @@ func serveCommand(logTo io.Writer, asRegion bool) func(*flag.FlagSet) func(conte
 func takeoverCommand(logTo io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		var t standby.Takeover
-		f.Func("without", "`address` of a copy that is lost; events that only it has are given up. Can be repeated", func(s string) error {
+		f.Func("without", "`address` of a lost copy of the region; events stored only on that copy are lost; can be repeated", func(s string) error {
 			t.Without = append(t.Without, strings.Split(s, ",")...)
 			return nil
 		})

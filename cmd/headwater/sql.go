@@ -35,7 +35,7 @@ func sqlCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.Co
 		f.StringVar(&o.catalog, "catalog", "", "current `catalog` at the start of the script")
 		f.StringVar(&o.database, "database", "", "current `database` at the start of the script")
 		f.StringVar(&o.column, "column", "", "only this output `column`, or table.column")
-		f.BoolVar(&o.clip, "clip", false, "with --column: print the smallest SQL that computes it")
+		f.BoolVar(&o.clip, "clip", false, "with --column: print the minimal SQL that computes the column")
 		f.BoolVar(&o.asJSON, "json", false, "print JSON, with the position of every part in the script")
 		f.BoolVar(&o.asOpenLineage, "openlineage", false, "print an OpenLineage event with column lineage")
 		f.BoolVar(&o.asTree, "tree", false, "print the logical plans as trees")

@@ -20,8 +20,8 @@ const surveyTimeout = 6 * time.Hour
 func temporaryCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		namespace := f.String("namespace", "", "`pattern` for the namespace of the tables to check")
-		regular := f.Bool("match", false, "the patterns to check are regular expressions")
+		namespace := f.String("namespace", "", "check only tables whose namespace matches this `pattern`")
+		regular := f.Bool("match", false, "treat the patterns given to check as regular expressions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			switch {

@@ -9,17 +9,17 @@ import (
 
 // timeFlag defines a flag for a time, which is zero by default.
 func timeFlag(f *flag.FlagSet, name, usage string) *time.Time {
-	return parsedTimeFlag(f, name, usage+"; write "+usertime.Forms, usertime.Parse)
+	return parsedTimeFlag(f, name, usage+"; for example, "+usertime.Forms, usertime.Parse)
 }
 
 // futureTimeFlag is like timeFlag, but a duration counts from now on.
 func futureTimeFlag(f *flag.FlagSet, name, usage string) *time.Time {
-	return parsedTimeFlag(f, name, usage+"; write "+usertime.FormsAhead, usertime.ParseAhead)
+	return parsedTimeFlag(f, name, usage+"; for example, "+usertime.FormsAhead, usertime.ParseAhead)
 }
 
 // endTimeFlag is like timeFlag, but a day means its end.
 func endTimeFlag(f *flag.FlagSet, name, usage string) *time.Time {
-	return parsedTimeFlag(f, name, usage+"; write "+usertime.Forms, func(text string, now time.Time) (time.Time, error) {
+	return parsedTimeFlag(f, name, usage+"; for example, "+usertime.Forms, func(text string, now time.Time) (time.Time, error) {
 		if day, err := time.Parse(time.DateOnly, text); err == nil {
 			return day.AddDate(0, 0, 1), nil
 		}

@@ -20,26 +20,29 @@ import (
 
 func tokenCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		file := f.String("tokens", env("HEADWATER_TOKENS", "tokens.json"), "`file` with the tokens, which servers read with their own --tokens")
+		file := f.String("tokens", env("HEADWATER_TOKENS", "tokens.json"), "token `file`; pass the same file to servers with --tokens")
 		roles := f.String("role", "", "create: the token's `roles`, separated by commas: reader, producer, editor, monitor, auditor or admin")
 		expires := server.Duration(365 * 24 * time.Hour)
 		f.Var(&expires, "expires", "create: how long the token is valid, as a `duration` like 90d")
 		var namespaces, dataStores, groups []string
-		f.Func("group", "create: a `group` of the token, to which policies can give tags; can be repeated", func(s string) error {
+		f.Func("group", "create: add the token to this `group`, which policies can allow to see tags; can be repeated", func(s string) error {
 			if strings.TrimSpace(s) == "" {
 				return errors.New("must not be empty")
 			}
 			groups = append(groups, s)
 			return nil
 		})
-		f.Func("namespace", "create: a producer may report only about jobs of this `namespace`; a * at its end matches any text, and the flag can be repeated", func(s string) error {
+		f.Func("namespace", "create: limit a producer to jobs in this `namespace`; a trailing * matches any text; can be repeated", func(s string) error {
 			namespaces = append(namespaces, s)
 			return nil
 		})
-		f.Func("data-store", "create: such a producer may change only data stores that match this `pattern`: 'NAMESPACE' or 'NAMESPACE NAME', each with an optional * at its end; can be repeated", func(s string) error {
-			dataStores = append(dataStores, s)
-			return nil
-		})
+		f.Func("data-store",
+			"create: with --namespace, let the producer change only data stores that match this `pattern`: "+
+				"'NAMESPACE' or 'NAMESPACE NAME', where each part can end with *; can be repeated",
+			func(s string) error {
+				dataStores = append(dataStores, s)
+				return nil
+			})
 		asJSON := f.Bool("json", false, "list: print JSON")
 		return func(_ context.Context, args []string) error {
 			switch {

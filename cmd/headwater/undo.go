@@ -25,11 +25,11 @@ type undoOptions struct {
 
 func undoFlags(f *flag.FlagSet) *undoOptions {
 	o := &undoOptions{connect: authorFlags(f)}
-	selectorFlag(f, &o.namespace, "namespace", "only the jobs of this `namespace`")
+	selectorFlag(f, &o.namespace, "namespace", "only jobs in this `namespace`")
 	selectorFlag(f, &o.region, "region", "only this `region`")
 	f.BoolVar(&o.apply, "apply", false, "make the change; without this flag, it is only previewed")
 	f.StringVar(&o.why, "why", "", "`reason` for the audit trail")
-	f.IntVar(&o.most, "max", 100, "list at most this many `nodes`; it does not limit the change")
+	f.IntVar(&o.most, "max", 100, "list at most this many `nodes`; the change still applies to all of them")
 	f.BoolVar(&o.asJSON, "json", false, "print JSON")
 	return o
 }
@@ -89,10 +89,10 @@ func retractCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		o := undoFlags(f)
 		var source, token string
-		selectorFlag(f, &source, "source", "only the reports of the source with this `name`")
-		selectorFlag(f, &token, "token-name", "only the reports that the token with this `name` has sent")
-		since := timeFlag(f, "since", "`time` from which the reports arrived, whatever their event times are")
-		end := endTimeFlag(f, "until", "`time` before which they arrived, by default now")
+		selectorFlag(f, &source, "source", "only lineage from the connected source with this `name`")
+		selectorFlag(f, &token, "token-name", "only lineage sent using the token with this `name`")
+		since := timeFlag(f, "since", "only lineage received since this `time`, regardless of its event time")
+		end := endTimeFlag(f, "until", "only lineage received before this `time` (default: now)")
 		return func(ctx context.Context, args []string) error {
 			until, err := timeSelector(f, "until", end)
 			switch {
@@ -136,7 +136,8 @@ func retireCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		o := undoFlags(f)
 		var environment, activity string
-		selectorFlag(f, &environment, "environment", "only the environments that match this `pattern`, or production")
+		selectorFlag(f, &environment, "environment",
+			"only jobs whose environment matches this `pattern`; use production for production jobs")
 		selectorFlag(f, &activity, "activity", "only the jobs in this `state`: dormant or one-off")
 		last := timeFlag(f, "last-run-before", "only the jobs that have not run since this `time`")
 		return func(ctx context.Context, args []string) error {

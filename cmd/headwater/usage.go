@@ -39,8 +39,8 @@ func printTable(out io.Writer, header string, rows [][]any) error {
 func usageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		days := f.Int("days", 30, "`number` of days up to today")
-		region := f.String("region", "", "`region` of the table, if several have one with this name")
+		days := f.Int("days", 30, "`number` of days to cover, ending today")
+		region := f.String("region", "", "`region` of the table, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) (err error) {
 			a := connect().asker(out, *asJSON)

@@ -11,7 +11,7 @@ import (
 // authorFlags is like clientFlags for a command whose changes are recorded with their author.
 func authorFlags(f *flag.FlagSet) func() client {
 	connect := clientFlags(f)
-	user := f.String("user", "", "your `name`, recorded beside that of the token (default: HEADWATER_USER, then USER)")
+	user := f.String("user", "", "your `name`, recorded along with the token's name (default: HEADWATER_USER, then USER)")
 	return func() client {
 		c := connect()
 		c.user = cmp.Or(*user, os.Getenv("HEADWATER_USER"), os.Getenv("USER"))

@@ -14,13 +14,13 @@ import (
 func whyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := clientFlags(f)
-		late := f.Bool("late", false, "its data has not arrived")
-		wrong := f.Bool("wrong", false, "its data is not right")
-		at := timeFlag(f, "at", "answer for this `time`")
-		since := timeFlag(f, "since", "changes count from this `time` on (default: 48 hours before)")
+		late := f.Bool("late", false, "investigate why the data has not arrived")
+		wrong := f.Bool("wrong", false, "investigate why the data is wrong")
+		at := timeFlag(f, "at", "investigate as of this `time`")
+		since := timeFlag(f, "since", "consider changes since this `time` (default: the preceding 48 hours)")
 		first := f.Int("first", 10, "maximum number of `suspects`")
 		limit := f.Int("limit", 20000, "maximum number of `nodes` to examine, nearest first")
-		region := f.String("region", "", "`region` of the node, if several have one with this name")
+		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		asJSON := f.Bool("json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region})

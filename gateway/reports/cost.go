@@ -23,7 +23,7 @@ import (
 )
 
 var costReport = Definition{
-	Name: "cost", Title: "Cost", Description: "What each task and data store costs: its own cost, its share, and that of its whole chain.",
+	Name: "cost", Title: "Cost", Description: "What each job and data store costs: its own cost, its allocated share, and the cost of its whole chain.",
 	Options: []Option{Days},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		m, err := in.costs(ctx)
@@ -34,9 +34,10 @@ var costReport = Definition{
 	},
 }
 
-var fewReads = Option{Name: "few-reads", Description: "Up to how many reads are little use.", Default: "5", Min: 0, Max: 1_000_000}
+var fewReads = Option{Name: "few-reads", Description: "The maximum number of reads for a table to count as little used.", Default: "5", Min: 0, Max: 1_000_000}
 
-var minDays = Option{Name: "min-days", Description: "The fewest days of a query log that show that nothing is read.", Default: "7", Min: 1, Max: 3650}
+var minDays = Option{Name: "min-days", Description: "The minimum number of days that a query log must cover to show " +
+	"that data is unused.", Default: "7", Min: 1, Max: 3650}
 
 var unusedReport = Definition{
 	Name: "unused", Title: "Unused", Description: "Tables, columns and materialized views with little or no use, and what removing them would save.",

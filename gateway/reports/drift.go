@@ -22,7 +22,8 @@ var (
 		},
 	}
 	connectionsReport = Definition{
-		Name: "connections", Title: "Connections", Description: "Which sources report on each server, which do not meet, and how to mend that.",
+		Name: "connections", Title: "Connections", Description: "Which systems report lineage for each server, where " +
+			"their lineage does not connect, and how to fix it.",
 		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 			return in.surveyReport(ctx, in.connections)
 		},

@@ -11,7 +11,7 @@ import (
 )
 
 var heatReport = Definition{
-	Name: "heat", Title: "Heat", Description: "The data stores that the most depends on, weighted with reads and calls.",
+	Name: "heat", Title: "Heat", Description: "The data stores with the most downstream dependencies, weighted by reads and calls.",
 	Options: []Option{Days},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		s, err := in.Snapshot(ctx)

@@ -18,12 +18,12 @@ const autoPreset = "auto"
 var (
 	preset = Option{
 		Name: "preset", Default: autoPreset, Choices: append([]string{autoPreset}, layers.PresetNames()...),
-		Description: "The layers: ods, dbt, or auto for those of the catalog and otherwise the preset that fits.",
+		Description: "The layers to check: ods, dbt or auto. Auto uses the layers in the Headwater catalog, or the matching preset if none are defined.",
 	}
-	maxChain  = limit("max-chain", 10, "The most steps in a chain of tables.")
-	maxViews  = limit("max-views", 4, "The most views in a chain.")
-	maxInputs = limit("max-inputs", 6, "The most inputs of a model.")
-	maxLeaves = limit("max-leaves", 2, "The most data stores at the end of the lineage that a model feeds.")
+	maxChain  = limit("max-chain", 10, "The maximum number of steps in a chain of tables.")
+	maxViews  = limit("max-views", 4, "The maximum number of views in a chain.")
+	maxInputs = limit("max-inputs", 6, "The maximum number of inputs to a model.")
+	maxLeaves = limit("max-leaves", 2, "The maximum number of leaves (data stores with nothing downstream) that a model may feed.")
 )
 
 func limit(name string, value int, description string) Option {
@@ -31,7 +31,7 @@ func limit(name string, value int, description string) Option {
 }
 
 var layersReport = Definition{
-	Name: "layers", Title: "Layers", Description: "References that run backwards or skip a layer, redundant tables, and overlong chains.",
+	Name: "layers", Title: "Layers", Description: "Dependencies that go backward or skip a layer, redundant tables, and chains that are too long.",
 	Options: []Option{preset, maxChain, maxViews, maxInputs, maxLeaves},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		s, err := in.Snapshot(ctx)

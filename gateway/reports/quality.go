@@ -27,7 +27,8 @@ var (
 	recentDays = Option{Name: Days.Name, Description: Days.Description, Default: "7", Min: Days.Min, Max: Days.Max}
 	assets     = Option{
 		Name: "assets", Default: "recent", Choices: []string{"recent", "written", "all"},
-		Description: "The assets that matter: those written in these days, those that any task writes, or all that store data.",
+		Description: "Which assets to count: those written in the selected period (recent), those that any job " +
+			"writes (written), or everything that stores data (all).",
 	}
 	coverageWeight, accuracyWeight, completenessWeight = weight("coverage", "40"), weight("accuracy", "30"), weight("completeness", "30")
 )
@@ -37,7 +38,7 @@ func weight(part, value string) Option {
 }
 
 var qualityReport = Definition{
-	Name: "quality", Title: "Quality", Description: "How far the lineage can be trusted, by system, type of task and owner, with the worst offenders.",
+	Name: "quality", Title: "Quality", Description: "How reliable the lineage is, by system, job type and owner, with the worst offenders.",
 	Options: []Option{recentDays, assets, coverageWeight, accuracyWeight, completenessWeight},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		m, err := in.measureQuality(ctx)

@@ -43,7 +43,7 @@ type Option struct {
 }
 
 // Days is the option of reports that look back.
-var Days = Option{Name: "days", Description: "The number of days up to today that count.", Default: "30", Min: 1, Max: 3650}
+var Days = Option{Name: "days", Description: "The number of days to cover, ending today.", Default: "30", Min: 1, Max: 3650}
 
 // check returns the value in its normal form, or an error if the option cannot have it.
 func (o *Option) check(value string) (string, error) {
