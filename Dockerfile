@@ -1,5 +1,5 @@
 # headwater as one static binary, for a user without rights. The server wants to know
-# who may do what: set HEADWATER_TOKEN, for instance (see docs/operators.md).
+# who may do what: set HEADWATER_TOKEN, for instance (see docs/operations/deploying.md).
 FROM golang:1.26-bookworm AS build
 WORKDIR /src
 COPY go.mod go.sum ./

@@ -15,7 +15,7 @@
 #
 # Send queries to the gateways, on ports 8081, 8082 and 8083, and events to the
 # regions, on 8091, 8093 or 8094 (eu) and 8092 (us), with HEADWATER_TOKEN as the
-# bearer token. "Who may do what" in docs/operators.md describes roles. Never scale a
+# bearer token. docs/operations/access-control.md describes roles. Never scale a
 # region's service: its folder and its space must have one writer.
 #
 # To see a failover, run `docker compose kill eu`, and then
@@ -24,7 +24,7 @@
 # To store the graphs in the regions' folders instead, remove HEADWATER_STORE,
 # HEADWATER_INIT, the services metad, storaged, graphd and hosts, and the regions'
 # dependencies on them. To move an existing graph, in either direction, use
-# `headwater backup` and `headwater restore`: see docs/backup.md.
+# `headwater backup` and `headwater restore`: see docs/operations/backup.md.
 
 # Failed checks do not count during start_period, which ends with the first success.
 x-healthy: &healthy

@@ -22,8 +22,8 @@ tags:
   - {name: Lineage, description: "Endpoints that receive lineage. Request bodies can be compressed with gzip."}
   - {name: Export}
   - {name: Operations}
-  - {name: Sign-in, description: "Browser sign-in. The session is stored in cookies. See docs/operators.md#signing-in."}
-  - {name: Atlas, description: "A subset of the Apache Atlas REST API. The Atlas documentation describes the request and response bodies. See docs/atlas.md."}
+  - {name: Sign-in, description: "Browser sign-in. The session is stored in cookies. See docs/operations/sign-in.md."}
+  - {name: Atlas, description: "A subset of the Apache Atlas REST API. The Atlas documentation describes the request and response bodies. See docs/integrations/atlas.md."}
 
 paths:
   /graphql:
@@ -47,7 +47,7 @@ paths:
     post:
       operationId: operate
       summary: Run a GraphQL query, mutation or subscription
-      description: "Some fields require additional roles. Subscriptions require `Accept: text/event-stream`. See docs/graphql.md."
+      description: "Some fields require additional roles. Subscriptions require `Accept: text/event-stream`. See docs/reference/graphql.md."
       tags: [Queries]
       x-role: reader
       parameters:
@@ -74,7 +74,7 @@ paths:
     post:
       operationId: mcp
       summary: Send a Model Context Protocol message
-      description: "Uses Streamable HTTP without sessions, so other HTTP methods return 405. See docs/mcp.md."
+      description: "Uses Streamable HTTP without sessions, so other HTTP methods return 405. See docs/guides/connect-an-agent.md."
       tags: [Queries]
       x-role: reader
       requestBody:
@@ -138,7 +138,7 @@ paths:
     post:
       operationId: sendLog
       summary: Send a query log
-      description: Each index in the response is a line number. See docs/producers.md#query-logs.
+      description: Each index in the response is a line number. See docs/integrations/query-logs.md.
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -159,7 +159,7 @@ paths:
     post:
       operationId: sendTraces
       summary: Send OTLP traces or a trace log
-      description: See docs/applications.md.
+      description: See docs/integrations/applications.md.
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -183,7 +183,7 @@ paths:
     put:
       operationId: sendListing
       summary: Send the full contents of a connected source
-      description: Items that the connected source no longer lists are deleted. `headwater scan` uses this endpoint. See docs/connect.md#sources.
+      description: Items that the connected source no longer lists are deleted. `headwater scan` uses this endpoint. See docs/reference/connected-sources.md.
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -233,7 +233,7 @@ paths:
     post:
       operationId: preview
       summary: Show what messages would add, change and delete
-      description: Nothing is stored. You also need read permission. See docs/undo.md.
+      description: Nothing is stored. You also need read permission. See docs/guides/undo-a-mistake.md.
       tags: [Lineage]
       x-role: producer
       x-only: region
@@ -284,7 +284,7 @@ paths:
     post:
       operationId: replaceMembers
       summary: Replace the global table members reported by a region's data catalog
-      description: See docs/catalog.md.
+      description: See docs/guides/correct-lineage.md.
       tags: [Lineage]
       x-role: editor
       x-only: gateway
@@ -307,7 +307,7 @@ paths:
         - &cursor {name: cursor, in: query, description: A cursor from an earlier export or change feed., schema: {type: string}}
       responses:
         "200":
-          description: "One JSON event per line. The export is complete if the last event has the type `end`. For the format, see docs/graphql.md#export."
+          description: "One JSON event per line. The export is complete if the last event has the type `end`. For the format, see docs/reference/export.md."
           content: {application/x-ndjson: *text}
         "410": &reset
           description: The changes since the cursor are no longer available. Run a full export again.
@@ -399,7 +399,7 @@ paths:
     post:
       operationId: checkTemporary
       summary: Count the stored tables that match temporary table rules
-      description: "If you omit the body, the server's rules are used. See docs/catalog.md#temporary-tables."
+      description: "If you omit the body, the server's rules are used. See docs/reference/temporary-tables.md."
       tags: [Operations]
       x-role: editor
       x-only: region
@@ -512,7 +512,7 @@ paths:
     get:
       operationId: signInWarnings
       summary: List sign-in problems that an admin should fix
-      description: "`headwater doctor` prints these warnings. See docs/operators.md#unverified-addresses."
+      description: "`headwater doctor` prints these warnings. See docs/operations/sign-in.md#unverified-email-addresses."
       tags: [Sign-in]
       x-role: admin
       responses:
@@ -730,8 +730,8 @@ components:
     Message:
       type: object
       description: >
-        An OpenLineage event (docs/producers.md), a task definition (docs/connect.md#tasks), metadata (docs/catalog.md#describing-data-stores),
-        a page or API definition (docs/applications.md), a dashboard (docs/dashboards.md), or an Atlas hook message (docs/atlas.md).
+        An OpenLineage event (docs/integrations/openlineage.md), a task definition (docs/reference/task-definitions.md), metadata (docs/reference/data-store-descriptions.md),
+        a page or API definition (docs/integrations/applications.md), a dashboard (docs/reference/dashboard-messages.md), or an Atlas hook message (docs/integrations/atlas.md).
     Error:
       type: object
       required: [error]

@@ -63,10 +63,10 @@ func yamlKeys(v reflect.Value, prefix string, found func(key string, field refle
 
 // explainedIn has the page for each setting that has no flag, and thus no help.
 var explainedIn = map[string]string{
-	"aliases": "names.md#rules-in-the-configuration", "naming": "names.md#rules-in-the-configuration",
-	"jobNames": "names.md#rules-in-the-configuration", "sql": "names.md#rules-in-the-configuration",
-	"keepDates": "names.md#dated-paths-and-tables", "environments": "names.md#environments",
-	"sources": "connect.md#sources", "notify": "on-call.md#receivers", "receivers": "graphql.md#forwarding",
+	"aliases": "reference/naming-rules.md#rules-in-the-configuration", "naming": "reference/naming-rules.md#rules-in-the-configuration",
+	"jobNames": "reference/naming-rules.md#rules-in-the-configuration", "sql": "reference/naming-rules.md#rules-in-the-configuration",
+	"keepDates": "reference/table-names.md#dated-paths-and-tables", "environments": "reference/table-names.md#environments",
+	"sources": "reference/connected-sources.md", "notify": "integrations/notification-receivers.md", "receivers": "integrations/forwarding.md",
 }
 
 func TestReferenceOfSettings(t *testing.T) {
@@ -120,7 +120,7 @@ func TestReferenceOfSettings(t *testing.T) {
 		"Variables are named after flags: `--min-free` becomes `HEADWATER_MIN_FREE`. A dot in a key means nesting:\n"+
 		"`tls.cert` is the `cert` key under `tls`. Some secrets have no flag, because other users can read command\n"+
 		"lines. `takeover` accepts the same settings as `region`.\n\n"+
-		"[Running Headwater](../operators.md) explains how the settings work together.\n\n"+
+		"[Running Headwater](../operations/deploying.md) explains how the settings work together.\n\n"+
 		settings.text("flag", "key", "default", "meaning", "commands")+
 		"\n## Lists in the file\n\nYou can set these lists only in the configuration file.\n\n"+
 		lists.text("key", "fields of each item", "explained in", "commands"))
@@ -217,5 +217,5 @@ func TestReferenceOfMetrics(t *testing.T) {
 	reference.Check(t, "../docs/reference/metrics.md", "# Metrics\n\n"+
 		"Servers expose these Prometheus metrics at `/metrics`, along with the standard Go and process metrics.\n"+
 		"Metrics for Kafka, NebulaGraph, connected sources and receivers appear only if you configure those features.\n"+
-		"[Monitoring](../operators.md#monitoring) has alert rules and a dashboard.\n\n"+text)
+		"[Monitoring](../operations/monitoring.md#monitoring) has alert rules and a dashboard.\n\n"+text)
 }

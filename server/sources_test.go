@@ -24,7 +24,7 @@ import (
 	"headwater/internal/longtest"
 )
 
-// A taskManager follows the contract in docs/connect.md. Task i copies the table source[i] to t<i>; a source of -1 is a deleted task.
+// A taskManager follows the contract in docs/reference/task-definitions.md. Task i copies the table source[i] to t<i>; a source of -1 is a deleted task.
 type taskManager struct {
 	mu       sync.Mutex // guards the fields below
 	source   []int

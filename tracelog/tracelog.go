@@ -11,7 +11,7 @@
 //	tracelog.Call(ctx, "GET https://prices.shop.example/prices/7")
 //	tracelog.Field(ctx, "total", "orders#total")
 //
-// docs/applications.md describes the format.
+// docs/integrations/applications.md describes the format.
 package tracelog
 
 import (

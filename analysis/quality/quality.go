@@ -1,5 +1,5 @@
 // Package quality measures how far the lineage can be trusted: coverage, accuracy and completeness, a weighted score, and
-// timeliness. docs/reports.md has the method.
+// timeliness. docs/reference/quality-report.md has the method.
 package quality
 
 import (

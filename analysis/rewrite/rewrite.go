@@ -1,5 +1,5 @@
 // Package rewrite rewrites the SQL of tasks: [Shadow] makes a chain of tasks write copies of their tables, and [Switch] makes the
-// readers of a table read another one. It takes values and returns the texts of files. docs/impact.md is the manual.
+// readers of a table read another one. It takes values and returns the texts of files. docs/reference/sql-rewriting.md is the manual.
 //
 // Three invariants hold for every plan:
 //

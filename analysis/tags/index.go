@@ -1,4 +1,4 @@
-// Package tags propagates tags along the flows of values, by column. docs/tags.md is the manual.
+// Package tags propagates tags along the flows of values, by column. docs/reference/tags.md is the manual.
 //
 //	config.go      which tags count, and the first tags of a node
 //	propagate.go   from first tags to all that they reach

@@ -154,7 +154,7 @@ func (d diagnosis) print(out io.Writer) error {
 		}
 	}
 	if len(rows) == 0 {
-		fmt.Fprintln(out, "No source is pulled or has been scanned; docs/connect.md says how to add them.")
+		fmt.Fprintln(out, "No source is pulled or has been scanned; docs/guides/connect-your-platform.md says how to add them.")
 	}
 	if err := printTable(out, "SOURCE\tKIND\tITEMS\tSTATE", rows); err != nil {
 		return err

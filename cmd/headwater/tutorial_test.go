@@ -17,7 +17,13 @@ import (
 //
 // With UPDATE_SCRIPTS set, the output on the page is rewritten. Check that the text around it still holds.
 func TestTutorial(t *testing.T) {
-	file, err := filepath.Abs("../../docs/getting-started/tutorial.md")
+	for _, page := range []string{"getting-started/tutorial.md", "guides/resolve-doubts.md"} {
+		t.Run(filepath.Base(page), func(t *testing.T) { checkTranscripts(t, "../../docs/"+page) })
+	}
+}
+
+func checkTranscripts(t *testing.T, path string) {
+	file, err := filepath.Abs(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +86,7 @@ func runTutorialCommand(t *testing.T, url, line string) (output string) {
 	}
 	switch args := words[1:]; words[0] {
 	case "headwater":
-		if !slices.Contains(args, "--server") {
+		if !slices.Contains(args, "--server") && !slices.Contains(args, "--scan") {
 			args = append(args, "--server", url)
 		}
 		code, out, log := runCommand(args...)

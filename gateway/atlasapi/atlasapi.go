@@ -1,5 +1,5 @@
 // Package atlasapi answers the requests of Apache Atlas' REST API that clients of lineage make, over any reader of the graph:
-// lineage, entities and basic search. docs/atlas.md lists them.
+// lineage, entities and basic search. docs/reference/atlas-api.md lists them.
 //
 // Atlas' clients ignore the members of an answer that they do not know. So an answer that was cut, or lacks a region, has an error
 // status unless the request has partial=true, and a parameter that is not implemented is refused.

@@ -1,4 +1,4 @@
-// Package export writes an export of a server (see package gateway/feed) to a directory of Parquet files. docs/graphql.md
+// Package export writes an export of a server (see package gateway/feed) to a directory of Parquet files. docs/reference/export.md
 // describes the tables.
 package export
 

@@ -1,5 +1,5 @@
 // Package feed gives other systems the graph of all regions: a scan of everything, and the changes since a cursor. Both
-// consist of [Event]s. docs/graphql.md describes them for consumers, and DESIGN.md has the reasons.
+// consist of [Event]s. docs/reference/change-feed.md describes them for consumers, and DESIGN.md has the reasons.
 //
 //	Feed.Scan     all nodes and flows, and their cursor     scan.go
 //	Feed.Follow   the changes after a cursor                follow.go, translate.go

@@ -51,7 +51,7 @@ const (
 	modelProgressEdge
 )
 
-// modelTables are the tags and the edge types of the model; docs/storage.md explains them. The last one has, at each anchor,
+// modelTables are the tags and the edge types of the model; docs/reference/ngql.md explains them. The last one has, at each anchor,
 // the revision up to which the partition has all changes, the last entry of the redo log that it has, and whether a round
 // has been begun since that revision.
 var modelTables = []table{

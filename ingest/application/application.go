@@ -7,7 +7,7 @@
 //
 // An application ("shop") groups services. OpenTelemetry calls it service.namespace.
 //
-// [NewDecoder] decodes definitions of pages and APIs, and HAR files. docs/applications.md describes the formats.
+// [NewDecoder] decodes definitions of pages and APIs, and HAR files. docs/integrations/applications.md describes the formats.
 package application
 
 import (

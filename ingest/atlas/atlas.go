@@ -1,4 +1,4 @@
-// Package atlas decodes the messages that the hooks of Apache Atlas send to the topic ATLAS_HOOK. docs/atlas.md says what maps
+// Package atlas decodes the messages that the hooks of Apache Atlas send to the topic ATLAS_HOOK. docs/integrations/atlas.md says what maps
 // to what.
 //
 // A message is decoded in three steps:

@@ -1,4 +1,4 @@
-// Package dashboard reads the messages that define dashboards, charts and metrics; docs/dashboards.md describes them.
+// Package dashboard reads the messages that define dashboards, charts and metrics; docs/reference/dashboard-messages.md describes them.
 //
 // Each [Item] becomes a data store, and a process that writes it. The region derives the lineage of the item's SQL as for any
 // other process, so it follows later changes of schemas. Package tool produces these messages from Superset, Metabase and Grafana.

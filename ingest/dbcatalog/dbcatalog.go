@@ -1,5 +1,5 @@
 // Package dbcatalog reads the catalog of a database: its tables become descriptions of data stores, and its views, routines and
-// triggers become tasks. It reads no rows of any table, and writes nothing. docs/scan.md is the manual.
+// triggers become tasks. It reads no rows of any table, and writes nothing. docs/reference/database-scans.md is the manual.
 package dbcatalog
 
 import (

@@ -1,5 +1,5 @@
 // Package declared turns what people declare about flows, owners, descriptions and tags into deltas, and reads it from CSV files.
-// docs/catalog.md is the manual.
+// docs/guides/correct-lineage.md is the manual.
 //
 // Each declaration is a contribution of its own, so it has a history, and no scan or run replaces it. A declared flow is lineage like
 // any other. Declared owners, descriptions and tags have a rank above all reports (view.Node.ApplyDeclared). A removed flow is left out of

@@ -1,5 +1,5 @@
 // Package naming gives a data store one name, however a producer spells it. Its rules come from one table of platforms,
-// and depend on nothing but the name: docs/names.md lists them.
+// and depend on nothing but the name: docs/reference/table-names.md lists them.
 //
 // [Respell] changes only the spelling. [Canonical] also replaces a partition or a shard by the whole. Both are
 // idempotent, and leave processes and unknown platforms alone. Regions pass all that they store through [Delta].

@@ -14,7 +14,7 @@ import (
 	"headwater/ingest/task"
 )
 
-// A taskPage is an answer of a task manager. docs/connect.md has the contract.
+// A taskPage is an answer of a task manager. docs/reference/task-definitions.md has the contract.
 type taskPage struct {
 	Tasks    *[]json.RawMessage `json:"tasks"`
 	NextPage token              `json:"nextPage"`

@@ -1,5 +1,5 @@
 // Package querylog reads the logs in which databases and file systems record what was done: it turns their records into a [Query]
-// or an [Access], which are messages too. Package audit finds out what they mean. docs/producers.md is the manual.
+// or an [Access], which are messages too. Package audit finds out what they mean. docs/reference/query-log-lineage.md is the manual.
 package querylog
 
 import (
@@ -176,7 +176,7 @@ func (o *Options) Check() error {
 
 // Read calls emit with the records of a log, which may be compressed with gzip and in any encoding of Unicode. It continues after
 // a record that is torn or invalid, and holds no more than one in memory. It returns the first error of emit or of reading,
-// or says which limit of docs/limits.md the log exceeds.
+// or says which limit of docs/reference/input-limits.md the log exceeds.
 func Read(in io.Reader, o Options, emit func(Record) error) error {
 	r, err := newReader(o, emit)
 	if err != nil {

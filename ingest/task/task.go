@@ -18,7 +18,7 @@ const (
 	Origin = "task"
 )
 
-// A Task is the definition of a job. docs/connect.md explains its members.
+// A Task is the definition of a job. docs/reference/task-definitions.md explains its members.
 type Task struct {
 	Namespace string `json:"namespace"`
 	ID        string `json:"id"`

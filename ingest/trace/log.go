@@ -15,7 +15,7 @@ import (
 )
 
 // A logLine is one line of a trace log, for applications without OpenTelemetry: one request, message or job that a service
-// has handled, and what it used for that. docs/applications.md describes the format. Other members are ignored: whatever ships
+// has handled, and what it used for that. docs/integrations/applications.md describes the format. Other members are ignored: whatever ships
 // the log may add some.
 type logLine struct {
 	Application string `json:"application"`

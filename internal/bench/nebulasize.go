@@ -59,7 +59,7 @@ func (r *suite) simulatedRate(ctx context.Context, storageds, tasks int) (rate f
 	return rate, errors.Join(err, os.RemoveAll(dir))
 }
 
-// smallSettings are those that docs/storage.md gives for a small region.
+// smallSettings are those that docs/operations/nebulagraph.md gives for a small region.
 var smallSettings = []string{"--cache", "48MiB", "--flow-memory", "1MiB", "--store-copies", "32MiB", "--store-redo", "16MiB", "--store-no-tags"}
 
 // A footprint is what a region has needed, in MiB, and what it has answered.

@@ -1,6 +1,6 @@
 // Package budget limits what one input may cost, so that no input can exhaust the memory or the stack of a process.
 //
-// limits.go has all limits, and docs/limits.md states them. A decoder checks a [Limit] before it builds anything, as [JSON] and
+// limits.go has all limits, and docs/reference/input-limits.md states them. A decoder checks a [Limit] before it builds anything, as [JSON] and
 // [YAML] do. An evaluator charges its work to a [Budget], which ends it by a panic that [Catch] turns into an error. Either way the
 // error is an [*Error], which names the limit, and which the caller reports as a problem of that input.
 package budget

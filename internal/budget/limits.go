@@ -2,7 +2,7 @@ package budget
 
 // The limits are of two kinds. Those on a count of values or tokens bound the memory of a parser, which takes up to a few hundred
 // bytes for each, however short it is in the text. The others bound what can grow faster than the text, because its parts refer to
-// each other. A test compares this file with docs/limits.md.
+// each other. A test compares this file with docs/reference/input-limits.md.
 
 // Messages.
 var (

@@ -1,5 +1,5 @@
 // Package fieldpath has the rules for the dotted paths of nested fields, such as member.email. Case is ignored.
-// docs/nested.md is the manual.
+// docs/reference/nested-columns.md is the manual.
 package fieldpath
 
 import (

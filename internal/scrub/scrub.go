@@ -68,7 +68,7 @@ type Folder struct {
 var (
 	errPending = errors.New("events with secrets have not been applied yet; the next start removes them")
 	errNoLog   = errors.New("the log has been lost; the next start removes the secrets")
-	errRemote  = errors.New("the graph is in NebulaGraph, where it is not rewritten; docs/upgrades.md says what to do")
+	errRemote  = errors.New("the graph is in NebulaGraph, where it is not rewritten; docs/operations/upgrade-from-b410165.md says what to do")
 )
 
 // Copy makes a copy without secrets, if the folder has any. The caller then closes the folder and calls Install. After an error the

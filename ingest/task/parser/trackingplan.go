@@ -24,7 +24,7 @@ func init() {
 
 var trackingPlanKey = regexp.MustCompile(`(?m)^trackingPlan:|\A\s*\{\s*"trackingPlan"\s*:`)
 
-// A trackingPlan defines events, and where they go. docs/catalog.md explains its members.
+// A trackingPlan defines events, and where they go. docs/integrations/tracking-plans.md explains its members.
 type trackingPlan struct {
 	Name   string `yaml:"name"`
 	route  `yaml:",inline"`

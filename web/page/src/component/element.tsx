@@ -1,4 +1,4 @@
-// The custom element <headwater-lineage>. docs/component.md describes its use.
+// The custom element <headwater-lineage>. docs/guides/embed-the-graph.md describes its use.
 import {QueryClientProvider, type QueryClient} from '@tanstack/react-query'
 import {createRoot, type Root} from 'react-dom/client'
 import {ConnectionContext, newQueryClient, type Connection} from '../api/client'
